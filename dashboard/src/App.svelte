@@ -1,31 +1,23 @@
 <script lang="ts">
-  import { ago } from "./api/freshness";
+  import { STATUSES } from "./api/verdict";
+  import { health } from "./health.svelte";
   import { page } from "./page.svelte";
   import Form from "./parts/Form.svelte";
   import Help from "./parts/Help.svelte";
   import HelpPanel from "./parts/HelpPanel.svelte";
+  import Message from "./parts/Message.svelte";
   import Cache from "./views/Cache.svelte";
   import Cluster from "./views/Cluster.svelte";
   import Events from "./views/Events.svelte";
   import Raft from "./views/Raft.svelte";
 
+  /** How long the outcome of a keyboard shortcut is shown. */
+  const TOAST_MS = 8_000;
+
   const views = $derived(page.hello?.file ? ["raft"] : ["cluster", "raft", "cache", "events", "data"]);
 
-  /** A warning that applies to all data on the page, or the empty string. */
-  const caveat = $derived.by(() => {
-    const [own, all] = [page.hello?.node, Object.keys(page.hello?.nodes ?? {}).length];
-    if (page.hello?.file || page.needsPassword) return "";
-    if (page.isUnmeasured) return `${own} runs an older release. Reload the page from ${own} to see current data.`;
-    if (!Number.isFinite(page.feedAgeMs)) return "Waiting for current data …";
-    if (!page.isCurrent) return `Not live: this page was last updated ${ago(page.feedAgeMs)}.`;
-    const reached = all - page.missing.length;
-    if (2 * reached > all) return "";
-    const pending = page.missing.filter((node) => page.healthOf(node) === "unknown");
-    if (2 * (reached + pending.length) > all) return `Waiting for current data from ${pending.join(", ")} …`;
-    return `Only ${reached} of ${all} nodes respond to ${own}. This is a minority's view.`;
-  });
-
-  const hasNotice = $derived(Boolean(page.gone || page.notice || caveat));
+  const isCluster = $derived(page.view === "cluster" || !views.includes(page.view));
+  const status = $derived(STATUSES[health.headline.status]);
 
   function travel(move: () => void) {
     if (page.view !== "cluster") page.go({}, "raft");
@@ -52,7 +44,8 @@
 
   function onkeydown(event: KeyboardEvent) {
     const isTyping = (event.target as Element).matches("input:not([type=checkbox]), select, textarea, dialog, dialog *");
-    if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
+    const isScrolling = event.key.startsWith("Arrow") && (event.target as Element).matches(".table");
+    if (isTyping || isScrolling || event.ctrlKey || event.metaKey || event.altKey) return;
     const view = views[Number(event.key) - 1];
     const action = view ? () => page.go({}, view) : keys[event.key];
     if (!action) return;
@@ -66,6 +59,9 @@
   }
 </script>
 
+<svelte:head>
+  <title>{page.hello?.file || !health.verdicts.length ? "Trimaran" : `Trimaran: ${status.word.toLowerCase()}`}</title>
+</svelte:head>
 <svelte:window {onkeydown} />
 
 <header>
@@ -78,15 +74,24 @@
       </a>
     {/each}
   </nav>
+  {#if page.hello && !page.hello.file}
+    <a class="badge {status.tone}" href={page.link({}, "cluster")} title={health.headline.text}>
+      {status.symbol}
+      {status.word}
+    </a>
+  {/if}
   <span class="faint">{page.hello?.file ? "recorded trace" : `served by ${page.hello?.node ?? "…"}`}</span>
   <Help topic={page.view} label="Help" />
 </header>
 <main>
-  <p role="status" class="notice wide" class:callout={hasNotice} class:warn={hasNotice} class:visually-hidden={!hasNotice}>
-    <span class="gone">{page.gone}</span>
-    <span class:error={page.notice?.isError}>{page.notice?.text}</span>
-    <span id="caveat" aria-live="off">{caveat}</span>
-  </p>
+  {#if page.caveat && !isCluster}<p id="caveat" class="callout warn wide">{page.caveat}</p>{/if}
+  <div class="notice">
+    <div role="status" class="gone">{#if page.gone}<p class="callout warn">{page.gone}</p>{/if}</div>
+    <!-- The Cluster view shows this outcome next to its controls. -->
+    {#if !isCluster && (page.faultAction.isPending || page.faultAction.ageMs < TOAST_MS)}
+      <Message of={page.faultAction} />
+    {/if}
+  </div>
   {#if page.needsPassword}
     <section>
       <h2>Enter the dashboard password</h2>
@@ -113,10 +118,13 @@
   nav a:hover { color: var(--ink); }
   nav a[aria-current] { border-color: var(--link); color: var(--link); }
   nav kbd { margin-left: 2px; border-color: var(--line); }
-  .notice { margin: 0; }
+  header .badge { padding: 2px 10px; text-decoration: none; }
+  #caveat { margin: 0; }
+  .notice { position: fixed; z-index: 10; right: 16px; bottom: 8px; max-width: min(460px, 100vw - 32px); pointer-events: none; }
+  .notice :global(p) { padding: 8px 12px; border-radius: 6px; background: var(--tone-soft, var(--card)); box-shadow: 0 2px 12px #0004; }
 
   @media (max-width: 760px) {
-    header { gap: 0 12px; padding: 8px 12px 0; }
+    header { gap: 0 8px; font-size: 13px; padding: 8px 12px 0; }
     h1 { flex: 1; }
     nav { flex-basis: 100%; order: 1; }
     nav a { flex: 1; padding: 10px 0; text-align: center; }

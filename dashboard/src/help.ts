@@ -15,10 +15,44 @@ export const TOPICS: Topic[] = [
     paragraphs: [
       "Each node runs up to three systems: a key-value store, a cache and an event store. The two stores replicate " +
         "their data with Raft, so they serve clients as long as a majority of the nodes can reach each other.",
+      "Serving means that a system accepts requests and has all its replicas. Degraded means that it still serves, " +
+        "but a replica is missing or more than 5% of its requests fail. Unknown means that the page's data is old, " +
+        "or that the node which serves this page cannot reach enough of the others to tell.",
+      "In the demo, three clients remember every write that the cluster has acknowledged. They read all those writes " +
+        "back periodically and after each crash, and count a missing write as lost. A write that failed or timed out " +
+        "was never promised, so it is not checked.",
       "Green means healthy, committed or acknowledged. Amber means in progress or doubtful. Red means failed, or an " +
         "injected fault. Blue marks what you can click or have selected. Any other color identifies a node.",
     ],
-    manual: { "The dashboard": "dashboard.md" },
+    manual: { Health: "dashboard.md#health", Troubleshooting: "operations/troubleshooting.md" },
+  },
+
+  {
+    id: "load",
+    title: "Charts",
+    paragraphs: [
+      "Each node counts the client requests that it completes, and keeps the counts for ten minutes. The charts add " +
+        "up all nodes. Point at a chart to read its values at that time.",
+      "A red band is an injected fault, or a period in which a node did not respond. A diamond is an election: " +
+        "select it to open that moment in the Raft view.",
+      "The nodes cannot count a request that never reached them, so a crashed node causes a drop in throughput " +
+        "rather than errors. The cache's latency is the time to execute a command, without replication.",
+    ],
+    manual: { Charts: "dashboard.md#throughput-errors-and-latency", Monitoring: "operations/monitoring.md" },
+  },
+
+  {
+    id: "faults",
+    title: "Faults",
+    paragraphs: [
+      "Kill stops a node as a crash would, and restarts it when the countdown ends. Pause freezes a node: its " +
+        "connections stay open, so the other nodes and the clients notice only when their timeouts expire.",
+      "Partitioning a link drops the messages between two nodes. Isolate does that for all links of a node. Clients " +
+        "and this page can still reach every node.",
+      "Try this: kill the node that leads, and watch the other two elect a successor. Then pause a second node. One " +
+        "node of three is not a majority, so the stores stop serving until you heal a fault.",
+    ],
+    manual: { "Injecting faults": "dashboard.md#injecting-faults", "The fault command": "faults.md" },
   },
 
   {

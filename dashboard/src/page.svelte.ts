@@ -1,14 +1,18 @@
 // The state of the dashboard: the parameters in the URL, and the data received from the feed.
 import { untrack } from "svelte";
-import { Connection, type Hello, type Statistics } from "./api/connection";
-import { Freshness, STALE_MS, type Report } from "./api/freshness";
+import { Connection, type Hello, type LocalReports, type Statistics } from "./api/connection";
+import { ago, Freshness, STALE_MS, type Report } from "./api/freshness";
+import { LoadHistory } from "./api/load";
 import { Rates } from "./api/rates";
 import type { Line } from "./trace/lines";
 import { majority, present } from "./trace/present";
 import { Recording } from "./trace/recording";
-import { Timeline } from "./trace/timeline";
+import { Timeline, type Moment } from "./trace/timeline";
 
 const FRAME_MS = 100;
+
+/** How long the feed can take to report a fault after its injection. */
+const FAULT_REPORT_MS = 700;
 
 /** How long a notice is displayed. An injected fault has healed by then, so the notice may be out of date. */
 const NOTICE_MS = 30_000;
@@ -19,6 +23,11 @@ class Page {
   private latest = new Map<string, Statistics>();
   private freshness = new Freshness();
   readonly rates = new Rates();
+  private loadHistory = new LoadHistory();
+  /** The results of `present` for the current frame. Computing one can scan the whole timeline. */
+  private presents = new Map<string, Moment>();
+  /** The serving node's wall clock minus the page's monotonic clock, from the message that arrived fastest. */
+  private clockOffset?: number;
 
   /** Incremented when trace lines arrive. The recording itself is too large to be reactive state. */
   private version = $state(0);
@@ -27,7 +36,13 @@ class Page {
   statistics = $state.raw<Report[]>([]);
   /** The page's monotonic clock at the latest frame. */
   now = $state(performance.now());
-  private outcome = $state.raw<{ text: string; isError: boolean; view: string; at: number }>();
+  /** The wall clock of the serving node at the latest frame. The browser's own clock may differ. */
+  clusterMs = $state(Date.now());
+  local = $state.raw<LocalReports["local"]>();
+  /** The outcome of the latest fault, whether a control or a key has requested it. */
+  readonly faultAction = new Action();
+  /** The faults that have been requested, but that the feed may not show yet. */
+  pendingFaults = $state.raw<{ fault: string; node: string; to?: string }[]>([]);
   /** The node that previously served the feed, and the time at which another node replaced it. */
   private lost = $state.raw<{ node: string; replacedAt?: number }>();
   needsPassword = $state(false);
@@ -49,9 +64,19 @@ class Page {
   /** The nodes that do not respond to the serving node. */
   readonly missing = $derived(Object.keys(this.hello?.nodes ?? {}).filter((node) => this.healthOf(node) !== "alive"));
 
-  readonly notice = $derived(
-    this.outcome?.view === this.view && this.now - this.outcome.at < NOTICE_MS ? this.outcome : undefined,
-  );
+  /** A warning that applies to all data on the page, or the empty string. */
+  readonly caveat = $derived.by(() => {
+    const [own, all] = [this.hello?.node, Object.keys(this.hello?.nodes ?? {}).length];
+    if (this.hello?.file || this.needsPassword) return "";
+    if (this.isUnmeasured) return `${own} runs an older release. Reload the page from ${own} to see current data.`;
+    if (!Number.isFinite(this.feedAgeMs)) return "Waiting for current data …";
+    if (!this.isCurrent) return `Not live: this page was last updated ${ago(this.feedAgeMs)}.`;
+    const reached = all - this.missing.length;
+    if (2 * reached > all) return "";
+    const pending = this.missing.filter((node) => this.healthOf(node) === "unknown");
+    if (2 * (reached + pending.length) > all) return `Waiting for current data from ${pending.join(", ")} …`;
+    return `Only ${reached} of ${all} nodes respond to ${own}. This is a minority's view.`;
+  });
 
   readonly gone = $derived.by(() => {
     if (!this.lost) return "";
@@ -74,13 +99,19 @@ class Page {
         hasNews = true;
         if (line.kind === "hello") {
           this.hello = line;
+          this.clockOffset = undefined;
           this.recording.reconnected();
           this.freshness.connected(line, performance.now());
           if (this.lost) this.lost = { node: this.lost.node, replacedAt: performance.now() };
         } else if (line.kind === "figures") {
+          if (line.node === this.hello?.node) this.synchronize(line);
           this.latest.set(line.node, line);
         } else if (line.kind) {
           this.recording.add(line);
+        } else if ("load" in line) {
+          this.loadHistory.add(line);
+        } else if ("local" in line) {
+          this.local = line.local;
         } else if (line.contacts) {
           this.freshness.reached(line, performance.now());
         }
@@ -95,10 +126,24 @@ class Page {
     });
   }
 
+  private synchronize({ node, t }: Statistics) {
+    const wasSetBack = t < (this.latest.get(node)?.t ?? 0);
+    const offset = t / 1000 - performance.now();
+    this.clockOffset = wasSetBack ? offset : Math.max(offset, this.clockOffset ?? offset);
+  }
+
+  /** The load history. The calling effect runs again at every frame. */
+  get load(): LoadHistory {
+    void this.version;
+    return this.loadHistory;
+  }
+
   private show() {
     this.recording.settle();
+    this.presents.clear();
     this.version++;
     this.now = performance.now();
+    if (this.clockOffset !== undefined) this.clusterMs = this.now + this.clockOffset;
     this.statistics = Object.keys(this.hello?.nodes ?? {})
       .flatMap((node) => this.latest.get(node) ?? [])
       .map((statistics) => this.freshness.report(statistics, this.now));
@@ -130,8 +175,13 @@ class Page {
   }
 
   /** Returns the current state of a group, even if the URL selects an earlier moment. */
-  present(group: string) {
+  present(group: string): Moment {
     const timeline = this.timeline(group);
+    if (!this.presents.has(group)) this.presents.set(group, this.computePresent(timeline));
+    return this.presents.get(group)!;
+  }
+
+  private computePresent(timeline: Timeline): Moment {
     const reports = new Map(this.statistics.map((report) => [report.node, report]));
     const recorded = timeline.moment(timeline.lines.length - 1, false);
     const nodes = recorded.nodes.filter((node) => this.hello?.file || node.name in (this.hello?.nodes ?? {}));
@@ -186,11 +236,14 @@ class Page {
   }
 
   /** Injects a fault. The request goes to a node other than the target, which may have stopped responding. */
-  async fault(fault: string, node = "") {
-    const others = this.present(this.group).nodes.filter((each) => each.name !== node && each.health === "alive");
-    const isOwn = node === this.hello?.node;
-    const outcome = await this.act("fault", { fault, node }, isOwn ? others[0]?.name : "");
-    this.outcome = { ...outcome, view: this.view, at: performance.now() };
+  async fault(fault: string, node = "", { to = "", seconds = "" } = {}) {
+    const other = Object.keys(this.hello?.nodes ?? {}).find((each) => each !== node && !this.missing.includes(each));
+    const pending = { fault, node, to };
+    this.pendingFaults = [...this.pendingFaults, pending];
+    const request = this.act("fault", { ...pending, seconds }, node === this.hello?.node ? other : "");
+    const outcome = await this.faultAction.track(request);
+    const forget = () => (this.pendingFaults = this.pendingFaults.filter((each) => each !== pending));
+    setTimeout(forget, outcome?.isError ? 0 : FAULT_REPORT_MS);
   }
 
   /** Returns the CSS class that sets `--hue` to the color of a node. */
@@ -200,8 +253,6 @@ class Page {
     return `hue${Math.max(0, index) % 6}`;
   }
 }
-
-export const page = new Page();
 
 export interface Outcome {
   text: string;
@@ -215,9 +266,14 @@ export class Action {
   private started = 0;
 
   /** An error stays until the next attempt. A success is hidden after a while, because it may be out of date. */
-  readonly outcome = $derived(
+  readonly outcome = $derived.by(() =>
     this.latest && (this.latest.isError || page.now - this.latest.at < NOTICE_MS) ? this.latest : undefined,
   );
+
+  /** The time since the latest request was completed. */
+  get ageMs(): number {
+    return page.now - (this.latest?.at ?? -Infinity);
+  }
 
   /** Tracks a result of `page.act`. Any other value only clears the previous outcome. */
   async track(request: Promise<Outcome | void> | void): Promise<Outcome | undefined> {
@@ -228,6 +284,8 @@ export class Action {
     return outcome;
   }
 }
+
+export const page = new Page();
 
 /** The latest response from an API route. If a later request fails, the response is kept and marked as stale. */
 export interface Answer<T> {

@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { closeAll, inspect, offences, open, row, rows, trimaran, type, until } from "./harness.js";
+import { demoHealth, healthStories, realLinkFault } from "./health.js";
 import { largeCluster } from "./large.js";
 import { stories } from "./truthful.js";
 
@@ -87,8 +88,9 @@ async function rewind(page, winner) {
 
 async function otherFaults(page) {
   const press = async (fault, node) => {
-    await page.press(`button[aria-label="${fault} ${node}"]`, "Enter");
-    await shows(page, ".notice", `${fault} ${node}`);
+    await page.press(`button[data-node="${node}"]`, "Enter");
+    await page.press(`button[data-fault="${fault}"]`, "Enter");
+    await shows(page, "#faults .outcome", `${fault} ${node}`);
   };
   const hasLinks = (node, links) => row(page, "kv", (cells) => cells[0] === node && links.test(cells[5]));
   const [leader] = await leaderIn(page, "kv");
@@ -132,13 +134,15 @@ async function live() {
   await check("events, the same", () => events(page));
 
   await page.keyboard.press("1");
+  await check("health, load and acknowledged writes", () => demoHealth(page));
   const [leader] = await leaderIn(page, "kv");
   await page.close();
   page = await open(urlOf(leader));
   page.expectsFailures = true;
   await row(page, "kv", ([node, role]) => node === leader && role === "leader");
   await page.keyboard.press("k");
-  await shows(page, ".notice", `kill ${leader}`);
+  await shows(page, "#faults .outcome", `kill ${leader}`);
+  await shows(page, `button[data-node="${leader}"]`, "killed · ");
   await check("a kill is seen", () => row(page, "kv", ([node, role]) => node === leader && role === "dead"));
   const [winner] = await leaderIn(page, "kv", leader);
   await shows(page, ".gone", "Switched to");
@@ -155,7 +159,7 @@ async function live() {
   await row(page, "kv", ([node, role]) => node === leader && role === "follower");
   const [cut] = await leaderIn(page, "kv");
   await page.keyboard.press("c");
-  await shows(page, ".notice", `cut ${cut}`);
+  await shows(page, "#faults .outcome", `cut ${cut}`);
   await row(page, "Members", ([node, state]) => node === cut && state === "voter");
   await check("a cut is seen", () => row(page, "kv", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
   await leaderIn(page, "kv", cut);
@@ -181,6 +185,7 @@ async function furtherFaults(page, { cut, winner, directory, urlOf }) {
     await row(page, "kv", ([node, role]) => node === cut && role === "follower");
   });
   await check("the buttons of the other faults", () => otherFaults(page));
+  await check("one link is partitioned and healed", () => realLinkFault(page));
   const [, , term] = await leaderIn(page, "kv");
   await page.close();
 
@@ -241,6 +246,7 @@ async function large() {
 
 try {
   for (const [what, story] of stories) await check(what, story);
+  for (const [what, story] of healthStories) await check(what, story);
   await live();
   if (isLong) {
     await check("the trace of a bug hunt", hunt);

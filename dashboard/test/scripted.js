@@ -43,7 +43,11 @@ function* batch(cluster, isFirst) {
     const commands = node.commands + Math.floor((now % 1e7) / 100);
     const cache = { keys: 7, usedBytes: 1, maxBytes: 2, hits: 0, misses: 0, evicted: 0, clients: 1, commands };
     yield { ...common, kind: "figures", ageMs: 0, cache, ...node.figures };
+    const latest = Math.floor(answered / 1000);
+    const seconds = Array.from({ length: isFirst ? 150 : 1 }, (_, i) => latest - i).reverse();
+    if (node.load) yield { node: name, load: seconds.map((second) => ({ second, systems: node.load(second) })) };
   }
+  if (cluster.local) yield { local: cluster.local };
   yield { now, contacts };
 }
 
@@ -55,7 +59,7 @@ function feed(cluster, response) {
     if (announced === names.join()) return;
     announced = names.join();
     const nodes = Object.fromEntries(names.map((name) => [name, `/${name}`]));
-    send([{ kind: "hello", node: "n1", nodes, members: cluster.hasMembers, now: Date.now() }]);
+    send([{ kind: "hello", node: "n1", nodes, members: cluster.hasMembers, chaos: cluster.chaos, now: Date.now() }]);
   };
   hello();
   let isFirst = true;

@@ -1,7 +1,12 @@
 import type { Line } from "../trace/lines";
+import type { LoggedFault } from "./faults";
+import type { Samples } from "./load";
 
 /** A node that sends nothing for this long is considered unresponsive. */
 const SILENCE_TIMEOUT_MS = 2_000;
+
+/** A node starts a JVM to inject a fault, which can take long on a busy machine. */
+const FAULT_TIMEOUT_MS = 60_000;
 
 export interface Hello {
   kind: "hello";
@@ -29,6 +34,23 @@ export interface Checkpoint {
   contacts: Record<string, Contact>;
 }
 
+/** The results of one of the demo's clients. The last three fields describe its latest check for lost writes. */
+export interface DemoResults {
+  acknowledged: number;
+  failed: number;
+  checked?: number;
+  lost?: number;
+  checkedAtMs?: number;
+}
+
+/** The reports that the CLI keeps about a local cluster. */
+export interface LocalReports {
+  kind?: undefined;
+  local: { faults?: LoggedFault[]; demo?: { atMs: number; systems: Record<string, DemoResults> } };
+}
+
+export type FeedEvent = Hello | Statistics | Checkpoint | Samples | LocalReports | Line;
+
 /** A reply of the cache. */
 export type Reply = string | number | Reply[];
 
@@ -42,6 +64,11 @@ export interface Statistics {
   ageMs?: number;
   cache?: Record<string, number>;
   ringNodesAlive?: number;
+  ring?: { nodes: number; vnodes: number; unavailable: number; degraded: number };
+  /** The faults injected into the node's outgoing links, for example `n2=cut,n3=slow`. */
+  links?: string;
+  /** The remaining duration of those faults, by peer. */
+  linkFaultsMs?: Record<string, number>;
   cacheTrouble?: string;
   hot?: Reply[][];
   big?: Reply[][];
@@ -52,7 +79,7 @@ export interface Statistics {
 }
 
 export interface Listener {
-  received(line: Hello | Statistics | Checkpoint | Line): void;
+  received(line: FeedEvent): void;
   lost(node: string, health: "unreachable" | "silent"): void;
   needsPassword(): void;
 }
@@ -77,7 +104,7 @@ export class Connection {
   async follow(listener: Listener) {
     for (let turn = 0; ; turn++) {
       let node: string | undefined;
-      const onLine = (line: Hello | Statistics | Checkpoint | Line) => {
+      const onLine = (line: FeedEvent) => {
         if (line.kind === "hello") [this.hello, node] = [line, line.node];
         listener.received(line);
       };
@@ -132,7 +159,8 @@ export class Connection {
   /** Sends a request to the named node, or by default to the serving node. */
   async post(path: string, body: Record<string, string>, node = ""): Promise<string> {
     const url = `${this.hello?.nodes[node] ?? this.base}/api/${path}`;
-    return (await this.call<{ said: string }>(url, { method: "POST", body: JSON.stringify(body) })).said;
+    const request = { method: "POST", body: JSON.stringify(body) };
+    return (await this.call<{ said: string }>(url, request, path === "fault" ? FAULT_TIMEOUT_MS : undefined)).said;
   }
 
   private async call<T>(url: string, request: RequestInit, timeoutMs = 15_000): Promise<T> {

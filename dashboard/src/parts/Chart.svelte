@@ -1,34 +1,46 @@
-<!-- Plots the last two minutes of a metric. Sampling starts when the view is opened. -->
+<script lang="ts" module>
+  const LENGTH_SECONDS = 120;
+
+  /** The samples of one metric. Sampling starts when its chart is first shown, and continues in other views. */
+  class Sampled {
+    samples = $state.raw<[second: number, value: number | undefined][]>([]);
+    read: () => number | null = () => null;
+
+    constructor() {
+      setInterval(() => {
+        this.samples = [...this.samples.slice(-LENGTH_SECONDS), [Date.now() / 1000, this.read() ?? undefined]];
+      }, 1000);
+    }
+  }
+
+  const metrics: Record<string, Sampled> = {};
+</script>
+
+<!-- Plots the last two minutes of a metric. `value` must not depend on the state of a component. -->
 <script lang="ts">
-  import uPlot from "uplot";
+  import Plot from "./Plot.svelte";
+  import TimeAxis from "./TimeAxis.svelte";
 
   const { name, value }: { name: string; value: () => number | null } = $props();
 
-  let latest = $state<number | null>(null);
+  // svelte-ignore state_referenced_locally
+  const metric = (metrics[name] ??= new Sampled());
+  metric.read = () => value();
 
-  function draw(target: HTMLElement) {
-    const axis = { stroke: "#7b8794", grid: { stroke: "#7b879433" }, ticks: { show: false } };
-    const options: uPlot.Options = {
-      width: target.clientWidth,
-      height: 130,
-      legend: { show: false },
-      cursor: { show: false },
-      scales: { y: { range: (_, __, max) => [0, 1.1 * max || 1] } },
-      axes: [{ ...axis, size: 24, space: 90, values: "{HH}:{mm}:{ss}" }, axis],
-      series: [{}, { stroke: "#2f86cf", fill: "#2f86cf22", width: 2, points: { show: false } }],
-    };
-    const [times, values]: [number[], (number | null)[]] = [[], []];
-    const plot = new uPlot(options, [times, values], target);
-    const timer = setInterval(() => {
-      latest = value();
-      times.push(Date.now() / 1000);
-      values.push(latest);
-      [times, values].forEach((series) => series.splice(0, series.length - 120));
-      plot.setData([times, values]);
-    }, 1000);
-    return () => (clearInterval(timer), plot.destroy());
-  }
+  const end = $derived(metric.samples.at(-1)?.[0] ?? Date.now() / 1000);
+  const points = $derived(
+    metric.samples
+      .filter(([second]) => end - second <= LENGTH_SECONDS)
+      .map(([second, sample]): [number, number | undefined] => [1 - (end - second) / LENGTH_SECONDS, sample]),
+  );
 </script>
 
-<h3>{name}: {latest?.toFixed(0) ?? "unknown"}</h3>
-<div aria-hidden="true" {@attach draw}></div>
+<h3>{name}: {metric.samples.at(-1)?.[1]?.toFixed(0) ?? "unknown"}</h3>
+<div>
+  <Plot series={[{ points, color: "var(--faint)", isFilled: true }]} height={72} unit="" />
+  <TimeAxis {end} length={LENGTH_SECONDS} />
+</div>
+
+<style>
+  div { margin: 12px 0 0 36px; }
+</style>

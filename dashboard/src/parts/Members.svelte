@@ -2,7 +2,7 @@
 <script lang="ts">
   import { page, polled } from "../page.svelte";
   import Status from "./Status.svelte";
-  import Table from "./Table.svelte";
+  import Table, { type Cell } from "./Table.svelte";
 
   interface Member {
     name: string;
@@ -19,16 +19,17 @@
     () => page.sourceFor(page.group),
   );
   // The response is empty until the node has asked its peers for the first time.
-  const rows = $derived(
-    members.value?.length
-      ? members.value.map((each) => [each.name, each.state, each.address, each.reachable ? "yes" : "no", each.waitsFor])
-      : undefined,
-  );
+  const rows = $derived(members.value?.length ? members.value.map(row) : undefined);
+
+  function row({ name, state, address, reachable, waitsFor }: Member): Cell[] {
+    const badge: Cell = { text: state, tone: state === "voter" ? "neutral" : "warn" };
+    return [{ text: name, isNode: true }, badge, address, reachable ? "yes" : { text: "no", tone: "alarm" }, waitsFor];
+  }
 </script>
 
 <section class="wide">
   <h2>Members <span class="faint">Change them with <code>trimaran member</code>.</span></h2>
-  {#if !page.isLive}<p class="warning">This table shows the current members, not those at the selected moment.</p>{/if}
+  {#if !page.isLive}<p class="callout warn">This table shows the current members, not those at the selected moment.</p>{/if}
   <Status of={members} />
   <Table name="Members" head={["name", "state", "peer address", "reachable", "waits for"]} {rows} />
 </section>

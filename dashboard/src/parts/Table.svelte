@@ -26,6 +26,8 @@
 
   const { name, head, rows, empty = "none" }: Props = $props();
   const action = new Action();
+  /** A narrow screen hides the columns that have no content. */
+  const isBlank = $derived(head.map((_, i) => Boolean(rows?.length) && rows!.every((row) => (row[i] ?? "") === "")));
   let visibleWidth = $state(0);
   let fullWidth = $state(0);
 </script>
@@ -36,14 +38,14 @@
   <table aria-label={name} bind:clientWidth={fullWidth}>
     <thead>
       <tr>
-        {#each head as word, i (i)}<th scope="col">{word}</th>{/each}
+        {#each head as word, i (i)}<th scope="col" class:blank={isBlank[i]}>{word}</th>{/each}
       </tr>
     </thead>
     <tbody>
       {#each rows ?? [] as row, i (i)}
         <tr>
           {#each row as cell, j (j)}
-            <td>
+            <td class:blank={isBlank[j]}>
               {#if typeof cell !== "object"}
                 {cell}
               {:else if cell.act}
@@ -68,4 +70,8 @@
 
 <style>
   .empty { padding: 14px 0; white-space: normal; }
+
+  @media (max-width: 600px) {
+    .blank { display: none; }
+  }
 </style>

@@ -2,11 +2,14 @@
   import { ago } from "../api/freshness";
   import { count, page, polled } from "../page.svelte";
   import Form from "../parts/Form.svelte";
+  import Help from "../parts/Help.svelte";
+  import Load from "../parts/Load.svelte";
   import Members from "../parts/Members.svelte";
-  import Scene from "../parts/Scene.svelte";
   import Status from "../parts/Status.svelte";
-  import Table from "../parts/Table.svelte";
+  import Table, { type Cell, type Tone } from "../parts/Table.svelte";
+  import Topology from "../parts/Topology.svelte";
   import Travel from "../parts/Travel.svelte";
+  import Verdict from "../parts/Verdict.svelte";
   import { leadership } from "../trace/present";
   import type { Moment, NodeMoment } from "../trace/timeline";
 
@@ -16,7 +19,7 @@
     ring: "Cache ring table",
     subjects: "Encryption keys of data subjects",
   };
-  const FAULTS = ["kill", "pause", "resume", "restart", "cut", "oneway", "slow", "lossy", "heal"];
+  const TONES: Record<string, Tone> = { leader: "ok", follower: "neutral", dead: "alarm" };
 
   const groups = $derived(Object.keys(TITLES).filter((group) => page.groups.includes(group)));
   const keys = polled<{ keys: Record<string, string>[]; count: number }>(
@@ -31,43 +34,47 @@
     return `${count(all)} with this prefix${shown < all ? `; the first ${shown} are shown` : ""}`;
   });
 
-  function row({ name, health, links, state, ageMs }: NodeMoment, moment: Moment) {
+  function row({ name, health, links, state, ageMs }: NodeMoment, moment: Moment): Cell[] {
     const faults = [...links].map(([peer, fault]) => `${fault} to ${peer}`).join(", ");
     const isAlive = health === "alive";
     const lag = isAlive && state && moment.leader ? Math.max(0, moment.leader.commit - state.applied) : undefined;
     const age = ageMs === undefined ? "" : ago(ageMs);
-    return [name, isAlive ? state?.role : health, state?.term, count(state?.commit), count(lag), faults, age];
+    const role = isAlive ? state?.role : health;
+    const badge = role && { text: role, tone: TONES[role] ?? "warn" };
+    return [{ text: name, isNode: true }, badge, state?.term, count(state?.commit), count(lag), faults, age];
   }
 </script>
 
-<Travel />
-{#each groups as group}
-  {@const moment = page.moment(group)}
-  <section>
-    <h2><a href={page.link({ group, n: "" }, "raft")}>{TITLES[group]}</a></h2>
-    <p class="leadership">{leadership(moment)} <span class="faint">Each term has its own color.</span></p>
-    <Scene {moment} name="The nodes of {group}" />
-    <Table
-      name={group}
-      head={["node", "role", "term", "committed", "lag", "link faults", "as of"]}
-      rows={moment.nodes.map((node) => row(node, moment))}
-    />
-  </section>
-{/each}
-{#if page.hello?.members}<Members />{/if}
-{#if page.hello?.chaos}
+<Verdict />
+<Load />
+<Topology />
+{#if groups.length}
   <section class="wide">
-    <h2>Faults <span class="faint">The same faults as <code>trimaran fault</code>. Each one heals after 30 s.</span></h2>
-    {#each Object.keys(page.hello.nodes) as node}
-      <p role="group" aria-label="Faults of {node}">
-        <strong>{node}</strong>
-        {#each FAULTS as fault}
-          <button aria-label="{fault} {node}" onclick={() => page.fault(fault, node)}>{fault}</button>
-        {/each}
-      </p>
-    {/each}
+    <div class="heading">
+      <h2>Raft groups</h2>
+      <Help topic="raft" />
+    </div>
+    {#if !page.isLive}
+      <p class="callout warn">These tables show the selected moment. The cards above show the present.</p>
+    {/if}
+    <div class="groups">
+      {#each groups as group (group)}
+        {@const moment = page.moment(group)}
+        <div>
+          <h3><a href={page.link({ group, n: "" }, "raft")}>{TITLES[group]}</a></h3>
+          <p class="leadership faint">{leadership(moment)}</p>
+          <Table
+            name={group}
+            head={["node", "role", "term", "committed", "lag", "link faults", "as of"]}
+            rows={moment.nodes.map((node) => row(node, moment))}
+          />
+        </div>
+      {/each}
+    </div>
   </section>
+  <Travel />
 {/if}
+{#if page.hello?.members}<Members />{/if}
 {#if page.groups.includes("kv")}
   <section class="wide">
     <h2>Keys <span class="faint">{keyCount}</span></h2>
@@ -82,3 +89,8 @@
     />
   </section>
 {/if}
+
+<style>
+  .groups { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 480px), 1fr)); gap: 16px 40px; }
+  h3, .leadership { margin: 0; }
+</style>

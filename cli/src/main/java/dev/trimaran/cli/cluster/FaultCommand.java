@@ -10,6 +10,7 @@ import dev.trimaran.cli.output.OutputOptions;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +134,7 @@ public final class FaultCommand implements Callable<Integer> {
     if (node.isEmpty() && fault != Fault.heal) {
       throw usage("the fault " + fault + " requires a node", "trimaran fault " + fault + " leader");
     }
-    boolean hasDuration = !Set.of(Fault.resume, Fault.restart, Fault.heal).contains(fault);
+    boolean hasDuration = hasDuration();
     allowOptionOnlyIf(hasDuration, "--for");
     allowOptionOnlyIf(isNetworkFault() || fault == Fault.heal, "--to");
     allowOptionOnlyIf(fault == Fault.slow, "--delay");
@@ -159,6 +160,10 @@ public final class FaultCommand implements Callable<Integer> {
             Map.of("fault", fault.name(), "nodes", names, "seconds", hasDuration ? seconds : 0),
             line);
     return ExitCode.OK.number();
+  }
+
+  private boolean hasDuration() {
+    return !Set.of(Fault.resume, Fault.restart, Fault.heal).contains(fault);
   }
 
   private boolean isNetworkFault() {
@@ -205,7 +210,12 @@ public final class FaultCommand implements Callable<Integer> {
         }
         output.on(console).error(down);
       } else if (hasFault || fault != Fault.resume) {
+        long atMs = Instant.now().toEpochMilli();
         applyFault(victim, others, processes, new NetworkFaults(cluster));
+        new FaultLog(cluster.path())
+            .add(
+                new FaultLog.Entry(
+                    atMs, fault.name(), victim.name(), peerName, hasDuration() ? seconds : 0));
         names.add(victim.name());
       }
     }

@@ -7,7 +7,9 @@ import dev.trimaran.cli.transport.Service;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +106,13 @@ public final class LocalCluster {
           .ifPresent(term -> leaders.put(term, member.name()));
     }
     return Optional.ofNullable(leaders.lastEntry()).map(Map.Entry::getValue);
+  }
+
+  /** Replaces a file that the dashboard reads, so that it never sees a partly written file. */
+  public static void writeReport(Path file, String json) throws IOException {
+    Path partial = file.resolveSibling(file.getFileName() + ".tmp");
+    Files.writeString(partial, json);
+    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Kills all processes of a cluster and deletes its directory. */

@@ -70,11 +70,11 @@ final class DemoCache implements RecordedLoad.Target {
     BitSet found = new BitSet();
     for (int first = 0; first < end; first += BATCH_SIZE) {
       String[] keys =
-          IntStream.range(first, first + BATCH_SIZE)
+          IntStream.range(first, Math.min(end, first + BATCH_SIZE))
               .mapToObj(i -> "demo:" + i)
               .toArray(String[]::new);
       List<?> values = (List<?>) send(Protocol.Command.MGET, keys);
-      for (int i = 0; i < BATCH_SIZE; i++) {
+      for (int i = 0; i < keys.length; i++) {
         byte[] wanted = Integer.toString(first + i).getBytes(UTF_8);
         found.set(first + i, Arrays.equals(wanted, (byte[]) values.get(i)));
       }

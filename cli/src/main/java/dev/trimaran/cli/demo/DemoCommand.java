@@ -11,6 +11,7 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.JsonReader;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
+import dev.trimaran.cli.stream.AcknowledgingConsumer;
 import dev.trimaran.cli.transport.ClientConfigs;
 import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Service;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Option;
     description = {
       "Runs an interactive demo on a temporary three-node cluster.",
       "The demo starts the key-value store, the cache, the event store and the dashboard, and"
-          + " generates a light load. Press k to kill the leader, p to pause it, c to cut it off"
+          + " generates a light load. Press k to kill the leader, p to pause it, c to partition it"
           + " from the other nodes, h to heal all faults, or o to open the dashboard. Press q or"
           + " Ctrl-C to stop the demo and delete its data."
     },
@@ -57,6 +58,8 @@ public final class DemoCommand implements Callable<Integer> {
   private static final String KEY_HELP =
       "k kill · p pause · c cut the leader · h heal · o open · q quit";
   private static final String FAULT_SECONDS = "15";
+  private static final String SHIPMENTS = "$et-OrderShipped";
+  private static final String GROUP = "mail";
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration STORE_PAUSE = Duration.ofMillis(100);
   private static final Duration CACHE_PAUSE = Duration.ofMillis(20);
@@ -243,17 +246,28 @@ public final class DemoCommand implements Callable<Integer> {
 
   private List<RecordedLoad> startLoads(EventLog log) {
     var keys = KvClientConfig.of(LocalCluster.endpoints(cluster)).withTimeout(TIMEOUT);
-    List<RecordedLoad> loads =
-        List.of(
-            new RecordedLoad(
-                new DemoKeys(new EtcdClient(keys, credentials(Service.KV))), STORE_PAUSE),
-            new RecordedLoad(
-                new DemoCache(LocalCluster.cacheEndpoints(cluster), credentials(Service.CACHE)),
-                CACHE_PAUSE),
-            new RecordedLoad(new DemoOrders(log), STORE_PAUSE));
-    loads.forEach(load -> startInBackground(load::run));
-    startInBackground(this::createGroup);
-    return loads;
+    var store = new DemoKeys(new EtcdClient(keys, credentials(Service.KV)));
+    var cache = new DemoCache(LocalCluster.cacheEndpoints(cluster), credentials(Service.CACHE));
+    Map<String, RecordedLoad> loads =
+        Map.of(
+            "kv", new RecordedLoad(store, STORE_PAUSE),
+            "cache", new RecordedLoad(cache, CACHE_PAUSE),
+            "events", new RecordedLoad(new DemoOrders(log), STORE_PAUSE));
+    for (RecordedLoad load : loads.values()) {
+      startInBackground(load::run);
+      startInBackground(load::runChecks);
+    }
+    startInBackground(new DemoReport(cluster, loads)::run);
+    startInBackground(this::consumeShipments);
+    return List.copyOf(loads.values());
+  }
+
+  private void consumeShipments() {
+    createGroup();
+    if (!isStopping) {
+      List<String> endpoints = LocalCluster.eventsEndpoints(cluster);
+      new AcknowledgingConsumer(endpoints, credentials(Service.EVENTS), SHIPMENTS, GROUP).run();
+    }
   }
 
   /**
@@ -265,8 +279,7 @@ public final class DemoCommand implements Callable<Integer> {
     int exit = ExitCode.FAILED.number();
     while (!isStopping && exit != 0 && exit != ExitCode.NOT_FOUND.number()) {
       exit =
-          runSubcommand(
-              silent, "sub", "create", "$et-OrderShipped", "mail", "--from=start", "--timeout=60");
+          runSubcommand(silent, "sub", "create", SHIPMENTS, GROUP, "--from=start", "--timeout=60");
       LockSupport.parkNanos(TIMEOUT.toNanos());
     }
   }

@@ -26,11 +26,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Collects metrics and new trace lines (records of Raft activity) from all nodes, and streams them
  * to every connected browser. Nodes are polled only while a browser is connected. The collector
- * retains the trace lines, so they remain available after a node crashes.
+ * retains the trace lines and the load history, so they remain available after a node crashes.
  */
 final class Collector {
 
@@ -43,17 +44,31 @@ final class Collector {
   /** Reads the local node's {@code /api/node} without a request, which could need a certificate. */
   @FunctionalInterface
   interface LocalNode {
-    void write(OutputStream out, String incarnation, long offset) throws IOException;
+    void write(OutputStream out, Cursor cursor) throws IOException;
   }
+
+  /**
+   * The data that a collector has already received from a node.
+   *
+   * @param offset the position in the trace of the given incarnation
+   * @param second the time of the latest sample of the node's {@link LoadHistory}
+   */
+  record Cursor(String incarnation, long offset, long second) {}
 
   private final DashboardDialer dialer;
   private final LocalNode local;
+  private final @Nullable LocalReports reports;
   private final FlightRecorder lines = new FlightRecorder(RETAINED_TRACE_BYTES);
   private final DashboardNodes nodes;
   private final Map<String, Source> byName = new LinkedHashMap<>();
   private final AtomicInteger connectedBrowsers = new AtomicInteger();
 
-  Collector(DashboardDialer dialer, DashboardNodes nodes, LocalNode local) {
+  Collector(
+      DashboardDialer dialer,
+      DashboardNodes nodes,
+      LocalNode local,
+      @Nullable LocalReports reports) {
+    this.reports = reports;
     this.dialer = dialer;
     this.local = local;
     this.nodes = nodes;
@@ -88,6 +103,8 @@ final class Collector {
     try {
       List<Source> sources = List.of();
       long offset = 0;
+      Map<String, Long> sentSeconds = new HashMap<>();
+      String sentReports = "";
       for (int turn = 0; ; turn++) {
         List<Source> current = sources();
         if (!current.equals(sources)) {
@@ -102,6 +119,8 @@ final class Collector {
         offset = writeEvents(out, lines, offset);
         if (turn % BATCHES_PER_METRICS_UPDATE == 0) {
           metrics.forEach(line -> writeEvent(out, line));
+          sources.forEach(source -> writeLoad(out, source, sentSeconds));
+          sentReports = writeReports(out, sentReports);
         }
         writeEvent(out, checkpoint);
         out.flush();
@@ -112,6 +131,25 @@ final class Collector {
     } finally {
       connectedBrowsers.decrementAndGet();
     }
+  }
+
+  /** Sends the samples of a node's load that this browser has not received yet. */
+  private static void writeLoad(OutputStream out, Source source, Map<String, Long> sentSeconds) {
+    List<LoadHistory.Sample> samples = source.load.after(sentSeconds.getOrDefault(source.name, 0L));
+    if (!samples.isEmpty()) {
+      sentSeconds.put(source.name, samples.getLast().second());
+      writeEvent(
+          out, Request.JSON.writeValueAsString(Map.of("node", source.name, "load", samples)));
+    }
+  }
+
+  /** Sends the CLI's reports if they differ from {@code previous}, and returns them. */
+  private String writeReports(OutputStream out, String previous) {
+    String current = reports == null ? "" : reports.event();
+    if (!current.equals(previous)) {
+      writeEvent(out, current);
+    }
+    return current;
   }
 
   private static String hello(
@@ -174,11 +212,13 @@ final class Collector {
     private final String name;
     private final HostPort address;
     private final ReentrantLock polling = new ReentrantLock();
+    private final LoadHistory load = new LoadHistory();
     private volatile String metrics = "{}";
     private volatile Contact contact = new Contact("unknown", null, null);
     private volatile boolean isRetired;
     private String incarnation = "";
     private long offset;
+    private long second;
     private long lastResponseMicros;
     private String condition = "";
 
@@ -225,7 +265,8 @@ final class Collector {
       String failure;
       try {
         HttpResponse<String> response =
-            dialer.get(address, "/api/node?run=" + incarnation + "&after=" + offset);
+            dialer.get(
+                address, "/api/node?run=" + incarnation + "&after=" + offset + "&since=" + second);
         if (response.statusCode() == 200) {
           processResponse(response.body().lines().toList());
           contact = new Contact("alive", asked, asked);
@@ -244,7 +285,7 @@ final class Collector {
     private String readLocalNode() {
       var out = new ByteArrayOutputStream();
       try {
-        local.write(out, incarnation, offset);
+        local.write(out, new Cursor(incarnation, offset, second));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -273,10 +314,15 @@ final class Collector {
     /** Processes a response, which consists of trace lines followed by one line of metrics. */
     private void processResponse(List<String> response) {
       response.subList(0, response.size() - 1).forEach(lines);
-      JsonNode last = Request.JSON.readTree(response.getLast());
+      ObjectNode last = Request.JSON.readTree(response.getLast()).asObject();
+      for (JsonNode each : last.path("load")) {
+        LoadHistory.Sample sample = Request.JSON.treeToValue(each, LoadHistory.Sample.class);
+        load.add(sample);
+        second = sample.second();
+      }
       incarnation = last.path("run").asString();
       offset = last.path("next").asLong();
-      metrics = response.getLast();
+      metrics = last.without("load").toString();
       lastResponseMicros = last.path("t").asLong();
       recordHealth("alive", last.path("links").asString());
     }

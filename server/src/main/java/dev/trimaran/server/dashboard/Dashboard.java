@@ -40,6 +40,7 @@ public final class Dashboard implements AutoCloseable {
   private final InjectedFaults faults = new InjectedFaults();
   private @Nullable TraceFile file;
   private @Nullable WebServer server;
+  private @Nullable LoadSampler sampler;
 
   /** Creates the flight recorder. Nothing is served until {@link #serve} is called. */
   public Dashboard(ServerConfig config) {
@@ -70,7 +71,8 @@ public final class Dashboard implements AutoCloseable {
       ServerTls certificates = ServerTls.of(config);
       var tls = new PortTls(certificates.dashboard());
       var dialer = new DashboardDialer(given.password(), tls, certificates.dashboardDialer());
-      Map<String, Route> routes = routes(given, nodes, systems, dialer);
+      sampler = new LoadSampler(systems);
+      Map<String, Route> routes = routes(given, nodes, systems, dialer, sampler.history());
       StartupProbes.release(given.listen());
       server = new WebServer(given, tls, nodes, routes);
     }
@@ -80,7 +82,8 @@ public final class Dashboard implements AutoCloseable {
       ServerConfig.Dashboard dashboardConfig,
       DashboardNodes nodes,
       Systems systems,
-      DashboardDialer dialer) {
+      DashboardDialer dialer,
+      LoadHistory load) {
     Map<String, Route> routes = new HashMap<>();
     boolean hasPassword = dashboardConfig.password().isPresent();
     addKeys(routes, systems.store(), hasPassword);
@@ -89,14 +92,19 @@ public final class Dashboard implements AutoCloseable {
             systems,
             addCache(routes, systems.cache(), hasPassword),
             addEvents(routes, systems.events(), hasPassword));
-    var collector =
-        new Collector(dialer, nodes, (out, run, after) -> writeNode(out, run, after, report));
+    Collector.LocalNode local = (out, cursor) -> writeNode(out, cursor, report, load);
+    LocalReports reports = config.inspection().chaosCluster().map(LocalReports::new).orElse(null);
+    var collector = new Collector(dialer, nodes, local, reports);
     routes.put("GET /api/members", _ -> nodes.members());
     routes.put(
         "GET /api/node",
         request -> {
-          long after = request.number("after", 0);
-          writeNode(request.stream("application/x-ndjson"), request.text("run"), after, report);
+          var cursor =
+              new Collector.Cursor(
+                  request.text("run"),
+                  request.number("after", 0),
+                  request.number("since", Long.MAX_VALUE));
+          local.write(request.stream("application/x-ndjson"), cursor);
           return null;
         });
     routes.put(
@@ -207,21 +215,19 @@ public final class Dashboard implements AutoCloseable {
         config.runsRaftGroup());
   }
 
-  /**
-   * Writes the trace lines that the caller has not seen yet, followed by one line of metrics.
-   *
-   * @param offset the position in the trace of the incarnation {@code run} up to which the caller
-   *     has read
-   */
-  private void writeNode(OutputStream out, String run, long offset, NodeReport report)
+  /** Writes the trace lines that the caller has not seen yet, followed by one line of metrics. */
+  private void writeNode(
+      OutputStream out, Collector.Cursor cursor, NodeReport report, LoadHistory load)
       throws IOException {
-    long after = run.equals(incarnation) ? offset : 0;
+    long after = cursor.incarnation().equals(incarnation) ? cursor.offset() : 0;
     long next = recorder == null ? 0 : recorder.writeTo(out, after);
     StringJoiner links = new StringJoiner(",");
     faults.activeFaults().forEach((peer, faultName) -> links.add(peer + "=" + faultName));
     Map<String, Object> metrics = new HashMap<>(report.metrics());
     metrics.putAll(Map.of("kind", "figures", "node", config.member().name(), "run", incarnation));
     metrics.putAll(Map.of("next", next, "links", links.toString(), "t", Instruments.micros()));
+    metrics.putAll(
+        Map.of("linkFaultsMs", faults.remainingMs(), "load", load.after(cursor.second())));
     out.write(Request.JSON.writeValueAsBytes(metrics));
   }
 
@@ -229,6 +235,9 @@ public final class Dashboard implements AutoCloseable {
   public void close() {
     if (server != null) {
       server.close();
+    }
+    if (sampler != null) {
+      sampler.close();
     }
     if (file != null) {
       file.close();

@@ -2,6 +2,7 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.port.LinkFault;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -20,21 +21,19 @@ record FaultRoute(Path cluster) implements Route {
   private static final Set<String> FAULTS =
       Set.of("kill", "pause", "resume", "restart", "cut", "oneway", "slow", "lossy", "heal");
   private static final Pattern NODE = Pattern.compile("(n\\d{1,2})?");
+  private static final Pattern SECONDS = Pattern.compile("\\d{0,4}");
 
   @Override
   public Object handle(Request request)
       throws IOException, InterruptedException, RejectedRequestException {
-    String fault = request.text("fault");
-    String node = request.text("node");
-    if (!FAULTS.contains(fault) || !NODE.matcher(node).matches()) {
-      throw new RejectedRequestException(
-          400, "expected a fault that 'trimaran fault' supports, and a node name such as n1");
-    }
     List<String> commandLine = new ArrayList<>();
+    commandLine.add(System.getProperty("trimaran.launcher", "trimaran"));
     commandLine.addAll(
-        List.of(System.getProperty("trimaran.launcher", "trimaran"), "fault", fault));
-    commandLine.addAll(node.isEmpty() ? List.of() : List.of(node));
-    commandLine.addAll(List.of("--dir", cluster.toString()));
+        arguments(
+            request.text("fault"),
+            request.text("node"),
+            request.text("to"),
+            request.text("seconds")));
     Process command = new ProcessBuilder(commandLine).redirectErrorStream(true).start();
     String output;
     try (InputStream out = command.getInputStream()) {
@@ -44,5 +43,25 @@ record FaultRoute(Path cluster) implements Route {
       throw new RejectedRequestException(409, output);
     }
     return Map.of("said", output);
+  }
+
+  /** Returns the command's arguments. All values except {@code fault} may be empty. */
+  List<String> arguments(String fault, String node, String peer, String seconds)
+      throws RejectedRequestException {
+    if (!FAULTS.contains(fault) || !NODE.matcher(node).matches() || !NODE.matcher(peer).matches()) {
+      throw new RejectedRequestException(
+          400, "expected a fault that 'trimaran fault' supports, and a node name such as n1");
+    }
+    if (!SECONDS.matcher(seconds).matches()) {
+      throw new RejectedRequestException(
+          400,
+          "seconds is '" + seconds + "'; expected an integer from 1 to " + LinkFault.MAX_SECONDS);
+    }
+    List<String> arguments = new ArrayList<>(List.of("fault", fault));
+    arguments.addAll(node.isEmpty() ? List.of() : List.of(node));
+    arguments.addAll(peer.isEmpty() ? List.of() : List.of("--to", peer));
+    arguments.addAll(seconds.isEmpty() ? List.of() : List.of("--for", seconds));
+    arguments.addAll(List.of("--dir", cluster.toString()));
+    return arguments;
   }
 }

@@ -66,4 +66,15 @@ final class InjectedFaults implements LinkFaults {
     });
     return activeFaults;
   }
+
+  /** Returns the remaining duration of the active fault for each peer name, in milliseconds. */
+  Map<String, Long> remainingMs() {
+    Map<String, Long> remaining = new TreeMap<>();
+    faults.forEach((peer, fault) -> {
+      if (!peer.contains(":") && !hasExpired(fault)) {
+        remaining.put(peer, TimeUnit.NANOSECONDS.toMillis(fault.endNanos() - System.nanoTime()));
+      }
+    });
+    return remaining;
+  }
 }

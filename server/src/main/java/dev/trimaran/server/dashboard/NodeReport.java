@@ -1,5 +1,6 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventServer;
@@ -13,6 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class NodeReport {
 
   private static final long REFRESH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final Map<String, String> RING_FIELDS =
+      Map.of(
+          "nodes", "ring_nodes",
+          "vnodes", "ring_vnodes",
+          "unavailable", "ring_vnodes_unavailable",
+          "degraded", "ring_vnodes_degraded");
 
   /** The metrics that are slow to collect, and the time at which their collection started. */
   private record Sample(Map<String, Object> metrics, long nanos) {}
@@ -54,8 +62,16 @@ final class NodeReport {
     if (cache != null && cache.isRunning() && !cache.stats().equals(CacheStats.NONE)) {
       metrics.put("cache", cache.stats());
       cache.ringNodesAlive().ifPresent(alive -> metrics.put("ringNodesAlive", alive));
+      cache.ring().ifPresent(ring -> metrics.put("ring", summary(ring)));
     }
     return metrics;
+  }
+
+  /** Returns the fields of {@code INFO ring} that determine whether the cache is serving. */
+  private static Map<String, Long> summary(RingStatus ring) {
+    Map<String, Long> summary = new HashMap<>();
+    RING_FIELDS.forEach((name, field) -> summary.put(name, ring.numbers().get(field)));
+    return summary;
   }
 
   private void gather() {

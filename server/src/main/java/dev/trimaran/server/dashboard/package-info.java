@@ -9,7 +9,9 @@
  * <pre>
  *   FlightRecorder (Raft activity) --+
  *                                    +--> /api/node --> Collector --> /api/feed --> browser
- *   NodeReport (metrics) ------------+
+ *   NodeReport (metrics) ------------+                      ^
+ *   LoadSampler (requests) ----------+                      |
+ *   LocalReports (injected faults, the demo's results) -----+
  * </pre>
  *
  * <p>The dashboard has its own TCP port, which handles each request on a virtual thread. The

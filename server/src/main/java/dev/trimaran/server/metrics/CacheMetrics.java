@@ -18,6 +18,20 @@ public final class CacheMetrics {
     this.node = node;
   }
 
+  /**
+   * Returns the totals of {@code INFO commandstats}. Durations cover only a command's execution.
+   */
+  public RequestCounts requests() {
+    return node.metrics().commands().stream()
+        .map(each ->
+            new RequestCounts(
+                each.calls() + each.rejected(),
+                each.failed() + each.rejected(),
+                each.calls(),
+                each.micros()))
+        .reduce(RequestCounts.NONE, RequestCounts::plus);
+  }
+
   /** Registers all metrics. */
   public void register(PrometheusRegistry registry) {
     gauge(registry, "clients", "Clients connected.", CacheStats::clients);

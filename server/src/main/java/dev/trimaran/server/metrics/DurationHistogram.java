@@ -36,6 +36,10 @@ final class DurationHistogram {
     sumNanos.add(nanos);
   }
 
+  long sumMicros() {
+    return sumNanos.sum() / 1000;
+  }
+
   Samples.Buckets buckets() {
     long[] current = new long[counts.length()];
     Arrays.setAll(current, counts::get);

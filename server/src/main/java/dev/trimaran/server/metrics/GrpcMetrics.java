@@ -94,6 +94,13 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
           };
       Arrays.setAll(handled, _ -> new LongAdder());
     }
+
+    RequestCounts completedCalls() {
+      long errors =
+          RequestCounts.FAILURES.stream().mapToLong(code -> handled[code.value()].sum()).sum();
+      long calls = Arrays.stream(handled).mapToLong(LongAdder::sum).sum();
+      return new RequestCounts(calls, errors, calls, durations.sumMicros());
+    }
   }
 
   private final class Call extends ServerStreamTracer {
@@ -153,6 +160,17 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
       case BIDI_STREAMING -> "bidi_stream";
       case UNKNOWN -> "unknown";
     };
+  }
+
+  /** Returns the totals of the completed calls to one service, such as {@code etcdserverpb.KV}. */
+  public RequestCounts completedCalls(String service) {
+    RequestCounts sum = RequestCounts.NONE;
+    for (Map.Entry<String, Method> each : methods.entrySet()) {
+      if (service.equals(MethodDescriptor.extractFullServiceName(each.getKey()))) {
+        sum = sum.plus(each.getValue().completedCalls());
+      }
+    }
+    return sum;
   }
 
   /** Registers the metrics. */

@@ -6,8 +6,7 @@ import io.grpc.Status;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts the gRPC calls to the event store, using KurrentDB's metric names. All calls share one
- * tracer.
+ * Counts the gRPC calls to the event store, using KurrentDB's metric names, and times the appends.
  */
 final class KurrentCalls extends ServerStreamTracer.Factory {
 
@@ -16,24 +15,62 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
   private final LongAdder failed = new LongAdder();
   private final LongAdder unimplemented = new LongAdder();
 
-  private final ServerStreamTracer tracer =
-      new ServerStreamTracer() {
+  private final LongAdder appends = new LongAdder();
+  private final LongAdder failedAppends = new LongAdder();
+  private final LongAdder appendNanos = new LongAdder();
+  private final LongAdder batches = new LongAdder();
+
+  private final ServerStreamTracer tracer = new Call();
+
+  /** A {@code BatchAppend} call stays open, and sends one response for each append. */
+  private final ServerStreamTracer batchTracer =
+      new Call() {
         @Override
-        public void streamClosed(Status status) {
-          ended.increment();
-          if (!status.isOk()) {
-            failed.increment();
-          }
-          if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            unimplemented.increment();
-          }
+        public void outboundMessage(int number) {
+          batches.increment();
         }
       };
+
+  private class Call extends ServerStreamTracer {
+    @Override
+    public void streamClosed(Status status) {
+      ended.increment();
+      if (!status.isOk()) {
+        failed.increment();
+      }
+      if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+        unimplemented.increment();
+      }
+    }
+  }
+
+  private final class Append extends Call {
+    private final long startNanos = System.nanoTime();
+
+    @Override
+    public void streamClosed(Status status) {
+      super.streamClosed(status);
+      appends.increment();
+      appendNanos.add(System.nanoTime() - startNanos);
+      if (RequestCounts.FAILURES.contains(status.getCode())) {
+        failedAppends.increment();
+      }
+    }
+  }
 
   @Override
   public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
     started.increment();
-    return tracer;
+    if (fullMethodName.contains("/Append")) {
+      return new Append();
+    }
+    return fullMethodName.endsWith("/BatchAppend") ? batchTracer : tracer;
+  }
+
+  RequestCounts appends() {
+    long errors = failedAppends.sum();
+    long timed = appends.sum();
+    return new RequestCounts(timed + batches.sum(), errors, timed, appendNanos.sum() / 1000);
   }
 
   void addTo(Samples samples) {

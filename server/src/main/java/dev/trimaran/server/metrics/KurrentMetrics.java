@@ -48,6 +48,11 @@ public final class KurrentMetrics implements MultiCollector {
     return calls;
   }
 
+  /** Returns the totals of the completed appends. */
+  public RequestCounts appends() {
+    return calls.appends();
+  }
+
   List<ProjectionReports.Report> projections() {
     return reports.all();
   }

@@ -40,6 +40,7 @@ import dev.trimaran.server.http.PortTls;
 import dev.trimaran.server.metrics.EventMetrics;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.metrics.KurrentMetrics;
+import dev.trimaran.server.metrics.RequestCounts;
 import dev.trimaran.server.tls.ServerTls;
 import io.grpc.BindableService;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -351,6 +352,11 @@ public final class EventServer implements AutoCloseable {
 
   public Parts parts() {
     return new Parts(node.reader(), node.links(), node.heads(), writer, groups, reports);
+  }
+
+  /** Returns the totals of the appends that clients have sent to this node. */
+  public RequestCounts appends() {
+    return kurrent.appends();
   }
 
   /** Returns the event store's Prometheus metrics. */

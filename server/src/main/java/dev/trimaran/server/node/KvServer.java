@@ -27,6 +27,7 @@ import dev.trimaran.server.metrics.CommitMetrics;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.metrics.GrpcMetrics;
 import dev.trimaran.server.metrics.KvMetrics;
+import dev.trimaran.server.metrics.RequestCounts;
 import dev.trimaran.server.metrics.RoundTripMetrics;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -68,6 +69,7 @@ public final class KvServer implements AutoCloseable {
   private final RaftNode node;
   private final KvApi api;
   private final RoundTripMetrics roundTrips;
+  private final GrpcMetrics calls;
   private final Health health;
   private final HealthStatusManager grpcHealth = new HealthStatusManager();
   private final JsonGateway gateway;
@@ -113,7 +115,7 @@ public final class KvServer implements AutoCloseable {
     KvMetrics metrics =
         new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), version);
     List<ServerServiceDefinition> services = host.instrument(services(host.memberService()));
-    GrpcMetrics calls = new GrpcMetrics(services);
+    this.calls = new GrpcMetrics(services);
     Exposition exposition =
         new Exposition(registry -> {
           metrics.register(registry);
@@ -301,6 +303,11 @@ public final class KvServer implements AutoCloseable {
   /** Returns the JSON gateway. */
   public HttpPostHandler gateway() {
     return gateway;
+  }
+
+  /** Returns the totals of the completed reads, writes, transactions and compactions. */
+  public RequestCounts requests() {
+    return calls.completedCalls("etcdserverpb.KV");
   }
 
   /** Returns the TCP ports that clients can connect to. */

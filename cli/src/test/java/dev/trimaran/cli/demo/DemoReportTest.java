@@ -1,0 +1,52 @@
+package dev.trimaran.cli.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DemoReportTest {
+
+  /** A store that rejects write 1, and acknowledges write 2 without storing it. */
+  private static final class ForgetfulStore implements RecordedLoad.Target {
+    private final BitSet stored = new BitSet();
+
+    @Override
+    public void write(int number) {
+      if (number == 1) {
+        throw new IllegalStateException("no leader");
+      }
+      stored.set(number, number != 2);
+    }
+
+    @Override
+    public BitSet read(int end) {
+      return stored;
+    }
+  }
+
+  @Test
+  void reportsLostWritesOnlyAfterACheck(@TempDir Path directory) throws IOException {
+    var load = new RecordedLoad(new ForgetfulStore(), Duration.ZERO);
+    var report = new DemoReport(directory, Map.of("kv", load));
+    IntStream.range(0, 4).forEach(load::write);
+    report.write();
+    assertThat(read(directory)).contains("\"kv\":{\"acknowledged\":3,\"failed\":1}");
+
+    load.lost();
+    load.write(4);
+    report.write();
+    assertThat(read(directory)).contains("\"acknowledged\":4,\"checked\":3,", "\"lost\":1}");
+  }
+
+  private static String read(Path directory) throws IOException {
+    return Files.readString(directory.resolve(DemoReport.FILE)).replaceAll("\\s", "");
+  }
+}

@@ -1,0 +1,132 @@
+// Decides whether each system is serving. If the page cannot know, the verdict says so.
+import { majority } from "../trace/present";
+import type { Moment } from "../trace/timeline";
+import type { Report } from "./freshness";
+import type { Point } from "./load";
+
+export const SYSTEMS: Record<string, string> = { kv: "Key-value store", cache: "Cache", events: "Event store" };
+
+export const STATUSES = {
+  serving: { word: "Serving", tone: "ok", symbol: "✓" },
+  degraded: { word: "Degraded", tone: "warn", symbol: "!" },
+  unknown: { word: "Unknown", tone: "warn", symbol: "?" },
+  partial: { word: "Partly serving", tone: "alarm", symbol: "!" },
+  down: { word: "Not serving", tone: "alarm", symbol: "✕" },
+} as const;
+
+export type Status = keyof typeof STATUSES;
+
+export interface Verdict {
+  status: Status;
+  reason: string;
+}
+
+/** Whether a node is certainly not serving. A node that merely does not respond may still be serving. */
+type IsDown = (node: string) => boolean;
+
+/** A system is degraded if a larger share of its recent requests has failed. */
+const MAX_ERROR_RATIO = 0.05;
+
+export const list = (words: string[]) => new Intl.ListFormat("en-GB").format(words);
+
+function names(nodes: string[], singular: string, plural: string): string {
+  return `${nodes.length > 4 ? `${nodes.length} nodes` : list(nodes)} ${nodes.length === 1 ? singular : plural}`;
+}
+
+function absences(nodes: string[], isDown: IsDown): string {
+  const [down, others] = [nodes.filter(isDown), nodes.filter((node) => !isDown(node))];
+  const parts = [down.length && names(down, "is", "are") + " down", others.length && names(others, "does", "do") + " not respond"];
+  return parts.filter(Boolean).join("; ");
+}
+
+/**
+ * A Raft leader steps down within an election timeout when it loses contact with a majority, so a group that
+ * has a current leader is serving.
+ */
+export function raftVerdict(moment: Moment, isDown: IsDown): Verdict {
+  const led = majority(moment).filter(({ name, state }) => !isDown(name) && !isDown(state?.leader ?? ""));
+  const leader = moment.nodes.find(({ name }) => name === led[0]?.state?.leader);
+  const known = leader?.state?.followers.map(({ node }) => node) ?? [];
+  // A node without a state may not be a member of this group, unless it is missing and the leader is unknown.
+  const members = moment.nodes.filter(
+    ({ name, state, health }) => state || known.includes(name) || (!known.length && health !== "alive"),
+  );
+  const absent = members.filter(({ name, health }) => health !== "alive" || isDown(name)).map(({ name }) => name);
+  const uncertain = absent.filter((node) => !isDown(node));
+  const isMajority = (count: number) => 2 * count > members.length;
+  const hasSteppedDown = leader?.health === "alive" && leader.state?.role !== "leader";
+  if (leader && !hasSteppedDown && !isMajority(absent.length - uncertain.length)) {
+    const apart = members.filter((node) => !led.includes(node) && !absent.includes(node.name)).map(({ name }) => name);
+    const flaws = [absences(absent, isDown), apart.length && `${names(apart, "does", "do")} not follow it`].filter(Boolean);
+    return { status: flaws.length ? "degraded" : "serving", reason: [`${leader.name} leads`, ...flaws].join("; ") };
+  }
+  if (!members.length || isMajority(uncertain.length)) {
+    return { status: "unknown", reason: members.length ? absences(absent, isDown) : "no node has reported its state" };
+  }
+  const hasQuorum = isMajority(members.length - absent.length);
+  return { status: "down", reason: hasQuorum ? "no leader has been elected" : `no majority: ${absences(absent, isDown)}` };
+}
+
+/** Uses the view of the node that sees the most nodes alive, which is on the larger side of a partition. */
+export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string[]): Verdict {
+  const caches = reports.filter((report) => report.cache);
+  const current = caches.filter((report) => report.isFresh && !isDown(report.node));
+  const absent = caches.filter((report) => !current.includes(report)).map(({ node }) => node);
+  const missing = absences(absent, isDown);
+  if (!current.length) {
+    return { status: absent.length && absent.every(isDown) ? "down" : "unknown", reason: missing || "no node has reported" };
+  }
+  const best = current.reduce((a, b) => ((b.ringNodesAlive ?? 0) > (a.ringNodesAlive ?? 0) ? b : a));
+  if (best.ringNodesAlive === undefined) {
+    // Standalone caches do not share their keys.
+    if (!absent.length) return { status: "serving", reason: "standalone, without replicas" };
+    return { status: absent.some(isDown) ? "partial" : "degraded", reason: missing };
+  }
+  if (!best.ring?.vnodes) return { status: "unknown", reason: `${best.node} does not report the state of the ring` };
+  const { nodes, vnodes, unavailable, degraded } = best.ring;
+  const alive = best.ringNodesAlive;
+  const down = absent.filter(isDown);
+  if (2 * alive <= nodes && 2 * (nodes - current.length - down.length) > nodes) {
+    return { status: "unknown", reason: `${best.node} sees only ${alive} of ${nodes} nodes` };
+  }
+  if (unavailable) {
+    const status = unavailable < vnodes ? "partial" : "down";
+    return { status, reason: `${unavailable} of ${vnodes} virtual nodes have no primary` };
+  }
+  // The cache of a node that is starting can rejoin the ring before its dashboard responds.
+  const stopped = down.filter((node) => !starting.includes(node));
+  if (stopped.length && alive > nodes - stopped.length) {
+    return { status: "partial", reason: `${absences(stopped, isDown)}; waiting for the failover` };
+  }
+  const flaws = [
+    missing || (alive < nodes && `${alive} of ${nodes} nodes are in contact`),
+    degraded && `${degraded} virtual ${degraded === 1 ? "node lacks" : "nodes lack"} a replica`,
+  ].filter(Boolean);
+  if (flaws.length) return { status: "degraded", reason: flaws.join("; ") };
+  return { status: "serving", reason: "every virtual node has its replicas" };
+}
+
+/** A system can reject requests although it has a leader, for example when its disk is full. */
+export function withErrors(verdict: Verdict, recent: Point | undefined): Verdict {
+  const ratio = recent?.errors ? recent.errors / (recent.errors + recent.throughput) : 0;
+  if (ratio <= MAX_ERROR_RATIO || !["serving", "degraded"].includes(verdict.status)) return verdict;
+  return { status: "degraded", reason: `${verdict.reason}; ${Math.round(100 * ratio)}% of recent requests failed` };
+}
+
+/** Summarizes the verdicts in one line, which names the systems with the worst status. */
+export function headline(verdicts: [system: string, Verdict][]): { status: Status; text: string } {
+  const having = (status: Status) => verdicts.filter(([, each]) => each.status === status).map(([system]) => system);
+  const status = (["down", "partial", "unknown", "degraded", "serving"] as const).find((each) => having(each).length);
+  if (!status) return { status: "unknown", text: "It is not known whether the cluster is serving" };
+  const isAll = having(status).length === verdicts.length;
+  const systems = list(having(status).map((system) => `the ${SYSTEMS[system].toLowerCase()}`));
+  const subject = isAll ? "the cluster is" : `${systems} ${having(status).length > 1 ? "are" : "is"}`;
+  const text = {
+    down: `${subject} not serving`,
+    partial: `${systems} is serving only some of its keys`,
+    unknown: `it is not known whether ${subject} serving`,
+    degraded: `the cluster is serving, but ${isAll ? "is" : subject} degraded`,
+    serving: "the cluster is serving",
+  }[status];
+  return { status, text: text[0].toUpperCase() + text.slice(1) };
+}

@@ -1,0 +1,69 @@
+<script lang="ts" module>
+  export interface Series {
+    /** Pairs of a position from 0 to 1 and a value. The line has a gap where the value is undefined. */
+    points: [x: number, value: number | undefined][];
+    color: string;
+    isFilled?: boolean;
+    /** Whether the line is drawn only where it leaves zero. */
+    hidesZero?: boolean;
+  }
+
+  /** Rounds up to a number that reads well on an axis. */
+  function ceiling(value: number): number {
+    const unit = 10 ** Math.floor(Math.log10(value || 1));
+    return unit * ([1, 1.5, 2, 3, 5, 7.5].find((step) => step * unit >= 1.05 * value) ?? (1.05 * value > 10 * unit ? 15 : 10));
+  }
+
+  /** Formats a measurement with at most three significant digits. */
+  export function measure(value: number): string {
+    const digits = value < 10 ? 2 : 3;
+    return value.toLocaleString("en", { maximumSignificantDigits: digits, notation: value < 1e4 ? "standard" : "compact" });
+  }
+</script>
+
+<!-- Lines on a common scale that starts at zero. The parent supplies the time axis, a text alternative,
+     and a left margin for the label of the scale. -->
+<script lang="ts">
+  const { series, height, unit }: { series: Series[]; height: number; unit: string } = $props();
+
+  const highest = $derived(Math.max(-1, ...series.flatMap(({ points }) => points.map(([, value]) => value ?? -1))));
+  const max = $derived(ceiling(Math.max(0, highest)));
+
+  /** Splits a series at its gaps, and returns the coordinates of each part. */
+  function parts({ points, hidesZero }: Series): string[][] {
+    const all: string[][] = [[]];
+    points.forEach(([x, value], i) => {
+      const isHidden = hidesZero && !value && !points[i - 1]?.[1] && !points[i + 1]?.[1];
+      if (value === undefined || isHidden) all.push([]);
+      else all.at(-1)!.push(`${(1000 * x).toFixed(1)},${(100 - (100 * value) / max).toFixed(1)}`);
+    });
+    return all.filter((part) => part.length);
+  }
+
+  const base = (point: string) => `${point.split(",")[0]},100`;
+</script>
+
+<div class="plot" style:height="{height}px" aria-hidden="true">
+  <svg viewBox="0 0 1000 100" preserveAspectRatio="none">
+    {#each series as each, i (i)}
+      {@const all = parts(each)}
+      <g style:color={each.color}>
+        {#if each.isFilled}
+          <path class="area" d={all.map((part) => `M${base(part[0])} ${part.join(" ")} ${base(part.at(-1)!)}Z`).join("")} />
+        {/if}
+        <path class="line" d={all.map((part) => `M${part.join(" ")}h0`).join("")} />
+      </g>
+    {/each}
+  </svg>
+  {#if highest >= 0}<span>{measure(max)}{unit}</span>{/if}
+</div>
+
+<style>
+  .plot { position: relative; border-top: 1px dashed var(--line); border-bottom: 1px solid var(--edge); }
+  svg { height: 100%; overflow: visible; }
+  .area { fill: currentcolor; opacity: 0.14; }
+  .line { fill: none; stroke: currentcolor; stroke-width: 1.5; stroke-linecap: round; stroke-linejoin: round; }
+  .line { vector-effect: non-scaling-stroke; }
+  span { position: absolute; top: -7px; right: 100%; padding-right: 5px; color: var(--faint); }
+  span { font-size: 11px; line-height: 1.2; white-space: nowrap; }
+</style>

@@ -1,0 +1,155 @@
+// The Cluster view: the verdict, the charts, the demo's writes, fault injection and the help panel.
+import assert from "node:assert/strict";
+import { inspect, open, row, until } from "./harness.js";
+import { healthyCluster, serve } from "./scripted.js";
+
+const shows = (page, selector, pattern) =>
+  until(`${pattern} in ${selector}`, async () => pattern.test(await page.innerText(selector)));
+
+/** A cluster in which each node serves 10 requests per second to each system, in 2 ms each. */
+export function busyCluster() {
+  const cluster = { ...healthyCluster(), chaos: true, local: { faults: [] } };
+  for (const node of Object.values(cluster.nodes)) {
+    const counts = { requests: 10, errors: 0, timed: 10, micros: 20_000 };
+    node.load = () => ({ kv: counts, cache: counts, events: counts });
+    node.figures.ring = { nodes: 3, vnodes: 256, unavailable: 0, degraded: 0 };
+  }
+  return cluster;
+}
+
+async function verdicts(cluster, page) {
+  const { n1, n2, n3 } = cluster.nodes;
+  const verdict = (pattern) => shows(page, "#verdict h2", pattern);
+  await verdict(/^The cluster is serving$/);
+
+  Object.assign(n3, { health: "dead", silenceMs: 1_000 });
+  await verdict(/^The cache is serving only some of its keys$/);
+  n3.health = "starting";
+  await verdict(/^The cluster is serving, but is degraded$/);
+  for (const node of [n1, n2]) node.figures.ringNodesAlive = 2;
+  n3.health = "dead";
+  await verdict(/^The cluster is serving, but is degraded$/);
+  await shows(page, "#system-kv", /n1 leads; n3 is down/);
+
+  Object.assign(n1.state, { role: "pre-candidate", leader: "" });
+  Object.assign(n2, { health: "dead", silenceMs: 1_000 });
+  n1.figures.ringNodesAlive = 1;
+  n1.figures.ring.unavailable = 256;
+  await verdict(/^The cluster is not serving$/);
+  await shows(page, "#system-events", /no majority: n2 and n3 are down/);
+
+  // Nodes that merely do not respond may have elected a leader.
+  for (const node of [n2, n3]) node.health = "silent";
+  await verdict(/^It is not known whether the cluster is serving$/);
+  await shows(page, "#verdict", /minority's view/);
+
+  Object.assign(cluster.nodes, busyCluster().nodes);
+  await verdict(/^The cluster is serving$/);
+  cluster.feedDelayMs = 60_000;
+  await verdict(/^It is not known whether the cluster is serving$/);
+  await shows(page, "#system-kv", /unknown/);
+}
+
+async function charts(cluster, page) {
+  const { n1, n2, n3 } = cluster.nodes;
+  await shows(page, "#system-kv", /requests\/s\s+30\s+errors\/s\s+0\s+ms latency\s+2\b/);
+  cluster.local.faults.push({ atMs: Date.now() - 40_000, fault: "pause", node: "n1", to: "", seconds: 10 });
+  await shows(page, "#load .labels", /n1 paused/);
+
+  for (const node of [n1, n2, n3]) Object.assign(node.state, { role: node === n2 ? "leader" : "follower", term: 3, leader: "n2" });
+  await page.click('a[aria-label="Key-value store: n2 was elected for term 3"]');
+  await until("the Raft view", () => /#\/raft\?.*t=\d+/.test(page.url()));
+
+  for (const node of [n1, n2, n3]) node.load = () => ({ kv: { requests: 10, errors: 5, timed: 0, micros: 0 } });
+  await page.goto(page.url().split("#")[0]);
+  await shows(page, "#system-kv", /Degraded[^]*50% of recent requests failed/);
+  const drawn = await page.$eval("#load path.line", (path) => path.getBBox().width);
+  assert.ok(drawn > 990, `a new page draws only ${drawn / 10}% of the history`);
+  await page.hover("#load .plots", { position: { x: 40, y: 60 } });
+  await shows(page, "#load h2", /at \d\d:\d\d:\d\d/);
+  await page.click("text=10 min");
+  await until("a longer axis", () => page.$eval("#load path.line", (path) => path.getBBox().width < 300));
+}
+
+async function lostWrites(cluster, page) {
+  const kv = { acknowledged: 1_200, failed: 3 };
+  cluster.local.demo = { atMs: Date.now() - 20_000, systems: { kv } };
+  await shows(page, "#writes", /1,200\s+as of 2\d s ago\s+Lost\s+unknown/);
+  Object.assign(kv, { checked: 1_100, lost: 2, checkedAtMs: Date.now() });
+  await shows(page, "#writes", /Lost\s+2\s+Key-value store: 2\s+1,100 read back/);
+}
+
+async function faults(cluster, page) {
+  const { n1, n2 } = cluster.nodes;
+  const sent = async (action) => (await Promise.all([page.waitForRequest(/api\/fault/), action()]))[0];
+
+  // The node never answers, and the fault is shown nevertheless.
+  await page.press('button[data-node="n1"]', "Enter");
+  await inspect(page, "fault-menu");
+  let request = await sent(() => page.keyboard.press("Enter"));
+  assert.deepEqual(request.postDataJSON(), { fault: "kill", node: "n1", to: "", seconds: "30" });
+  assert.match(request.url(), /\/n2\/api/, "a node must not be asked to kill itself");
+  await shows(page, 'button[data-node="n1"]', /killing/);
+  assert.equal(await page.evaluate(() => document.activeElement.dataset.node), "n1");
+  cluster.local.faults.push({ atMs: Date.now(), fault: "kill", node: "n1", to: "", seconds: 30 });
+  await shows(page, 'button[data-node="n1"]', /killed · 2\d s/);
+  cluster.local.faults.push({ atMs: Date.now(), fault: "resume", node: "n1", to: "", seconds: 0 });
+
+  n1.answers.fault = { error: "n2 is not running" };
+  await page.click('button[data-link="n2 n3"]');
+  await page.selectOption('select[aria-label="Duration"]', "120");
+  request = await sent(() => page.click("button:text-is('Partition')"));
+  assert.deepEqual(request.postDataJSON(), { fault: "cut", node: "n2", to: "n3", seconds: "120" });
+  await shows(page, "#faults .outcome", /Error: n2 is not running/);
+
+  Object.assign(n2.figures, { links: "n3=cut", linkFaultsMs: { n3: 90_000 } });
+  await shows(page, 'button[data-link="n2 n3"]', /n2→n3 cut · 1:[23]\d/);
+  request = await sent(() => page.click('button[aria-label="Heal n2–n3"]'));
+  assert.deepEqual(request.postDataJSON(), { fault: "heal", node: "n2", to: "n3", seconds: "" });
+
+  await page.setViewportSize({ width: 390, height: 800 });
+  await until("the page fits a phone", () => page.evaluate(() => document.documentElement.scrollWidth <= 390));
+}
+
+async function help(cluster, page) {
+  await page.press("#faults a[aria-haspopup]", "Enter");
+  await shows(page, "dialog", /Pause freezes a node[^]*docs\/faults\.md/);
+  await page.keyboard.press("Escape");
+  await until("the panel is closed", () => !page.url().includes("help="));
+}
+
+export const healthStories = Object.entries({
+  "the verdict follows the cluster, and admits what it cannot know": verdicts,
+  "the charts have a history, faults and elections": charts,
+  "lost writes, the help panel, and faults of nodes and links": async (cluster, page) => {
+    for (const story of [lostWrites, help, faults]) await story(cluster, page);
+  },
+}).map(([name, story]) => [
+  name,
+  async () => {
+    const cluster = busyCluster();
+    const page = await open(await serve(cluster));
+    page.expectsFailures = true;
+    await story(cluster, page);
+    await page.close();
+  },
+]);
+
+/** The real demo reports load on each system, and has read its writes back. */
+export async function demoHealth(page) {
+  await shows(page, "#verdict h2", /^The cluster is serving/);
+  for (const system of ["kv", "cache", "events"]) await shows(page, `#system-${system}`, /\w+\/s\s+[1-9][^]*errors\/s/);
+  await shows(page, "#writes", /Acknowledged writes\s+[1-9][^]*Lost\s+0\s+[1-9][\d,]* read back/);
+}
+
+export async function realLinkFault(page) {
+  const links = (node, wanted) => row(page, "kv", (cells) => cells[0] === node && cells[5] === wanted);
+  await page.click('button[data-link="n2 n3"]');
+  await page.click('button[data-fault="cut"]');
+  await shows(page, 'button[data-link="n2 n3"]', /^cut · \d+ s$/);
+  await links("n2", "cut to n3");
+  await links("n1", "");
+  await page.click('button[aria-label="Heal n2–n3"]');
+  await links("n2", "");
+  await links("n3", "");
+}

@@ -1,0 +1,69 @@
+package dev.trimaran.server.dashboard;
+
+import dev.trimaran.server.metrics.RequestCounts;
+import dev.trimaran.server.node.Instruments;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Records this node's {@link LoadHistory}. The sampler also runs while no browser is connected, so
+ * that the charts of a newly opened dashboard are not empty.
+ */
+final class LoadSampler implements AutoCloseable {
+
+  private static final long MICROS_PER_SECOND = TimeUnit.SECONDS.toMicros(1);
+
+  private final LoadHistory history = new LoadHistory();
+  private final Dashboard.Systems systems;
+  private final Thread thread;
+
+  LoadSampler(Dashboard.Systems systems) {
+    this.systems = systems;
+    this.thread = Thread.ofVirtual().name("dashboard-load").start(this::run);
+  }
+
+  LoadHistory history() {
+    return history;
+  }
+
+  private void run() {
+    Map<String, RequestCounts> previous = Map.of();
+    try {
+      while (true) {
+        long second = Instruments.micros() / MICROS_PER_SECOND;
+        Map<String, RequestCounts> totals = totals();
+        Map<String, RequestCounts> increases = new HashMap<>(totals);
+        previous.forEach(
+            (name, earlier) -> increases.computeIfPresent(name, (_, now) -> now.since(earlier)));
+        history.add(new LoadHistory.Sample(second, increases));
+        previous = totals;
+        // Wake up in the middle of the next second, so that jitter cannot repeat a second.
+        long wakeMicros = (second + 1) * MICROS_PER_SECOND + MICROS_PER_SECOND / 2;
+        TimeUnit.MICROSECONDS.sleep(
+            Math.clamp(wakeMicros - Instruments.micros(), 1, 2 * MICROS_PER_SECOND));
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Map<String, RequestCounts> totals() {
+    Map<String, RequestCounts> totals = new HashMap<>();
+    if (systems.store() != null) {
+      totals.put("kv", systems.store().requests());
+    }
+    if (systems.cache() != null && systems.cache().isRunning()) {
+      totals.put("cache", systems.cache().metrics().requests());
+    }
+    if (systems.events() != null) {
+      totals.put("events", systems.events().appends());
+    }
+    return totals;
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}
