@@ -68,6 +68,7 @@ public final class KvServer implements AutoCloseable {
 
   private final RaftNode node;
   private final KvApi api;
+  private final KvReader reader;
   private final RoundTripMetrics roundTrips;
   private final GrpcMetrics calls;
   private final Health health;
@@ -93,7 +94,8 @@ public final class KvServer implements AutoCloseable {
                 quotaBytes, KvLimits.DEFAULT.maxLeases(), KvLimits.DEFAULT.compactedPerBatch()));
     var commits = new CommitMetrics(machine, host.world().clock());
     this.node = host.groups().start(nodeConfig(config, host, limits), commits);
-    snapshotWhenAuthIsEnabled(machine.reader());
+    this.reader = machine.reader();
+    snapshotWhenAuthIsEnabled(reader);
     this.roundTrips = new RoundTripMetrics(node, host.world().clock());
     String version = config.client().etcdVersion().orElse(ETCD_VERSION);
     this.api =
@@ -298,6 +300,11 @@ public final class KvServer implements AutoCloseable {
 
   public String clusterId() {
     return Long.toHexString(topology.clusterId());
+  }
+
+  /** Returns read access to this node's state machine, which checks no permissions by default. */
+  public KvReader reader() {
+    return reader;
   }
 
   /** Returns the JSON gateway. */
