@@ -37,6 +37,9 @@ final class FinaleCommand extends ProjectSubcommand {
     project.set("finale", passed ? 1 : 0);
     project.save();
     print("%nNext: %s", passed ? next(project, 4) : command("check", project) + " --week 4");
+    if (passed) {
+      print("Optional: %s learn list shows exercises that extend your Raft.", launcherName());
+    }
     return passed ? 0 : 1;
   }
 }

@@ -10,6 +10,9 @@ import dev.trimaran.learn.project.Compilation;
 import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.week.Course;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,6 +115,26 @@ class ProjectTest {
       assertThat(jar.stream().map(ZipEntry::getName))
           .allMatch(name -> name.endsWith(".class") || name.equals("META-INF/LICENSE"))
           .noneMatch(name -> name.matches(".*/(solutions/|My[A-Z]|Variant|Mutant).*"));
+    }
+  }
+
+  /** Maven runs the grader from this JAR file alone. */
+  @Test
+  void theProjectsJarHasEveryClassThatTheGraderUses() throws IOException {
+    try (var jar = new ZipFile(handout.resolve("lib/trimaran-learn.jar").toFile())) {
+      for (ZipEntry entry : jar.stream().toList()) {
+        if (!entry.getName().matches("dev/trimaran/learn/(?!finale/)\\w+/.*\\.class")) {
+          continue;
+        }
+        byte[] bytes = jar.getInputStream(entry).readAllBytes();
+        for (PoolEntry constant : ClassFile.of().parse(bytes).constantPool()) {
+          if (constant instanceof ClassEntry type && type.asInternalName().startsWith("dev/")) {
+            assertThat(jar.getEntry(type.asInternalName() + ".class"))
+                .as("%s, which %s uses", type.asInternalName(), entry)
+                .isNotNull();
+          }
+        }
+      }
     }
   }
 

@@ -2,8 +2,10 @@ package dev.trimaran.learn.project;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.linearizability.Checker;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.node.ConsensusFactory;
+import dev.trimaran.simulation.Shrinker;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -26,7 +28,13 @@ final class Libraries {
   /** One class from each library, used to locate that library on the class path. */
   private static final List<Class<?>> LIBRARY_CLASSES =
       List.of(
-          Libraries.class, NodeId.class, Consensus.class, ConsensusFactory.class, Decider.class);
+          Libraries.class,
+          NodeId.class,
+          Consensus.class,
+          ConsensusFactory.class,
+          Decider.class,
+          Shrinker.class,
+          Checker.class);
 
   private Libraries() {}
 

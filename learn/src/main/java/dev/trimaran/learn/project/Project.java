@@ -92,6 +92,11 @@ public final class Project {
     for (Week week : weeks) {
       add(source(week.exercise()), week.exercise() + ".java.txt");
       skeletons.append(template(week.exercise() + ".java.txt"));
+      if (Course.isOptional(week.number())) {
+        // The optional exercises run on top of the learner's Raft.
+        add(source("MyRaft"), "MyRaft.java.txt");
+        skeletons.append(template("MyRaft.java.txt"));
+      }
       if (week.number() == 4) {
         add(source("Finale"), "Finale.java.txt");
       }
