@@ -6,6 +6,7 @@
   import Help from "./parts/Help.svelte";
   import HelpPanel from "./parts/HelpPanel.svelte";
   import Message from "./parts/Message.svelte";
+  import ReplayOffer from "./parts/ReplayOffer.svelte";
   import Cache from "./views/Cache.svelte";
   import Cluster from "./views/Cluster.svelte";
   import Events from "./views/Events.svelte";
@@ -106,6 +107,7 @@
   {:else}
     <Cluster />
   {/if}
+  <ReplayOffer />
 </main>
 <HelpPanel />
 

@@ -61,8 +61,13 @@ export const TOPICS: Topic[] = [
     paragraphs: [
       "The nodes of a Raft group elect a leader for a numbered term. The leader appends each write to its log and " +
         "sends it to the followers. The write is committed when a majority has stored it.",
+      "Each follower has an election timer, which every message from the leader restarts. If the timer runs out, the " +
+        "follower first asks whether a majority would vote for it (a pre-vote), and then starts a new term as a " +
+        "candidate. The ring around a node shows its timer, but only if the node has recorded it.",
+      "The guided scenes explain three failures step by step, and change nothing in your cluster. A replay explains a " +
+        "real failover in the same way. Save writes the trace and this viewer into one HTML file that works offline.",
     ],
-    manual: { "The course": "learn/README.md" },
+    manual: { "Replays": "dashboard.md#replays", "The course": "learn/README.md" },
   },
 
   {
@@ -71,6 +76,8 @@ export const TOPICS: Topic[] = [
     paragraphs: [
       "The cache divides its keys among virtual nodes, which are its shards. Each virtual node has a primary, which " +
         "serves its keys, and replicas on other nodes. If the primary fails, an in-sync replica replaces it.",
+      "The nodes probe each other by gossip. A node that does not respond is first suspect, and then dead. The plan " +
+        "says where each virtual node belongs, and a virtual node is moving until it is there.",
     ],
     manual: { "The dashboard": "dashboard.md" },
   },
@@ -97,6 +104,7 @@ export const SHORTCUTS: [keys: string[], effect: string][] = [
   [["1", "2", "3", "4", "5"], "Switch to a view"],
   [["←", "→"], "Step back or forward in time"],
   [["[", "]"], "Go to the previous or next election"],
+  [["space", "esc"], "Play or pause a replay, or close it"],
   [["l"], "Return to the present"],
   [["k", "p", "c"], "Kill, pause or isolate the leader, if faults are enabled"],
   [["h"], "Heal all faults"],

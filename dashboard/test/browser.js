@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { closeAll, inspect, offences, open, row, rows, trimaran, type, until } from "./harness.js";
 import { demoHealth, healthStories, realLinkFault } from "./health.js";
 import { largeCluster } from "./large.js";
+import { replays } from "./replay.js";
 import { stories } from "./truthful.js";
 
 const isLong = process.argv.includes("--long");
@@ -247,6 +248,7 @@ async function large() {
 try {
   for (const [what, story] of stories) await check(what, story);
   for (const [what, story] of healthStories) await check(what, story);
+  for (const [what, replay] of replays) await check(what, replay);
   await live();
   if (isLong) {
     await check("the trace of a bug hunt", hunt);

@@ -52,7 +52,9 @@ export async function open(url, colorScheme = "light") {
     if (message.type() === "error" && !isRequest) offences.push(message.text());
   });
   page.on("request", (request) => {
-    if (new URL(request.url()).hostname !== "127.0.0.1") offences.push(`a request to ${request.url()}`);
+    // A saved file may load nothing but itself.
+    const isAllowed = url.startsWith("file:") ? request.url() === url : new URL(request.url()).hostname === "127.0.0.1";
+    if (!isAllowed) offences.push(`a request to ${request.url()}`);
   });
   await page.goto(url);
   return page;

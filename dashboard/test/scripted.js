@@ -53,6 +53,8 @@ function* batch(cluster, isFirst) {
 
 function feed(cluster, response) {
   const send = (lines) => response.write([...lines].map((line) => `data: ${JSON.stringify(line)}\n\n`).join(""));
+  // The viewer of `trimaran trace open` sends the lines of a file, and nothing else.
+  if (cluster.file) return send([{ kind: "hello", file: true, nodes: {} }, ...cluster.file]), response.end();
   let announced = "";
   const hello = () => {
     const names = Object.keys(cluster.nodes);

@@ -1,4 +1,5 @@
 import type { Line } from "../trace/lines";
+import { savedTrace } from "../trace/saved";
 import type { LoggedFault } from "./faults";
 import type { Samples } from "./load";
 
@@ -102,6 +103,7 @@ export class Connection {
   }
 
   async follow(listener: Listener) {
+    if (savedTrace) return savedTrace.forEach((line) => listener.received(line));
     for (let turn = 0; ; turn++) {
       let node: string | undefined;
       const onLine = (line: FeedEvent) => {

@@ -1,53 +1,127 @@
-<!-- The ring of a cache cluster, as one node reports it. -->
+<!-- The ring of a cache cluster as one node reports it, and the replay of its recent changes. -->
 <script lang="ts" module>
-  import { fields, type Reply } from "../api/connection";
+  import type { Reply } from "../api/connection";
   import type { Answer } from "../page.svelte";
+  import { ringState, type Episode, type RingState, type VNode } from "../trace/ring";
+
+  function warningFor({ nodes, observer }: RingState): string {
+    const voters = nodes.filter((node) => node.isVoter);
+    const alive = voters.filter((node) => node.health === "alive").length;
+    if (2 * alive > voters.length) return "";
+    return `This is a minority's view: ${observer} sees only ${alive} of ${voters.length} voters.`;
+  }
 
   /** Returns a warning if the node that reported the ring cannot reach a majority, or else the empty string. */
   export function minorityWarning(shown: Answer<Reply>): string {
-    const nodes = ((fields(shown.value ?? []).nodes ?? []) as Reply[]).map(fields);
-    const voters = nodes.filter((node) => node.voter !== 0);
-    const alive = voters.filter((node) => node.health === "alive").length;
-    if (2 * alive > voters.length) return "";
-    return `This is a minority's view: ${shown.node} sees only ${alive} of ${voters.length} voters.`;
+    return warningFor(ringState(shown.value ?? [], shown.node, 0));
   }
 </script>
 
 <script lang="ts">
-  import Ring, { type VNode } from "./Ring.svelte";
+  import { untrack } from "svelte";
+  import { page } from "../page.svelte";
+  import { ringHistory } from "../trace/ringHistory.svelte";
+  import Help from "./Help.svelte";
+  import Legend from "./Legend.svelte";
+  import Player, { closeReplay, selectedStep, startReplay } from "./Player.svelte";
+  import Ring from "./Ring.svelte";
   import Status from "./Status.svelte";
-  import Table from "./Table.svelte";
+  import Steps from "./Steps.svelte";
+  import Table, { type Cell, type Tone } from "./Table.svelte";
 
   /** `shown` is the response of the route `ring`, and `marked` is the virtual node to point at. */
   const { shown, marked }: { shown: Answer<Reply>; marked?: number } = $props();
 
-  const ring = $derived(fields(shown.value ?? []));
-  const nodes = $derived(((ring.nodes ?? []) as Reply[]).map(fields));
-  const listed = (field: string) => (ring[field] ?? []) as Reply[];
-  const vnodes = $derived.by(() => {
-    const [moving, unavailable] = [new Set(listed("moving")), new Set(listed("unavailable"))];
-    return listed("vnodes")
-      .map(fields)
-      .map((row, i) => {
-        const state = { isMoving: moving.has(i), isUnavailable: unavailable.has(i) };
-        return { primary: row.primary, inSync: row["in-sync"], ...state } as VNode;
-      });
+  const TONES: Record<string, Tone> = { alive: "ok", suspect: "warn", dead: "alarm" };
+
+  $effect(() => {
+    const { value, node } = shown;
+    if (value) untrack(() => ringHistory.add(value, node));
   });
-  const howMany = (field: string) => listed(field).length;
+
+  const episode = $derived(ringHistory.episodes.find(({ id }) => `${id}` === page.param("ring")));
+  const step = $derived(selectedStep(episode?.steps.length ?? 0));
+  const replayed = $derived(episode?.steps[step]);
+  const ring = $derived(replayed?.ring ?? ringState(shown.value ?? [], shown.node, 0));
+  const isKnown = $derived(replayed !== undefined || shown.value !== undefined);
+  const latest = $derived(ringHistory.episodes.at(-1));
+
+  const howMany = (wanted: (vnode: VNode) => boolean) => ring.vnodes.filter(wanted).length;
+  const timeOfDay = (atMs: number) => new Date(atMs).toTimeString().slice(0, 8);
+  const startOf = ({ steps }: Episode) => steps[1].ring.at;
+  const rows: Cell[][] = $derived(
+    ring.nodes.map(({ name, health, primaryOf, replicaOf, planned }) => [
+      { text: name, isNode: true },
+      { text: health, tone: TONES[health] },
+      primaryOf,
+      replicaOf,
+      planned,
+    ]),
+  );
 </script>
 
-<section>
-  <h2>Ring <span class="faint">Each node has a color. Primaries are outside and replicas inside. Hollow segments are unavailable, and marked ones are moving.</span></h2>
-  <Status of={shown} warning={minorityWarning(shown)} />
-  <p id="ring">
-    {#if shown.value}
-      {vnodes.length} virtual {vnodes.length === 1 ? "node" : "nodes"}: {howMany("moving")} moving, {howMany("unavailable")} unavailable, {howMany("degraded")} under-replicated
-    {/if}
-  </p>
-  <Ring {vnodes} names={nodes.map((node) => `${node.name}`)} {marked} />
-  <Table
-    name="Ring"
-    head={["node", "health", "primary of", "in-sync replica of", "planned"]}
-    rows={shown.value ? nodes.map((node) => ["name", "health", "primary-of", "in-sets-of", "planned"].map((f) => `${node[f]}`)) : undefined}
+{#if episode && replayed}
+  <Player
+    title="The ring's changes from {timeOfDay(startOf(episode))}"
+    {step}
+    count={episode.steps.length}
+    text={replayed.text}
+    position="Step {step + 1} of {episode.steps.length}"
+    close={closeReplay}
   />
+{/if}
+<section class="wide">
+  <div class="heading">
+    <h2>Ring</h2>
+    <Help topic="cache" />
+  </div>
+  <div class="halves">
+    <div>
+      {#key replayed && step}<Ring {ring} {marked} changed={replayed?.changed} flows={replayed?.flows} />{/key}
+      <Legend
+        items={[
+          { text: "outer circle: the primary's color", color: "var(--faint)", shape: "box" },
+          { text: "inner circle: a replica's color", color: "var(--faint)", shape: "line" },
+          { text: "moving", color: "var(--warn)", shape: "line" },
+          { text: "unavailable", color: "var(--alarm)", shape: "box" },
+        ]}
+      />
+    </div>
+    <div>
+      {#if replayed}
+        <p><span class="faint">As seen by {ring.observer} at {timeOfDay(ring.at)}.</span> <strong class="warning">{warningFor(ring)}</strong></p>
+      {:else}
+        <Status of={shown} warning={warningFor(ring)} />
+      {/if}
+      <p id="ring">
+        {#if isKnown}
+          {ring.vnodes.length} virtual {ring.vnodes.length === 1 ? "node" : "nodes"}: {howMany((v) => v.isMoving)} moving, {howMany((v) => v.isUnavailable)} unavailable, {howMany((v) => v.isDegraded)} under-replicated
+        {/if}
+      </p>
+      <Table name="Ring" head={["node", "health", "primary of", "in-sync replica of", "planned"]} rows={isKnown ? rows : undefined} />
+      {#if episode}
+        <h3>Steps</h3>
+        <Steps steps={episode.steps} {step} time={(i) => timeOfDay(episode.steps[i].ring.at)} />
+      {:else}
+        <h3>Recent changes</h3>
+        {#if page.param("ring")}<p class="callout warn">This page has not recorded the changes that the link names.</p>{/if}
+        <p id="ring-change" class:faint={!latest}>
+          {latest?.steps.at(-1)?.text ?? "While this page is open, it records suspicions, failovers and data movement for a replay."}
+        </p>
+        <div class="row">
+          {#each ringHistory.episodes.toReversed() as each (each.id)}
+            <button onclick={() => startReplay("cache", { ring: `${each.id}` })}>
+              Replay {each.steps.length} steps <time>{timeOfDay(startOf(each))}</time>
+            </button>
+          {/each}
+        </div>
+      {/if}
+    </div>
+  </div>
 </section>
+
+<style>
+  .halves { display: flex; flex-wrap: wrap; gap: 8px 32px; }
+  .halves > div { flex: 3 1 320px; min-width: 0; }
+  .halves > :first-child { flex-grow: 1; }
+</style>

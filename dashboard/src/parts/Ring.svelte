@@ -1,45 +1,99 @@
-<!-- Draws the virtual nodes, with primaries on the outer circle and replicas on the inner circle. -->
-<script lang="ts" module>
-  export interface VNode {
-    primary: string;
-    inSync: string[];
-    isMoving: boolean;
-    isUnavailable: boolean;
-  }
-</script>
-
+<!-- Draws the virtual nodes, with primaries on the outer circle and replicas on the inner circle, around the nodes. -->
 <script lang="ts">
-  const { vnodes, names, marked }: { vnodes: VNode[]; names: string[]; marked?: number } = $props();
+  import { page } from "../page.svelte";
+  import { between } from "../trace/drawing";
+  import type { RingState, VNode } from "../trace/ring";
+
+  interface Props {
+    ring: RingState;
+    /** The virtual node to point at. */
+    marked?: number;
+    /** The virtual nodes to emphasize; all others are dimmed. */
+    changed?: number[];
+    flows?: [from: string, to: string][];
+  }
+
+  const { ring, marked, changed = [], flows = [] }: Props = $props();
+  const { vnodes, nodes } = $derived(ring);
 
   /** The part of a virtual node that is drawn; a gap separates it from the next one, if there is one. */
   const filled = $derived(vnodes.length > 1 ? 0.9 : 1);
+  const emphasized = $derived(new Set(changed));
+  const radius = $derived(nodes.length <= 4 ? 24 : 20);
+  const places = $derived(
+    new Map(
+      (nodes.length <= 6 ? nodes : []).map(({ name }, i) => {
+        const angle = (2 * Math.PI * i) / nodes.length;
+        return [name, { x: 62 * Math.sin(angle), y: -62 * Math.cos(angle) }];
+      }),
+    ),
+  );
 
-  function point(place: number, radius: number): string {
+  function point(place: number, distance: number): string {
     const angle = (2 * Math.PI * place) / vnodes.length;
-    return `${(radius * Math.sin(angle)).toFixed(2)} ${(-radius * Math.cos(angle)).toFixed(2)}`;
+    return `${(distance * Math.sin(angle)).toFixed(2)} ${(-distance * Math.cos(angle)).toFixed(2)}`;
   }
 
   /** Builds one path for the selected virtual nodes. Each takes two SVG arcs, because one arc cannot close a circle. */
-  function arcs(radius: number, wanted: (vnode: VNode) => boolean): string {
-    const to = (place: number) => `A${radius} ${radius} 0 0 1 ${point(place, radius)}`;
-    return vnodes.map((v, i) => (wanted(v) ? `M${point(i, radius)}${to(i + 0.5)}${to(i + filled)}` : "")).join("");
+  function arcs(distance: number, wanted: (vnode: VNode, index: number) => boolean): string {
+    const to = (place: number) => `A${distance} ${distance} 0 0 1 ${point(place, distance)}`;
+    return vnodes.map((v, i) => (wanted(v, i) ? `M${point(i, distance)}${to(i + 0.5)}${to(i + filled)}` : "")).join("");
   }
 </script>
 
 <svg class="ring" viewBox="-170 -170 340 340" role="img" aria-label="The ring">
-  {#each names as name, i}
-    <g class="hue{i % 6}">
+  {#each nodes as { name } (name)}
+    <g class={page.hue(name)}>
       <path class="primary" d={arcs(132, (vnode) => vnode.primary === name)} />
-      <path class="copy" d={arcs(104, (vnode) => vnode.primary !== name && vnode.inSync.includes(name))} />
-      {#if names.length <= 6}
-        <circle cx="-24" cy={20 * i - 10 * names.length + 6} r="6" />
-        <text x="-12" y={20 * i - 10 * names.length + 11}>{name}</text>
-      {/if}
+      <path class="replica" d={arcs(104, (vnode) => vnode.primary !== name && vnode.inSync.includes(name))} />
     </g>
   {/each}
   <path class="moving" d={arcs(157, (vnode) => vnode.isMoving)} />
   <path class="unavailable" d={arcs(132, (vnode) => vnode.isUnavailable)} />
+  {#if changed.length}<path class="dimmed" d={arcs(130, (_, i) => !emphasized.has(i))} />{/if}
   {#if marked !== undefined}
-    <path class="marked" d="M{point(marked + 0.45, 80)}L{point(marked + 0.45, 168)}" />
+    <path class="marked" d="M{point(marked + 0.45, 92)}L{point(marked + 0.45, 168)}" />
   {/if}
+  {#each flows.filter((flow) => flow.every((name) => places.has(name))) as [from, to] (`${from} ${to}`)}
+    {@const [start, end] = [0, 1].map((part) => between(places.get(from)!, places.get(to)!, radius + 4, part))}
+    <g class="flow">
+      <line x1={start.x} y1={start.y} x2={end.x} y2={end.y} />
+      <polygon points="2,0 -7,4.5 -7,-4.5" transform="translate({end.x} {end.y}) rotate({end.degrees})" />
+    </g>
+  {/each}
+  {#each nodes.filter(({ name }) => places.has(name)) as { name, health } (name)}
+    {@const { x, y } = places.get(name)!}
+    <g class={["member", page.hue(name)]} data-health={health} transform="translate({x} {y})">
+      <circle r={radius} />
+      <text y="-1" class="name">{name}</text>
+      <text y="11">{health}</text>
+    </g>
+  {/each}
 </svg>
+
+<style>
+  svg { display: block; width: 100%; max-height: 380px; margin: auto; }
+  path { fill: none; stroke: var(--hue); }
+  .primary { stroke-width: 34; }
+  .replica { stroke-width: 14; opacity: 0.7; }
+  .moving { stroke: var(--warn); stroke-width: 6; }
+  .unavailable { stroke: var(--alarm); stroke-width: 12; }
+  .dimmed { stroke: var(--card); stroke-width: 68; opacity: 0.72; }
+  .marked { stroke: var(--link); stroke-width: 3; }
+  .flow { fill: var(--warn); }
+  .flow line { stroke: var(--warn); stroke-width: 2.5; stroke-dasharray: 5 4; }
+  text { fill: var(--on-hue); font-size: 9px; text-anchor: middle; }
+  .name { font-size: 13px; font-weight: 700; }
+  circle { fill: var(--hue); }
+  [data-health="suspect"] { --tone: var(--warn); --tone-soft: var(--warn-soft); }
+  [data-health="dead"] { --tone: var(--alarm); --tone-soft: var(--alarm-soft); }
+  .member:not([data-health="alive"]) circle { fill: var(--tone-soft); stroke: var(--tone); stroke-width: 2; stroke-dasharray: 4 3; }
+  .member:not([data-health="alive"]) text { fill: var(--tone); }
+
+  @media (prefers-reduced-motion: no-preference) {
+    .flow line { animation: flow 0.6s linear 8; }
+    .dimmed { animation: dim 0.8s; }
+  }
+  @keyframes flow { to { stroke-dashoffset: -9; } }
+  @keyframes dim { from { opacity: 0; } }
+</style>

@@ -7,15 +7,11 @@
   const line = $derived(page.timeline().lines[page.index]);
 </script>
 
-<section class="wide travel" aria-label="Time">
-  <button onclick={() => page.stepElection(-1)}><kbd>[</kbd> previous election</button>
-  <button onclick={() => page.step(-1)}><kbd>←</kbd> back</button>
-  <button onclick={() => page.step(1)}><kbd>→</kbd> forward</button>
-  <button onclick={() => page.stepElection(1)}><kbd>]</kbd> next election</button>
-  <button onclick={() => page.seek()} aria-pressed={page.isLive && page.isCurrent}>
-    <kbd>l</kbd>
-    {page.hello?.file ? "end" : "live"}
-  </button>
+<section class="wide travel row" aria-label="Time">
+  <button onclick={() => page.stepElection(-1)}><kbd>[</kbd> Previous election</button>
+  <button onclick={() => page.step(-1)}><kbd>←</kbd> Back</button>
+  <button onclick={() => page.step(1)}>Forward <kbd>→</kbd></button>
+  <button onclick={() => page.stepElection(1)}>Next election <kbd>]</kbd></button>
   <input
     type="range"
     aria-label="Moment"
@@ -23,15 +19,24 @@
     value={page.index}
     oninput={(event) => last >= 0 && page.seek(event.currentTarget.valueAsNumber)}
   />
+  <button onclick={() => page.seek()} aria-pressed={page.isLive && page.isCurrent}>
+    {page.hello?.file ? "End" : "Live"}
+    <kbd>l</kbd>
+  </button>
   <p id="moment" aria-live={page.isLive ? "off" : "polite"}>
     {#if !line}
       The trace does not cover this moment.
     {:else if page.isLive && !page.isCurrent}
       <time>{clock(line.t)}</time> This is the last state received. It is not current.
     {:else if page.isLive}
-      <time>{clock(line.t)}</time> Press the left arrow key to step back in time.
+      <time>{clock(line.t)}</time> Step back to see what happened, one message at a time.
     {:else}
       <time>{clock(line.t)}</time> <strong>{describe(line)}</strong>
     {/if}
   </p>
 </section>
+
+<style>
+  input { flex: 1 1 100px; padding: 0; }
+  p { flex-basis: 100%; margin: 0; overflow-wrap: anywhere; }
+</style>

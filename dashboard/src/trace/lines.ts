@@ -19,6 +19,10 @@ export interface State extends Common {
   last: number;
   commit: number;
   applied: number;
+  /** Absent in the traces of release 0.2.0. */
+  voters?: string[];
+  /** The old voters, during a change of members. */
+  outgoing?: string[];
   terms: { index: number; term: number }[];
   followers: { node: string; match: number; next: number; state: string }[];
 }
@@ -30,6 +34,7 @@ export interface Message extends Common {
   type: string;
   term: number;
   index?: number;
+  logTerm?: number;
   entries?: number;
   pre?: boolean;
   ok?: boolean;
@@ -42,7 +47,61 @@ export interface Health extends Common {
   links: string;
 }
 
-export type Line = State | Message | Health;
+export interface Timer extends Common {
+  kind: "timer";
+  group: string;
+  type: string;
+  /** Microseconds until the election timer expires. */
+  left: number;
+  timeout: number;
+}
+
+export interface Client extends Common {
+  kind: "client";
+  group: string;
+  type: string;
+  id: number;
+  index?: number;
+}
+
+export interface Note extends Common {
+  kind: "note";
+  group: string;
+  type: string;
+  text: string;
+  line?: number;
+  key?: string;
+  command?: string;
+}
+
+export type Line = State | Message | Health | Timer | Client | Note;
+
+/** A later release may write other kinds of lines, which this page skips. */
+export const KINDS = ["state", "send", "receive", "health", "timer", "client", "note"];
+
+export function isMessage(line: Line): line is Message {
+  return line.kind === "send" || line.kind === "receive";
+}
+
+/** Returns the faults of a node's outgoing links, by the name of the peer. */
+export function linkFaults(health?: Health): Map<string, string> {
+  const links = (health?.links ?? "").split(",").filter(Boolean);
+  return new Map(links.map((link) => link.split("=") as [string, string]));
+}
+
+/** The term of a log entry, or undefined if the log lacks the entry or the trace does not record its term. */
+export function termAt(state: State, index: number): number | undefined {
+  return index > state.last ? undefined : state.terms.findLast((run) => run.index <= index)?.term;
+}
+
+/** The first index at which two logs have entries of different terms. */
+export function conflict(one: State, other: State): number | undefined {
+  const starts = [...one.terms, ...other.terms].map((run) => run.index).sort((a, b) => a - b);
+  return starts.find((index) => {
+    const [a, b] = [termAt(one, index), termAt(other, index)];
+    return a !== undefined && b !== undefined && a !== b;
+  });
+}
 
 export function content(message: Message): string {
   const vote = message.pre ? "pre-vote" : "vote";
@@ -72,7 +131,19 @@ export function describe(line: Line): string {
       return `${line.node} receives from ${line.peer}: ${content(line)} (term ${line.term})`;
     case "health":
       return `${line.node} is ${line.health}${line.links && `, with link faults ${line.links}`}`;
+    case "timer":
+      return `${line.node}'s election timer expires in ${millis(line.left)}`;
+    case "client":
+      if (line.type === "read-served") return `${line.node} serves read ${line.id} at index ${line.index}`;
+      if (line.type === "refused") return `${line.node} rejects request ${line.id}`;
+      return `${line.node} receives ${line.type} ${line.id} from a client`;
+    case "note":
+      return line.line === undefined ? line.text : `Line ${line.line}: ${line.text}`;
   }
+}
+
+export function millis(micros: number): string {
+  return `${Math.round(micros / 1000).toLocaleString("en")} ms`;
 }
 
 /** Simulated clocks start at zero, whereas real timestamps count from 1970. */

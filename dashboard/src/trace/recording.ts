@@ -1,4 +1,4 @@
-import type { Health, Line } from "./lines";
+import { KINDS, type Health, type Line } from "./lines";
 import { Timeline } from "./timeline";
 
 /** All trace lines received so far, by Raft group. */
@@ -21,6 +21,7 @@ export class Recording {
   }
 
   add(line: Line) {
+    if (!KINDS.includes(line.kind)) return;
     const source = `${line.node} ${line.kind === "health" ? "" : line.group}`;
     if (line.t <= (this.known.get(source) ?? -1)) return;
     this.latest.set(source, line.t);
@@ -42,10 +43,13 @@ export class Recording {
     return made;
   }
 
-  /** Elections, rejections, health changes and the first append of a term on each link are notable. */
+  /** Elections, rejections, health changes, clients, numbered lines and the first append of a term on each link are notable. */
   private isNotable(source: string, line: Line): boolean {
     if (line.kind === "health") return this.changes(source, line.health + line.links, "alive");
     if (line.kind === "state") return this.changes(source, `${line.role} ${line.term}`);
+    if (line.kind === "timer") return line.type === "shortened";
+    if (line.kind === "client") return true;
+    if (line.kind === "note") return line.type === "line";
     if (!line.type.startsWith("Append")) return /^(Vote|Timeout|Rejoin)/.test(line.type);
     const link = `${source} ${line.kind} ${line.peer} ${line.type}`;
     return this.changes(link, `${line.term}`) || line.ok === false;

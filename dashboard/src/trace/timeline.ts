@@ -1,4 +1,5 @@
-import { isSimulated, type Health, type Line, type Message, type State } from "./lines";
+import { conflict, isMessage, isSimulated, linkFaults } from "./lines";
+import type { Health, Line, Message, Note, State } from "./lines";
 
 const MAX_LINES = 200_000;
 
@@ -31,10 +32,41 @@ export class Timeline {
   lines: Line[] = [];
   private fresh: Line[] = [];
   private names = new Set<string>();
+  readonly notes: Note[] = [];
+  private roles = new Map<string, string>();
+  private victories: State[] = [];
+  private firstLedTerm = Infinity;
 
   add(line: Line) {
     this.fresh.push(line);
     this.names.add(line.node);
+    if (line.kind === "note") this.notes.push(line);
+    if (line.kind !== "state") return;
+    if (line.role === "leader" && this.roles.get(line.node) === "candidate") this.victories.push(line);
+    if (line.leader) this.firstLedTerm = Math.min(this.firstLedTerm, line.term);
+    this.roles.set(line.node, line.role);
+  }
+
+  /** The recorded elections in which a node succeeded an earlier leader, oldest first. */
+  failovers(): State[] {
+    const start = this.lines[0]?.t ?? Infinity;
+    return this.victories.filter(({ t, term }) => term > this.firstLedTerm && t >= start).sort((a, b) => a.t - b.t);
+  }
+
+  /** Returns the lines `from` to `to` inclusive, preceded by each node's last state, health and timer before them. */
+  excerpt(from: number, to: number): Line[] {
+    const latest = new Map<string, Line>();
+    for (const line of this.lines.slice(0, from)) {
+      if (["state", "health", "timer"].includes(line.kind)) latest.set(`${line.kind} ${line.node}`, line);
+    }
+    return [...latest.values()].sort((a, b) => a.t - b.t).concat(this.lines.slice(from, to + 1));
+  }
+
+  static of(lines: Line[]): Timeline {
+    const timeline = new Timeline();
+    lines.forEach((line) => timeline.add(line));
+    timeline.settle();
+    return timeline;
   }
 
   /** Merges new lines into the timeline. They arrive in batches from each node, so most belong near the end. */
@@ -47,7 +79,8 @@ export class Timeline {
     if (this.lines.length > 1.2 * MAX_LINES) this.lines = this.lines.slice(-MAX_LINES);
   }
 
-  private firstFrom(t: number): number {
+  /** Returns the index of the first line whose timestamp is at least `t`. */
+  firstFrom(t: number): number {
     let [low, high] = [0, this.lines.length];
     while (low < high) {
       const middle = (low + high) >>> 1;
@@ -116,7 +149,7 @@ export class Timeline {
     const links = new Map<string, Message[]>();
     const first = index < 0 ? 0 : Math.max(index - 5_000, this.firstFrom(this.lines[index].t - FLIGHT));
     for (const line of this.lines.slice(first, index + 1)) {
-      if (line.kind !== "send" && line.kind !== "receive") continue;
+      if (!isMessage(line)) continue;
       const key = line.kind === "send" ? `${line.node} ${line.peer}` : `${line.peer} ${line.node}`;
       const sent = links.get(key) ?? [];
       links.set(key, sent);
@@ -134,34 +167,24 @@ export function leaderOf(nodes: NodeMoment[]): State | undefined {
     .sort((a, b) => b.term - a.term)[0];
 }
 
-function isSame(sent: Message, got: Message): boolean {
-  return (["type", "term", "index", "entries"] as const).every((field) => sent[field] === got[field]);
+export function isSame(sent: Message, got: Message): boolean {
+  return (["type", "term", "index", "entries", "pre", "ok"] as const).every((field) => sent[field] === got[field]);
 }
 
 /** A node counts as alive again if it has reported its state since it was last found unreachable. */
 function nodeOf(name: string, t: number, state?: State, health?: Health): NodeMoment {
   const isBack = state && health && state.t > health.t;
   const word = !health || isBack ? "alive" : health.health;
-  const links = (health?.links ?? "").split(",").filter(Boolean);
   return {
     name,
     state,
     health: word,
     ageMs: word === "alive" ? undefined : (t - (state?.t ?? -Infinity)) / 1000,
-    links: new Map(links.map((link) => link.split("=") as [string, string])),
+    links: linkFaults(health),
   };
-}
-
-function termAt(state: State, index: number): number | undefined {
-  return index > state.last ? undefined : state.terms.findLast((run) => run.index <= index)?.term;
 }
 
 /** The first index at which a log differs from the leader's: its entries from there on will be overwritten. */
 export function divergence(state?: State, leader?: State): number | undefined {
-  if (!state || !leader) return undefined;
-  const starts = [...state.terms, ...leader.terms].map((run) => run.index).sort((a, b) => a - b);
-  return starts.find((index) => {
-    const [own, right] = [termAt(state, index), termAt(leader, index)];
-    return own !== undefined && right !== undefined && own !== right;
-  });
+  return state && leader && state.term <= leader.term ? conflict(state, leader) : undefined;
 }

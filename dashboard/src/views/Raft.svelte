@@ -1,16 +1,49 @@
 <script lang="ts">
-  import { ago } from "../api/freshness";
+  import { untrack } from "svelte";
   import { page } from "../page.svelte";
-  import Scene from "../parts/Scene.svelte";
-  import Strips from "../parts/Strips.svelte";
+  import Group from "../parts/Group.svelte";
+  import NodeTable from "../parts/NodeTable.svelte";
+  import { startReplay } from "../parts/Player.svelte";
+  import RaftReplay from "../parts/RaftReplay.svelte";
+  import SaveButton from "../parts/SaveButton.svelte";
   import Table from "../parts/Table.svelte";
   import Travel from "../parts/Travel.svelte";
-  import { clock, describe } from "../trace/lines";
+  import { clock, describe, isSimulated } from "../trace/lines";
   import { leadership } from "../trace/present";
-  import { divergence, type NodeMoment } from "../trace/timeline";
+  import { progress } from "../trace/progress";
+  import { failoverReplay, failoverSpan, flight, isNumbered, WAITING, wholeReplay, type Picture } from "../trace/replay";
+  import { sceneReplay, SCENES } from "../trace/scenes";
 
-  const moment = $derived(page.moment());
-  const line = $derived(page.isLive ? undefined : page.timeline().lines[page.index]);
+  const MAX_LISTED_FAILOVERS = 4;
+
+  const scene = $derived(page.param("scene"));
+  const wanted = $derived(page.param("replay") || (isNumbered(page.timeline()) ? "all" : ""));
+  const failovers = $derived(page.timeline().failovers());
+  const victory = $derived(failovers.find(({ t }) => `${t}` === wanted));
+
+  /** Changes when lines arrive that belong to the replay. The lines of a silent node can be seconds late. */
+  const extent = $derived.by(() => {
+    const span = victory && failoverSpan(page.timeline(), victory);
+    if (span) return span.to - span.from;
+    return wanted === "all" && page.hello?.file ? `${page.group} ${page.timeline().lines.length}` : undefined;
+  });
+  const recorded = $derived.by(() => {
+    if (extent === undefined) return undefined;
+    const timeline = untrack(() => page.timeline());
+    return victory ? failoverReplay(timeline, victory) : wholeReplay(timeline);
+  });
+  const replay = $derived(scene ? sceneReplay(scene) : recorded);
+  const isMissing = $derived(!replay && (scene !== "" || (/^\d/.test(wanted) && page.timeline().lines.length > 0)));
+  const canPlayAll = $derived(page.hello?.file && isSimulated(page.timeline().lines[0]?.t ?? Infinity));
+
+  const isLive = $derived(page.isLive && !page.hello?.file);
+  const picture: Picture = $derived.by(() => {
+    const [moment, index, { lines }] = [page.moment(), page.index, page.timeline()];
+    const line = lines[index];
+    const flights = moment.inFlight.map((message) => flight(message, WAITING, "flying"));
+    if (!page.isLive && line?.kind === "receive") flights.push(flight(line, 0.85, "flying"));
+    return { index, t: line?.t, moment, flights, progress: progress(lines, moment, index, line?.t, index) };
+  });
 
   /** The lines at which the left arrow would stop, the latest first. */
   const story = $derived.by(() => {
@@ -26,45 +59,64 @@
     }
     return rows;
   });
-
-  function row({ name, health, state, ageMs }: NodeMoment) {
-    const seen = moment.leader?.followers.find((follower) => follower.node === name);
-    const own = [state?.term, state?.vote, state?.last, state?.commit, state?.applied];
-    const role = health === "alive" ? state?.role : health;
-    const age = ageMs === undefined ? "" : ago(ageMs);
-    return [name, role, ...own, seen?.match, seen?.next, seen?.state, divergence(state, moment.leader), age];
-  }
 </script>
 
-<Travel />
-<section>
-  <h2>
-    Group
-    {#each page.groups as group}
-      <a href={page.link({ group, n: "" })} aria-current={group === page.group ? "true" : undefined}>{group}</a>
+{#if replay}
+  {#key scene + wanted}<RaftReplay {replay} />{/key}
+{/if}
+<section class="wide row replays" aria-label="Replays">
+  <div class="row" role="group" aria-labelledby="scenes">
+    <strong id="scenes">Guided scenes</strong>
+    {#each SCENES as { id, title } (id)}
+      <button class="small" onclick={() => startReplay("raft", { scene: id })} aria-current={id === scene}>{title}</button>
     {/each}
-  </h2>
-  {#if page.isLive && !page.hello?.file}<p>{leadership(moment)}</p>{/if}
-  <Scene {moment} {line} name="The nodes, and the messages in flight" />
+  </div>
+  <div class="row recorded" role="group" aria-labelledby="recorded">
+    <strong id="recorded">Replay</strong>
+    {#if canPlayAll}<button class="small" onclick={() => startReplay("raft", { replay: "all" })}>The whole trace</button>{/if}
+    {#each isNumbered(page.timeline()) ? [] : failovers.slice(-MAX_LISTED_FAILOVERS).reverse() as { t, node, term }, i (i)}
+      <button class="small" onclick={() => startReplay("raft", { replay: `${t}` })} aria-current={`${t}` === wanted}>
+        {node} wins term {term}
+      </button>
+    {:else}
+      {#if !canPlayAll}<span class="faint">No failover has been recorded.</span>{/if}
+    {/each}
+  </div>
+  {#if !replay}<SaveButton />{/if}
+  {#if isMissing}<p class="wide callout warn">The trace does not contain the replay that this link names. Choose another one.</p>{/if}
 </section>
-<section>
-  <h2>History</h2>
-  <label>
-    <input
-      type="checkbox"
-      checked={page.param("all") !== ""}
-      onchange={(event) => page.go({ all: event.currentTarget.checked ? "1" : "" })}
-    />
-    Include heartbeats and appends
-  </label>
-  <Table name="History" head={["time", "event"]} rows={moment.nodes.length ? story : undefined} />
-</section>
-<section class="wide">
-  <h2>Logs <span class="faint">Each term has a color. Pale entries are uncommitted, outlined entries will be overwritten, and gray logs are stale.</span></h2>
-  <Strips {moment} />
-  <Table
-    name="Nodes"
-    head={["node", "role", "term", "vote", "last", "commit", "applied", "match", "next", "mode", "diverges at", "as of"]}
-    rows={moment.nodes.length ? moment.nodes.map(row) : undefined}
-  />
-</section>
+{#if !replay}
+  <Travel />
+  <Group {picture} {isLive}>
+    {#if page.groups.length > 1}
+      <nav class="tabs" aria-label="Raft groups">
+        {#each page.groups as group (group)}
+          <a href={page.link({ group, n: "" })} aria-current={group === page.group ? "true" : undefined}>{group}</a>
+        {/each}
+      </nav>
+    {/if}
+    {#if isLive}<p class="leadership">{leadership(picture.moment)}</p>{/if}
+  </Group>
+  <NodeTable moment={picture.moment} {isLive} />
+  <section class="wide">
+    <div class="heading">
+      <h2>History</h2>
+      <label>
+        <input
+          type="checkbox"
+          checked={page.param("all") !== ""}
+          onchange={(event) => page.go({ all: event.currentTarget.checked ? "1" : "" })}
+        />
+        Include heartbeats, appends and timers
+      </label>
+    </div>
+    <Table name="History" head={["time", "event"]} rows={picture.moment.nodes.length ? story : undefined} />
+  </section>
+{/if}
+
+<style>
+  .replays { column-gap: 24px; }
+  .recorded { flex-grow: 1; }
+  button[aria-current="true"] { border-color: var(--link); background: var(--link-soft); }
+  .leadership { flex-basis: 100%; margin: 0; }
+</style>

@@ -1,0 +1,65 @@
+<!-- After a failover, offers its replay in every view. Also records the ring, which the nodes keep no history of. -->
+<script lang="ts">
+  import { page } from "../page.svelte";
+  import { ringHistory } from "../trace/ringHistory.svelte";
+  import { startReplay } from "./Player.svelte";
+
+  /** How long a failover is offered, in microseconds. The Raft view lists the older ones. */
+  const OFFER_MICROS = 120_000_000;
+
+  let dismissedAt = $state(0);
+
+  const offered = $derived.by(() => {
+    if (page.hello?.file) return undefined;
+    const recent = page.groups.flatMap((group) => {
+      const timeline = page.timeline(group);
+      const latest = timeline.failovers().at(-1);
+      return latest && latest.t > dismissedAt && timeline.lines.at(-1)!.t - latest.t < OFFER_MICROS ? [latest] : [];
+    });
+    const newest = Math.max(...recent.map(({ t }) => t));
+    // One crash causes an election in several groups, of which the displayed group is preferred.
+    const together = recent.filter(({ t }) => newest - t < 5_000_000);
+    return together.find(({ group }) => group === page.group) ?? together[0];
+  });
+  const episode = $derived(ringHistory.episodes.at(-1));
+  const hasRingFailover = $derived(
+    episode?.steps.some(({ kind, ring }) => kind === "failover" && ring.at * 1000 > dismissedAt && isRecent(ring.at)),
+  );
+  const isReplaying = $derived(page.view === "cache" ? page.param("ring") : page.view === "raft" && page.param("scene") + page.param("replay"));
+
+  function isRecent(atMs: number): boolean {
+    return performance.timeOrigin + page.now - atMs < OFFER_MICROS / 1000;
+  }
+
+  function dismiss() {
+    dismissedAt = Math.max(Date.now() * 1000, offered?.t ?? 0);
+  }
+
+  $effect(() => ringHistory.follow());
+</script>
+
+{#if (offered || hasRingFailover) && !isReplaying}
+  <aside class="wide callout row" aria-label="Failover">
+    <p>
+      {#if offered}
+        <strong>{offered.node} has taken over as the leader of {offered.group}.</strong> See how it happened, step by step.
+      {:else}
+        <strong>The cache has failed over.</strong> See how it happened, step by step.
+      {/if}
+    </p>
+    {#if offered}
+      <button class="primary" onclick={() => startReplay("raft", { group: offered.group, replay: `${offered.t}` })}>Replay the election</button>
+    {/if}
+    {#if hasRingFailover}
+      <button onclick={() => startReplay("cache", { ring: `${episode?.id}` })}>Replay the ring</button>
+    {/if}
+    <button class="quiet" onclick={dismiss}>Dismiss</button>
+  </aside>
+{/if}
+
+<style>
+  /* The offer is at the end of the page, so that its arrival moves no control from under the pointer. */
+  aside { --tone: var(--link); --tone-soft: var(--link-soft); position: sticky; bottom: 12px; margin: 0; }
+  aside { box-shadow: 0 2px 14px #0004; }
+  p { flex: 1 1 16em; margin: 0; }
+</style>

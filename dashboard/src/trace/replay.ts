@@ -1,0 +1,212 @@
+// A replay is a part of a trace, divided into steps. This file selects that part, and computes the picture of a step.
+import { isMessage, type Line, type Message, type State } from "./lines";
+import { narrate, type Step } from "./narration";
+import { progress, type Progress } from "./progress";
+import { isSame, Timeline, type Moment } from "./timeline";
+
+/** How far before an election its cause is searched for, and how long its aftermath is followed, in microseconds. */
+const MAX_LEAD = 10_000_000;
+const MAX_AFTERMATH = 3_000_000;
+
+/** The nodes report one injected fault at different times, which are at most this many microseconds apart. */
+const MAX_FAULT_SKEW = 500_000;
+
+/** The share of a step's animation in which messages arrive. In the remainder, the new messages set off. */
+export const ARRIVAL = 0.65;
+
+/** How far along its link a message waits between two steps. */
+export const WAITING = 0.45;
+
+export interface Flight {
+  message: Message;
+  from: string;
+  to: string;
+  /** The share of the link that the message has covered. */
+  part: number;
+  fate: "flying" | "arrived" | "lost";
+}
+
+export interface Picture {
+  /** The last line that the picture includes. */
+  index: number;
+  t: number;
+  moment: Moment;
+  progress: Map<string, Progress>;
+  flights: Flight[];
+}
+
+export class Replay {
+  /** For each message whose two ends were recorded, the index of the other end. */
+  private ends = new Map<number, number>();
+  private moments = new Map<number, Moment>();
+
+  constructor(
+    readonly title: string,
+    readonly timeline: Timeline,
+    readonly steps: Step[],
+  ) {
+    const unreceived = new Map<string, number[]>();
+    timeline.lines.forEach((line, index, lines) => {
+      if (!isMessage(line)) return;
+      const link = ends(line).join(" ");
+      const sent = unreceived.get(link) ?? [];
+      unreceived.set(link, sent);
+      if (line.kind === "send") return void sent.push(index);
+      const at = sent.findLastIndex((each) => isSame(lines[each] as Message, line));
+      if (at < 0) return;
+      this.ends.set(index, sent[at]).set(sent[at], index);
+      sent.splice(at, 1);
+    });
+  }
+
+  /** Returns the picture of a step. `phase` runs from 0 to 1 while the previous step changes into this step. */
+  picture(step: number, phase: number): Picture {
+    const { lines } = this.timeline;
+    const to = this.steps[step].index;
+    const from = this.steps[step - 1]?.index ?? to - 1;
+    if (step === 0 || phase >= ARRIVAL) {
+      const moment = this.moment(to);
+      const flights = this.departures(from, to, step === 0 ? 1 : (phase - ARRIVAL) / (1 - ARRIVAL), moment);
+      return { index: to, t: lines[to].t, moment, progress: progress(lines, moment, to, lines[to].t, from + 1), flights };
+    }
+    const share = phase / ARRIVAL;
+    const t = Math.round(lines[from].t + share * (lines[to].t - lines[from].t));
+    // The timers follow the trace, which includes the restarts by heartbeats that have no step of their own.
+    const timerIndex = Math.max(from, Math.min(to, this.timeline.firstFrom(t)) - 1);
+    const moment = this.moment(from);
+    const flights = this.arrivals(from, to, share);
+    return { index: from, t, moment, progress: progress(lines, moment, timerIndex, t, timerIndex + 1), flights };
+  }
+
+  private moment(index: number): Moment {
+    if (!this.moments.has(index)) this.moments.set(index, this.timeline.moment(index, true));
+    return this.moments.get(index)!;
+  }
+
+  private messages(from: number, to: number, kind: string): [Message, number][] {
+    return this.timeline.lines
+      .slice(from + 1, to + 1)
+      .flatMap((line, i) => (isMessage(line) && line.kind === kind && line.peer !== line.node ? [[line, from + 1 + i]] : []));
+  }
+
+  /** The messages that were sent up to the line `sentBy`, and are known to arrive after the line `to`. */
+  private underway(sentBy: number, to: number): Flight[] {
+    return this.messages(Math.max(-1, sentBy - 500), sentBy, "send")
+      .filter(([, index]) => (this.ends.get(index) ?? -1) > to)
+      .map(([message]) => flight(message, WAITING, "flying"));
+  }
+
+  private arrivals(from: number, to: number, share: number): Flight[] {
+    const arriving = this.messages(from, to, "receive").map(([message, index]) => {
+      const start = (this.ends.get(index) ?? Infinity) <= from ? WAITING : 0;
+      return flight(message, start + share * (1 - start), share < 1 ? "flying" : "arrived");
+    });
+    return onePerLink([...this.underway(from, to), ...arriving]);
+  }
+
+  private departures(from: number, to: number, share: number, moment: Moment): Flight[] {
+    const node = (name: string) => moment.nodes.find((each) => each.name === name);
+    const leaving = this.messages(from, to, "send").flatMap(([message, index]) => {
+      if ((this.ends.get(index) ?? Infinity) <= to) return [];
+      // A busy node skips lines, so a message without a recorded arrival is lost only if a fault explains that.
+      const isBlocked = node(message.node)?.links.get(message.peer) === "cut" || /dead|paused/.test(node(message.peer)?.health ?? "");
+      const isLost = !this.ends.has(index) && isBlocked;
+      if (!this.ends.has(index) && !isLost && this.timeline.lines[to].t - message.t > 20_000) return [];
+      return [flight(message, share * WAITING, isLost && share >= 1 ? "lost" : "flying")];
+    });
+    const arrived = this.arrivals(from, to, 1).filter(({ fate }) => fate === "arrived");
+    return [...arrived, ...onePerLink([...this.underway(from, to), ...leaving])];
+  }
+}
+
+function ends({ kind, node, peer }: Message): [string, string] {
+  return kind === "send" ? [node, peer] : [peer, node];
+}
+
+export function flight(message: Message, part: number, fate: Flight["fate"]): Flight {
+  const [from, to] = ends(message);
+  return { message, from, to, part, fate };
+}
+
+/** Keeps the latest message on each link, except that a heartbeat never hides a more important message. */
+function onePerLink(flights: Flight[]): Flight[] {
+  const weight = ({ message }: Flight) => (!message.type.startsWith("Append") || message.ok === false ? 2 : message.entries ? 1 : 0);
+  const chosen = new Map<string, Flight>();
+  for (const each of flights) {
+    const other = chosen.get(`${each.from} ${each.to}`);
+    if (!other || weight(each) >= weight(other)) chosen.set(`${each.from} ${each.to}`, each);
+  }
+  return [...chosen.values()];
+}
+
+/** Whether the trace has the numbered lines of a hunt or of the grader. */
+export function isNumbered(timeline: Timeline): boolean {
+  return timeline.notes.some((note) => note.type === "line");
+}
+
+/**
+ * Replays a whole trace. Numbered lines are shown as they are, without reasons, because such a trace may contain a
+ * bug that the reader is supposed to find.
+ */
+export function wholeReplay(timeline: Timeline): Replay | undefined {
+  const { lines, notes } = timeline;
+  const title = notes.find((note) => note.type === "title")?.text ?? "The recorded run";
+  const firstCaption = lines.findIndex((line) => line.kind === "note" && line.type === "caption");
+  const steps = isNumbered(timeline) ? numbered(lines) : narrate(lines, firstCaption - 1);
+  return steps.length ? new Replay(title, Timeline.of(lines), steps) : undefined;
+}
+
+function numbered(lines: Line[]): Step[] {
+  return lines.flatMap((line, index) => {
+    if (line.kind !== "note" || line.type !== "line") return [];
+    return [{ index, text: line.text, number: line.line, nodes: line.text.startsWith(`${line.node} `) ? [line.node] : [] }];
+  });
+}
+
+/** The lines from the cause of an election to the new leader's first commit, and the leader before the election. */
+export interface Span {
+  from: number;
+  to: number;
+  former?: State;
+}
+
+export function failoverSpan(timeline: Timeline, victory: State): Span {
+  const { lines } = timeline;
+  const at = lines.indexOf(victory, timeline.firstFrom(victory.t));
+  const earlier = timeline.failovers().findLast(({ t }) => t < victory.t);
+  const first = timeline.firstFrom(Math.max(victory.t - MAX_LEAD, (earlier?.t ?? 0) + 1));
+  const isFormer = (line: Line) => line.kind === "state" && line.leader !== "" && line.term < victory.term;
+  const former = lines[timeline.next(at, -1, isFormer) ?? -1] as State | undefined;
+
+  const lead = lines.slice(first, at);
+  const isFault = (line: Line) => line.kind === "health" && (line.health !== "alive" || line.links !== "");
+  const fault = lead.findLast((line) => isFault(line) && line.node === former?.leader);
+  const cause = lead.findIndex(
+    (line) =>
+      (fault && isFault(line) && line.t >= fault.t - MAX_FAULT_SKEW) ||
+      (line.kind === "timer" && line.type === "shortened") ||
+      (line.kind === "send" && (line.type === "TimeoutNow" || (line.type === "VoteRequest" && line.term > (former?.term ?? 0)))),
+  );
+  // A node's change of role precedes its requests by the time of an fsync.
+  const role = lead.findIndex((line) => line.kind === "state" && line.role.endsWith("candidate") && line.notable);
+  const from = first + Math.min(...[cause, role, lead.length].filter((index) => index >= 0));
+
+  const aftermath = lines.slice(at, timeline.firstFrom(victory.t + MAX_AFTERMATH));
+  const commit = aftermath.findIndex((line) => line.kind === "state" && line.node === victory.node && line.commit >= victory.last);
+  const retreat = aftermath.findIndex((line) => line.kind === "state" && line.node === former?.leader && line.notable);
+  return { from, to: at + (commit < 0 ? aftermath.length - 1 : Math.max(commit, retreat)), former };
+}
+
+export function failoverReplay(timeline: Timeline, victory: State): Replay {
+  const { from, to, former } = failoverSpan(timeline, victory);
+  const lines = timeline.excerpt(from, to);
+  const start = lines.length - (to - from + 1) - 1;
+  // A health line has the time of the node's last response, so a later restart would appear right after the crash.
+  const excerpt = Timeline.of(lines.filter((line, i) => i <= start || line.kind !== "health" || line.health !== "starting"));
+  const steps = narrate(excerpt.lines, start);
+  if (former && start >= 0) {
+    const text = `Before the failover, ${former.leader} is the leader of term ${former.term}, and the other nodes follow it as long as its messages arrive.`;
+    steps.unshift({ index: start, text, nodes: [former.leader] });
+  }
+  return new Replay(`${victory.group}: ${victory.node} becomes the leader of term ${victory.term}`, excerpt, steps);
+}

@@ -1,0 +1,208 @@
+// The replays of Raft and of the ring, the viewer's support for hunts, and saved files. No test needs a JVM.
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { pathToFileURL } from "node:url";
+import { inspect, open, row, until } from "./harness.js";
+import { healthyCluster, serve } from "./scripted.js";
+
+const HOSTILE = `</script><!--<script>alert(1)</script><img src=x onerror="alert(1)">`;
+
+/** The crash of a leader, recorded from `trimaran demo`. */
+const FAILOVER = readFileSync(new URL("failover.ndjson", import.meta.url), "utf8").trim().split("\n").map((line) => JSON.parse(line));
+
+const shows = (page, selector, pattern) => until(pattern, async () => pattern.test(await page.textContent(selector)));
+const sentences = (page) => page.locator('[aria-label="Steps"] span').allTextContents();
+const goTo = (page, text) => page.locator('[aria-label="Steps"] a', { hasText: text }).first().click();
+
+/** Opens these lines as `trimaran trace open` does. */
+async function view(lines, hash = "#/raft") {
+  return open((await serve({ file: lines })) + hash);
+}
+
+function assertInOrder(actual, patterns) {
+  let next = 0;
+  for (const pattern of patterns) {
+    next = 1 + actual.findIndex((text, i) => i >= next && pattern.test(text));
+    assert.ok(next > 0, `${pattern} is missing or out of order in:\n${actual.join("\n")}`);
+  }
+}
+
+async function aFailoverIsOffered() {
+  const cluster = healthyCluster();
+  const { n1, n2, n3 } = cluster.nodes;
+  const page = await open(`${await serve(cluster)}#/raft`);
+  await shows(page, "main", /No failover has been recorded/);
+  Object.assign(n2.state, { role: "candidate", term: 3, leader: "" });
+  await row(page, "Nodes", ([, role]) => role === "candidate");
+  for (const node of [n1, n2, n3]) Object.assign(node.state, { role: node === n2 ? "leader" : "follower", term: 3, leader: "n2" });
+  await shows(page, '[aria-label="Failover"]', /n2 has taken over as the leader of kv/);
+  await page.click("text=Replay the election");
+  await shows(page, "#sentence", /Before the failover, n1 is the leader of term 2/);
+  // These nodes record no timers, as in release 0.2.0, so none may be drawn.
+  assert.equal(await page.locator(".scene .timer").count(), 0);
+  await page.keyboard.press("Escape");
+  await page.click("text=Dismiss");
+  await page.waitForSelector('[aria-label="Failover"]', { state: "detached" });
+  await page.close();
+}
+
+async function aRealFailoverIsNarrated() {
+  const page = await view(FAILOVER);
+  await page.click("text=wins term");
+  assertInOrder(await sentences(page), [
+    /^The leader n\d (goes down|stops responding)/,
+    /^The election timer of n\d runs out/,
+    /^A majority would vote for n\d/,
+    /votes for n\d, because/,
+    /has 2 of 3 votes/,
+    /is ready to serve clients/,
+  ]);
+  await page.click("text=Pause");
+  await goTo(page, "A majority would vote");
+  await shows(page, ".scene", /●○○ 1 of 3 votes/);
+  await goTo(page, "has 2 of 3 votes");
+  await shows(page, ".scene", /●●○ 2 of 3 votes/);
+  await shows(page, ".strips", /match \d+, next \d+/);
+  await page.click("text=Inspect messages");
+  await page.waitForSelector("#moment strong");
+  await page.close();
+}
+
+async function theScenesPlay() {
+  const page = await view(FAILOVER, "#/raft?scene=leader-crash&step=7");
+  await shows(page, "#sentence", /^n1 crashes/);
+  await page.selectOption('[aria-label="Speed"]', "4");
+  await page.evaluate(() => {
+    const timer = () => document.querySelector('[data-node="n2"] .timer')?.getAttribute("stroke-dasharray");
+    const message = () => document.querySelector(".scene .message")?.getAttribute("transform");
+    window.seen = { timers: new Set(), messages: new Set() };
+    const observer = new MutationObserver(() => (window.seen.timers.add(timer()), window.seen.messages.add(message())));
+    observer.observe(document.querySelector(".scene"), { attributes: true, subtree: true });
+  });
+  await page.click('button:text-is("Play")');
+  await shows(page, "#sentence", /^The election timer of n2 runs out/);
+  await until("movement", () => page.evaluate(() => window.seen.timers.size > 2 && window.seen.messages.size > 2));
+
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.click("text=Uncommitted entries are overwritten");
+  await shows(page, "#position", /^Step 1 of/);
+  assert.equal(await page.locator('button:text-is("Play")').count(), 1, "a replay does not start on its own");
+  assertInOrder(await sentences(page), [
+    /n3 denies n1 the pre-vote, because the log of n1 ends in term 1 and its own in term 2/,
+    /n1 rejects the entries of n3, because they follow an entry 2 of term 2/,
+    /n3 lowers the next index of n1 from 3 to 2/,
+    /n1 deletes its entries 2 and 3/,
+  ]);
+  await goTo(page, "lowers the next index");
+  await shows(page, '.strips [data-node="n1"]', /match 0, next 2/);
+  assert.equal(await page.locator(".strips .conflicting").count(), 2);
+  await inspect(page, "scene");
+  await page.keyboard.press("ArrowRight");
+  assert.equal(await page.locator(".strips .conflicting").count(), 0, "with reduced motion, a step appears at once");
+
+  await page.click("text=A minority is partitioned");
+  await goTo(page, "Only n2 replies");
+  await shows(page, '.scene [data-node="n1"]', /read is waiting/);
+  assert.equal(await page.locator('.scene [data-fault="cut"]').count(), 12);
+  await page.close();
+}
+
+/** A hunt whose text tries to break out of the file, with a kind of line that only a later release knows. */
+function hunt() {
+  const common = { v: 1, node: "n1", group: "lab" };
+  const note = (t, type, text, more) => ({ ...common, t, kind: "note", type, text, ...more });
+  const log = { first: 1, last: 1, commit: 1, applied: 1, terms: [{ index: 1, term: 1 }], followers: [] };
+  return [
+    note(0, "title", HOSTILE),
+    note(0, "question", "Which rule is broken?", { command: "trimaran learn hunt 4" }),
+    note(0, "choice", "Fresh Reads", { key: "f" }),
+    { ...common, t: 0, kind: "state", role: "leader", term: 1, vote: "n1", leader: "n1", ...log },
+    note(0, "line", `n1 starts ${HOSTILE}`, { line: 1 }),
+    { v: 1, node: "n1", t: 1, kind: "future" },
+    { ...common, t: 2000, kind: "client", type: "read", id: 1 },
+    { ...common, t: 2000, kind: "client", type: "read-served", id: 1, index: 1 },
+    note(2000, "line", "n1 gets a read, serves the read at index 1", { line: 2 }),
+  ];
+}
+
+async function solve(page) {
+  await shows(page, "#position", /Line 1 of 2/);
+  assert.equal(await page.textContent("#sentence"), `n1 starts ${HOSTILE}`);
+  await page.keyboard.press("ArrowRight");
+  await shows(page, ".scene", /read served at index 1/);
+  await page.check("text=Fresh Reads");
+  await shows(page, "#answer", /^trimaran learn hunt 4 --rule f --line 2$/);
+  assert.equal(await page.locator("img").count(), 0);
+}
+
+async function saved(page, file) {
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click('button:text-is("Save")')]);
+  await download.saveAs(file);
+  await shows(page, "main", /Saved as trimaran-trace-/);
+  await page.close();
+  return open(pathToFileURL(file).href);
+}
+
+async function aHuntIsSolvedAndSaved() {
+  const directory = mkdtempSync(`${tmpdir()}/saved-`);
+  try {
+    let page = await view(hunt());
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await solve(page);
+    page = await saved(page, `${directory}/first.html`);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await solve(page);
+    const policy = await page.getAttribute('meta[http-equiv="Content-Security-Policy"]', "content");
+    assert.match(policy, /^default-src 'none'; script-src 'nonce-\w+'; style-src 'nonce-\w+';/);
+    await inspect(page, "saved");
+    // A saved file has the scenes, and can save again.
+    await page.click("text=The leader crashes");
+    page = await saved(page, `${directory}/second.html`);
+    await shows(page, "#sentence", /^n1 is the leader/);
+    await page.close();
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
+
+async function theRingIsNarrated() {
+  const ring = (health, primary, inSync, flags = []) => {
+    const node = (name) => ["name", name, "run", 1, "voter", 1, "health", name === "n2" ? health : "alive", "primary-of", 0, "in-sets-of", 1, "planned", 1];
+    const vnode = ["primary", primary, "in-sync", inSync];
+    return ["nodes", ["n1", "n2", "n3"].map(node), "vnodes", [vnode], ...flags.flatMap((flag) => [flag, [0]])];
+  };
+  const cluster = healthyCluster();
+  const { answers } = cluster.nodes.n1;
+  answers.ring = ring("alive", "n2", ["n2", "n3"]);
+  const page = await open(`${await serve(cluster)}#/cache`);
+  await shows(page, "#ring", /1 virtual node: 0 moving/);
+  answers.ring = ring("suspect", "n2", ["n2", "n3"], ["unavailable"]);
+  await shows(page, "#ring-change", /n1 cannot serve the keys of 1 virtual node/);
+  answers.ring = ring("dead", "n3", ["n3"], ["moving", "degraded"]);
+  await shows(page, "#ring-change", /n3 replaces n2/);
+  answers.ring = ring("alive", "n3", ["n3", "n2"]);
+  await shows(page, "#ring-change", /The ring is stable/);
+  await page.click("text=Replay the ring");
+  await page.click("text=Pause");
+  assertInOrder(await sentences(page), [
+    /^n1 suspects n2/,
+    /^n1 now considers n2 dead/,
+    /^n3 replaces n2 as the primary of 1 virtual node, which needs no copying/,
+    /^n2 has copied the data of 1 virtual node from n3/,
+  ]);
+  await goTo(page, "suspects");
+  await row(page, "Ring", ([node, health]) => node === "n2" && health === "suspect");
+  await goTo(page, "has copied");
+  await page.waitForSelector(".ring .flow");
+  await inspect(page, "ring");
+  await page.close();
+}
+
+export const replays = Object.entries({
+  "a failover is offered for replay": aFailoverIsOffered,
+  "a real failover is narrated": aRealFailoverIsNarrated,
+  "the guided scenes play, and respect reduced motion": theScenesPlay,
+  "a hunt can be solved in the viewer and in a saved file": aHuntIsSolvedAndSaved,
+  "the ring's changes are narrated": theRingIsNarrated,
+});
