@@ -19,7 +19,7 @@ export const TOPICS: Topic[] = [
         "but a replica is missing or more than 5% of its requests fail. Unknown means that the page's data is old, " +
         "or that the node which serves this page cannot reach enough of the others to tell.",
       "In the demo, three clients remember every write that the cluster has acknowledged. They read all those writes " +
-        "back periodically and after each crash, and count a missing write as lost. A write that failed or timed out " +
+        "back every minute and after each crash, and count a missing write as lost. A write that failed or timed out " +
         "was never promised, so it is not checked.",
       "Green means healthy, committed or acknowledged. Amber means in progress or doubtful. Red means failed, or an " +
         "injected fault. Blue marks what you can click or have selected. Any other color identifies a node.",

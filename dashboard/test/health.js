@@ -76,7 +76,7 @@ async function lostWrites(cluster, page) {
   cluster.local.demo = { atMs: Date.now() - 20_000, systems: { kv } };
   await shows(page, "#writes", /1,200\s+as of 2\d s ago\s+Lost\s+unknown/);
   Object.assign(kv, { checked: 1_100, lost: 2, checkedAtMs: Date.now() });
-  await shows(page, "#writes", /Lost\s+2\s+Key-value store: 2\s+1,100 read back/);
+  await shows(page, "#writes", /Lost\s+2\s+Key-value store: 2\s+1,100 read back in the last \d+ s/);
 }
 
 async function faults(cluster, page) {

@@ -35,12 +35,13 @@ export interface Checkpoint {
   contacts: Record<string, Contact>;
 }
 
-/** The results of one of the demo's clients. The last three fields describe its latest check for lost writes. */
+/** The results of one of the demo's clients. The last three fields describe its checks for lost writes. */
 export interface DemoResults {
   acknowledged: number;
   failed: number;
   checked?: number;
   lost?: number;
+  /** Every checked write was read back at or after this time. */
   checkedAtMs?: number;
 }
 

@@ -136,6 +136,7 @@
             ]}
             height={54}
             unit="/s"
+            clipsBursts
           />
           <Plot series={[{ points: series(points, "latencyMs"), color: "var(--faint)" }]} height={34} unit=" ms" />
           {#each gaps(points) as [from, to], i (i)}

@@ -24,10 +24,22 @@
 <!-- Lines on a common scale that starts at zero. The parent supplies the time axis, a text alternative,
      and a left margin for the label of the scale. -->
 <script lang="ts">
-  const { series, height, unit }: { series: Series[]; height: number; unit: string } = $props();
+  interface Props {
+    series: Series[];
+    height: number;
+    unit: string;
+    /** Whether a short burst may leave the scale, so that it does not flatten the rest of the line. */
+    clipsBursts?: boolean;
+  }
 
-  const highest = $derived(Math.max(-1, ...series.flatMap(({ points }) => points.map(([, value]) => value ?? -1))));
-  const max = $derived(ceiling(Math.max(0, highest)));
+  const { series, height, unit, clipsBursts = false }: Props = $props();
+
+  const values = $derived(series.flatMap(({ points }) => points.flatMap(([, value]) => value ?? [])));
+  const max = $derived.by(() => {
+    const sorted = values.filter((value) => value > 0).sort((a, b) => a - b);
+    const limit = clipsBursts ? 2 * sorted[Math.floor(0.9 * sorted.length)] : Infinity;
+    return ceiling(sorted.length ? Math.min(sorted.at(-1)!, limit) : 0);
+  });
 
   /** Splits a series at its gaps, and returns the coordinates of each part. */
   function parts({ points, hidesZero }: Series): string[][] {
@@ -35,7 +47,7 @@
     points.forEach(([x, value], i) => {
       const isHidden = hidesZero && !value && !points[i - 1]?.[1] && !points[i + 1]?.[1];
       if (value === undefined || isHidden) all.push([]);
-      else all.at(-1)!.push(`${(1000 * x).toFixed(1)},${(100 - (100 * value) / max).toFixed(1)}`);
+      else all.at(-1)!.push(`${(1000 * x).toFixed(1)},${(100 - 100 * Math.min(1, value / max)).toFixed(1)}`);
     });
     return all.filter((part) => part.length);
   }
@@ -55,7 +67,7 @@
       </g>
     {/each}
   </svg>
-  {#if highest >= 0}<span>{measure(max)}{unit}</span>{/if}
+  {#if values.length}<span>{measure(max)}{unit}</span>{/if}
 </div>
 
 <style>

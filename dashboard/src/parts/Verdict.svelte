@@ -1,7 +1,7 @@
 <!-- Says in one line whether the cluster is serving. In the demo, it also shows whether writes were lost. -->
 <script lang="ts">
   import { describeFault } from "../api/faults";
-  import { ago, STALE_MS } from "../api/freshness";
+  import { ago, duration, STALE_MS } from "../api/freshness";
   import { STATUSES, SYSTEMS } from "../api/verdict";
   import { health } from "../health.svelte";
   import { count, page } from "../page.svelte";
@@ -56,7 +56,7 @@
           {isChecked || losses.length ? count(sum("lost")) : "unknown"}
         </dd>
         {#if losses.length}<dd class="error">{losses.join(", ")}</dd>{/if}
-        <dd>{isChecked ? `${count(sum("checked"))} read back ${ago(Math.max(1000, checkAgeMs))}` : "not read back yet"}</dd>
+        <dd>{isChecked ? `${count(sum("checked"))} read back in the last ${duration(Math.max(1000, checkAgeMs))}` : "not read back yet"}</dd>
       </div>
     </dl>
   {/if}
@@ -69,8 +69,8 @@
   .symbol { background: var(--tone-soft); color: var(--tone); font-size: 20px; font-weight: 700; }
   h2 { margin: 0; font-size: 20px; line-height: 1.25; }
   p { margin: 0; }
-  dl { display: flex; flex: 0 1 430px; gap: 16px; margin: 0; }
-  dl div { flex: 1; }
+  dl { display: flex; flex: 0 1 450px; gap: 16px; margin: 0; }
+  dl div { flex: 1 1 auto; }
   dt, dd { margin: 0; font-size: 12px; font-variant-numeric: tabular-nums; }
   dt, dd:not([class*="number"], .warning, .error) { color: var(--faint); }
   .number { font-size: 22px; font-weight: 650; line-height: 1.2; }

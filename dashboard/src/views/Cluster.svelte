@@ -91,6 +91,6 @@
 {/if}
 
 <style>
-  .groups { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 480px), 1fr)); gap: 16px 40px; }
+  .groups { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 500px), 1fr)); gap: 16px 40px; }
   h3, .leadership { margin: 0; }
 </style>

@@ -66,9 +66,9 @@ final class DemoCache implements RecordedLoad.Target {
   }
 
   @Override
-  public BitSet read(int end) {
+  public BitSet read(int from, int end) {
     BitSet found = new BitSet();
-    for (int first = 0; first < end; first += BATCH_SIZE) {
+    for (int first = from; first < end; first += BATCH_SIZE) {
       String[] keys =
           IntStream.range(first, Math.min(end, first + BATCH_SIZE))
               .mapToObj(i -> "demo:" + i)

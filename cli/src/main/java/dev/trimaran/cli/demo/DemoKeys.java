@@ -24,9 +24,9 @@ record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
   }
 
   @Override
-  public BitSet read(int end) {
+  public BitSet read(int from, int end) {
     BitSet found = new BitSet();
-    for (int first = 0; first < end; first += BATCH_SIZE) {
+    for (int first = from; first < end; first += BATCH_SIZE) {
       var range =
           new EtcdMessage().with("key", key(first)).with("range_end", key(first + BATCH_SIZE));
       for (EtcdMessage each : client.call(EtcdCall.RANGE, range).messages("kvs")) {

@@ -60,15 +60,26 @@ record DemoOrders(EventLog log) implements RecordedLoad.Target {
   }
 
   @Override
-  public BitSet read(int end) {
+  public BitSet read(int from, int end) {
     BitSet found = new BitSet();
-    Read all = Read.matching(EventQuery.ALL).upToDate();
-    for (Page page = log.read(all); ; page = log.read(all.from(page.next()))) {
+    if (from == 0) {
+      collect(Read.matching(EventQuery.ALL), found);
+    } else {
+      for (int order = from / STEPS.size(); order * STEPS.size() < end; order++) {
+        collect(Read.stream("order-" + order), found);
+      }
+    }
+    return found;
+  }
+
+  private void collect(Read read, BitSet found) {
+    Read current = read.upToDate();
+    for (Page page = log.read(current); ; page = log.read(current.from(page.next()))) {
       page.events().stream()
           .filter(event -> event.id().getMostSignificantBits() == ID_PREFIX)
           .forEach(event -> found.set((int) event.id().getLeastSignificantBits()));
       if (page.end()) {
-        return found;
+        return;
       }
     }
   }

@@ -17,25 +17,27 @@ final class RecordedLoad {
 
     void write(int number);
 
-    /** Returns the record numbers below {@code end} that the system has stored. */
-    BitSet read(int end);
+    /** Returns the stored record numbers. Those outside {@code [from, end)} may be omitted. */
+    BitSet read(int from, int end);
   }
 
-  /** The result of reading back the {@code writes} that were acknowledged until {@code atMs}. */
+  /** The number of writes that were read back at or after {@code atMs}, and how many are lost. */
   record Check(int writes, int lost, long atMs) {}
 
-  private static final Duration MIN_CHECK_PAUSE = Duration.ofSeconds(5);
-  private static final Duration MAX_CHECK_PAUSE = Duration.ofSeconds(30);
+  private static final Duration CHECK_PAUSE = Duration.ofSeconds(2);
 
-  /**
-   * Checks take longer as the data grows, so the pause after a check is a multiple of its duration.
-   */
-  private static final int CHECK_PAUSE_FACTOR = 20;
+  /** Reading everything in each check would outweigh the writes in the dashboard's charts. */
+  private static final int CHECKS_PER_FULL_CHECK = 30;
 
   private final Target target;
   private final Duration pause;
   private final BitSet acknowledged = new BitSet();
+  private final BitSet lost = new BitSet();
   private int errors;
+
+  /** Every acknowledged write below this number has been read back. */
+  private int checkedEnd;
+
   private @Nullable Check latestCheck;
 
   RecordedLoad(Target target, Duration pause) {
@@ -55,20 +57,22 @@ final class RecordedLoad {
     }
   }
 
-  /** Checks for lost writes periodically, until the thread is interrupted. */
+  /**
+   * Reads new writes back until the thread is interrupted. All writes are read again periodically,
+   * and also after a write has failed, because the failure may have been a failover.
+   */
   void runChecks() {
     try {
-      for (Duration wait = MIN_CHECK_PAUSE; ; ) {
-        Thread.sleep(wait);
-        long startNanos = System.nanoTime();
+      int knownErrors = 0;
+      for (int checks = 0; ; ) {
+        Thread.sleep(CHECK_PAUSE);
+        int currentErrors = errors();
         try {
-          lost();
-          long nanos = CHECK_PAUSE_FACTOR * (System.nanoTime() - startNanos);
-          wait =
-              Duration.ofNanos(
-                  Math.clamp(nanos, MIN_CHECK_PAUSE.toNanos(), MAX_CHECK_PAUSE.toNanos()));
+          check(checks % CHECKS_PER_FULL_CHECK == 0 || currentErrors != knownErrors);
+          knownErrors = currentErrors;
+          checks++;
         } catch (RuntimeException _) {
-          wait = MIN_CHECK_PAUSE; // The system is unavailable. The previous result keeps its time.
+          // The system is unavailable, so the same check is tried again.
         }
       }
     } catch (InterruptedException _) {
@@ -100,20 +104,29 @@ final class RecordedLoad {
 
   /** Reads back all writes acknowledged so far and returns how many are missing. */
   int lost() {
-    long atMs = Instant.now().toEpochMilli();
-    BitSet missing;
-    synchronized (this) {
-      missing = (BitSet) acknowledged.clone();
-    }
-    int writes = missing.cardinality();
-    missing.andNot(target.read(missing.length()));
-    recordCheck(new Check(writes, missing.cardinality(), atMs));
-    return missing.cardinality();
+    return check(true).lost();
   }
 
-  private synchronized void recordCheck(Check check) {
-    if (latestCheck == null || check.atMs() >= latestCheck.atMs()) {
-      latestCheck = check;
+  /** Reads back all acknowledged writes, or only those that have never been read back. */
+  Check check(boolean isFull) {
+    long startMs = Instant.now().toEpochMilli();
+    BitSet missing;
+    int from;
+    synchronized (this) {
+      missing = (BitSet) acknowledged.clone();
+      from = isFull ? 0 : checkedEnd;
+    }
+    int end = missing.length();
+    missing.clear(0, from);
+    missing.andNot(target.read(from, end));
+    synchronized (this) {
+      lost.clear(from, end);
+      lost.or(missing);
+      checkedEnd = Math.max(checkedEnd, end);
+      long atMs = isFull || latestCheck == null ? startMs : latestCheck.atMs();
+      latestCheck =
+          new Check(acknowledged.get(0, checkedEnd).cardinality(), lost.cardinality(), atMs);
+      return latestCheck;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.trimaran.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class DemoReportTest {
     }
 
     @Override
-    public BitSet read(int end) {
+    public BitSet read(int from, int end) {
       return stored;
     }
   }
@@ -44,6 +45,25 @@ class DemoReportTest {
     load.write(4);
     report.write();
     assertThat(read(directory)).contains("\"acknowledged\":4,\"checked\":3,", "\"lost\":1}");
+  }
+
+  @Test
+  void aCheckOfNewWritesKeepsEarlierLosses() {
+    var store = new ForgetfulStore();
+    var load = new RecordedLoad(store, Duration.ZERO);
+    IntStream.range(0, 4).forEach(load::write);
+    long fullCheckMs = load.check(true).atMs();
+    load.write(4);
+    store.stored.clear();
+    assertThat(load.check(false)).isEqualTo(new RecordedLoad.Check(4, 2, fullCheckMs));
+    assertThat(load.lost()).isEqualTo(4);
+  }
+
+  @Test
+  void ordersAreReadBackFromTheMiddleAndAcrossAMissingStream() {
+    var orders = new DemoOrders(new MemoryEventLog());
+    IntStream.of(0, 3, 4, 5, 9).forEach(orders::write);
+    assertThat(orders.read(4, 10).stream()).containsExactly(3, 4, 5, 9);
   }
 
   private static String read(Path directory) throws IOException {
