@@ -5,6 +5,7 @@ import static dev.trimaran.learn.week.ElectionRules.NO_RESET_ON_MISMATCH;
 import static dev.trimaran.learn.week.ElectionRules.RESET_BY_OLD_LEADER;
 import static dev.trimaran.learn.week.ElectionRules.RESET_BY_REJECTED_VOTE;
 import static dev.trimaran.learn.week.ElectionRules.TIMEOUT_TOO_LONG;
+import static dev.trimaran.learn.week.ElectionRules.TIMEOUT_TOO_SHORT;
 import static dev.trimaran.learn.week.ElectionRules.TIMER_NOT_STARTED;
 
 import dev.trimaran.learn.grader.Attempt;
@@ -71,7 +72,12 @@ final class ElectionTimers {
 
   /** Checks which requests reset the timer, for week 2. */
   static void resets(Attempt attempt) {
-    measure(attempt);
+    int shortest = measure(attempt).getMin();
+    TIMEOUT_TOO_SHORT.require(
+        shortest * TICK_MILLIS > REQUEST_INTERVAL_MILLIS,
+        "expected a timeout of at least %d ticks, got %d",
+        Setup.SHORT_TIMEOUTS.electionTicks(),
+        shortest);
     RESET_BY_REJECTED_VOTE.require(
         standsDespite(attempt, bench -> bench.requestVote(2, bench.view().term() + 1, 1, 1)),
         "expected an election after about 200 ms, got none while the node rejected vote requests for 2 s");

@@ -82,6 +82,12 @@ final class ReplicationRules {
           "Where does nextIndex point for a follower that has all earlier entries?",
           "In onNewEntries() and onHeartbeatTimer(), send log.entriesFrom(nextIndex) to each peer.");
 
+  static final Rule NO_BACKTRACKING =
+      RaftRules.PROGRESS.when(
+          "The leader does not go back far enough after a follower rejects its request.",
+          "A follower with an empty log rejects every request except one. Which prevLogIndex does that request have?",
+          "In onAppendReply(), lower nextIndex after a rejection. Its smallest value is 1.");
+
   static final Rule COMMITS_LATE =
       RaftRules.PROGRESS.when(
           "The leader commits too late: a majority has an entry of its term, but the entry is not committed.",

@@ -20,6 +20,7 @@ import static dev.trimaran.learn.week.ReplicationRules.MISMATCH_ACCEPTED;
 import static dev.trimaran.learn.week.ReplicationRules.NOT_APPENDED;
 import static dev.trimaran.learn.week.ReplicationRules.NOT_LEADER_COMMITS;
 import static dev.trimaran.learn.week.ReplicationRules.NOT_SENT;
+import static dev.trimaran.learn.week.ReplicationRules.NO_BACKTRACKING;
 import static dev.trimaran.learn.week.ReplicationRules.OLD_MATCH_KEPT;
 import static dev.trimaran.learn.week.ReplicationRules.UNCHECKED_COMMIT;
 import static dev.trimaran.learn.week.ReplicationRules.WRONG_PREVIOUS;
@@ -49,6 +50,9 @@ import java.util.stream.Stream;
 final class ReplicationWeeks {
 
   private static final int MIXED_CLUSTER_SEEDS = 200;
+
+  /** The number of rejections after which a leader with two entries must have reached index 0. */
+  private static final int MAX_REJECTIONS = 10;
 
   private static final List<Kind> SINGLE_LEADER_ACTIONS =
       List.of(Kind.SEPARATE, Kind.HEAL, Kind.WORSEN, Kind.CRASH, Kind.PROPOSE, Kind.PROPOSE);
@@ -274,7 +278,29 @@ final class ReplicationWeeks {
     }
   }
 
+  /** Plays a follower with an empty log, for which the leader must go back to the first entry. */
+  private static void emptyFollower(Attempt attempt) {
+    NodeFixture bench = NodeFixture.leader(attempt, 3, 1, 2);
+    long lowest = Long.MAX_VALUE;
+    for (int round = 0; round < MAX_REJECTIONS && lowest > 0; round++) {
+      bench.advanceTwoHeartbeats();
+      for (Effect.Send send : bench.cluster.takeSent()) {
+        if (send.to().value() == 2 && send.message() instanceof Message.AppendRequest request) {
+          lowest = Math.min(lowest, request.prevIndex());
+        }
+      }
+      if (lowest > 0) {
+        bench.appendReply(2, 3, false, 0);
+      }
+    }
+    NO_BACKTRACKING.expect(
+        "the lowest prevLogIndex sent to n2, whose log is empty",
+        0L,
+        lowest == Long.MAX_VALUE ? "no request" : lowest);
+  }
+
   private static void figure7(Attempt attempt) {
+    emptyFollower(attempt);
     // The OWN_TERM rule is not taught until week 4.
     Cluster cluster = RaftRuns.cluster(attempt, 7, Setup.SCRIPTED).allow(OWN_TERM);
     cluster.initializeDisk(1, new HardState(7, null), Figure7.leader());
