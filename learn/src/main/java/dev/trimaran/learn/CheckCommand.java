@@ -54,7 +54,9 @@ final class CheckCommand extends ProjectSubcommand {
   @Option(
       names = "--show",
       description =
-          "Opens a run of your code in the trace viewer, even if it passes: the failed step, the step given by --step, or the week's last story. For weeks 5 to 12, prints the run instead.")
+          "Opens a run of your code in the trace viewer, even if it passes: the failed step,"
+              + " the step given by --step, or the week's last story. For weeks 5 to 12, prints the"
+              + " run instead.")
   private boolean show;
 
   /** The run that {@code --show} displays. */

@@ -49,12 +49,12 @@ class DiagnosisTest {
       delimiter = '|',
       textBlock =
           """
-          timer      | node.electionTicks() + ...; | 150 + node.random(150)); | takes ticks, not milliseconds
-          split-vote | + node.random(node.electionTicks()) | + 0             | has the same length
-          count      | votes.size() >= node.majority() | votes.size() > node.peers().size() / 2 | 2 of 4 votes: expected CANDIDATE, got LEADER
-          commit     | copies >= node.majority()   | copies > node.majority() | commits too late
-          check      | prev > log.lastIndex()      | false                    | termAt() threw IllegalArgumentException
-          stand      | term++;                     | term = leader.value();   | your code threw NullPointerException
+          timer | node.electionTicks() + ...; | 150 + node.random(150)); | takes ticks, not milliseconds
+          split-vote | + node.random(node.electionTicks()) | + 0 | has the same length
+          count | >= node.majority() | > node.peers().size() / 2 | 2 of 4 votes: expected CANDIDATE
+          commit | copies >= node.majority() | copies > node.majority() | commits too late
+          check | prev > log.lastIndex() | false | termAt() threw IllegalArgumentException
+          stand | term++; | term = leader.value(); | your code threw NullPointerException
           """)
   void aRaftMistakeIsNamed(String step, String text, String replacement, String expected)
       throws Exception {

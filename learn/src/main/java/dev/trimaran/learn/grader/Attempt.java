@@ -127,7 +127,8 @@ public final class Attempt {
       case ConcurrentModificationException _ when place.isEmpty() ->
           new Violation(
               CodeRules.LIVE_VIEW,
-              "expected a result that stays the same, got a ConcurrentModificationException when the grader read the result later");
+              "expected a result that stays the same, got a ConcurrentModificationException when"
+                  + " the grader read the result later");
       case ConcurrentModificationException _ ->
           new Violation(CodeRules.CHANGED_WHILE_ITERATING, describe(thrown) + place);
       default -> unexpected(thrown, place);

@@ -55,14 +55,18 @@ final class CodeRules {
   static final Rule SHARED_STATE =
       DETERMINISM.when(
           "Your class keeps changing state in a static field, which all of its instances share.",
-          "The grader runs many instances of your class in one process. What happens when two of them change the same object?",
-          "Remove the keyword static from the field. A final field cannot be reassigned, but the object that it refers to can still change.");
+          "The grader runs many instances of your class in one process. What happens when two"
+              + " of them change the same object?",
+          "Remove the keyword static from the field. A final field cannot be reassigned, but"
+              + " the object that it refers to can still change.");
 
   static final Rule REJECTED_CALL =
       NO_EXCEPTION.when(
-          "Your code called a method of the course with an argument, or at a time, that the method does not allow.",
+          "Your code called a method of the course with an argument, or at a time, that the"
+              + " method does not allow.",
           "Which arguments did you pass, and where did they come from?",
-          "Read the Javadoc of the method that rejected the call. Check its precondition before you call it.");
+          "Read the Javadoc of the method that rejected the call. Check its precondition before"
+              + " you call it.");
 
   static final Rule CHANGED_WHILE_ITERATING =
       NO_EXCEPTION.when(
@@ -73,7 +77,8 @@ final class CodeRules {
   static final Rule LIVE_VIEW =
       NO_EXCEPTION.when(
           "Your code returned or passed on a live view of a collection, and changed the collection later.",
-          "What happens to the result of subList(), keySet() or values() when the collection behind it changes?",
+          "What happens to the result of subList(), keySet() or values() when the collection"
+              + " behind it changes?",
           "Return a copy, such as List.copyOf(view), instead of the view or the collection itself.");
 
   static final Rule UNUSABLE_RESULT =

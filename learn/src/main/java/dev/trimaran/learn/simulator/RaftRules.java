@@ -189,14 +189,17 @@ public final class RaftRules {
   public static final Rule TERM_NOT_ADOPTED =
       TERMS.when(
           "The node did not become a follower in the higher term of a message.",
-          "Which of the four kinds of messages carried the higher term, and does its handler look at the term first?",
-          "All four message handlers must start with the same term check, even if they then reject or ignore the message.");
+          "Which of the four kinds of messages carried the higher term, and does its handler"
+              + " look at the term first?",
+          "All four message handlers must start with the same term check, even if they then"
+              + " reject or ignore the message.");
 
   public static final Rule VOTE_NOT_SAVED =
       DURABLE.when(
           "The node did not save its vote before it sent a message that relies on the vote.",
           "If the power failed right after this message, could the node vote again in the same term?",
-          "Call node.save() when you grant a vote. As a candidate, save the vote for yourself before the first node.send().");
+          "Call node.save() when you grant a vote. As a candidate, save the vote for yourself"
+              + " before the first node.send().");
 
   public static final Rule TERM_NOT_SAVED =
       DURABLE.when(
@@ -207,20 +210,24 @@ public final class RaftRules {
   public static final Rule MATCHING_ENTRY_REMOVED =
       ACKNOWLEDGED.when(
           "The follower removed entries that do not conflict with the request.",
-          "A request can be delayed, and then carries fewer entries than the follower already has. Does it prove that the other entries are wrong?",
-          "In onAppendEntries(), call truncateFrom() only at an index where your entry and the request's entry have different terms.");
+          "A request can be delayed, and then carries fewer entries than the follower already"
+              + " has. Does it prove that the other entries are wrong?",
+          "In onAppendEntries(), call truncateFrom() only at an index where your entry and the"
+              + " request's entry have different terms.");
 
   public static final Rule ACKNOWLEDGED_TOO_MUCH =
       ACKNOWLEDGED.when(
           "The follower acknowledged an index up to which its log is not known to match the leader's.",
           "Up to which index does this one request prove that the two logs match?",
-          "In onAppendEntries(), check the index in a successful reply, and that conflicting entries are replaced before you reply.");
+          "In onAppendEntries(), check the index in a successful reply, and that conflicting"
+              + " entries are replaced before you reply.");
 
   public static final Rule LEADER_COMMITS_EARLY =
       COMMIT.when(
           "The leader committed an entry that fewer than a majority of nodes have.",
           "Which nodes had this entry? Why did the leader believe that more nodes had it?",
-          "Check which replies change matchIndex and to which value, and that you compare the count, including the leader once, with node.majority().");
+          "Check which replies change matchIndex and to which value, and that you compare the"
+              + " count, including the leader once, with node.majority().");
 
   public static final Rule FOLLOWER_COMMITS_EARLY =
       COMMIT.when(

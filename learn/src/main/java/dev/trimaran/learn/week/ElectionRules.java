@@ -30,7 +30,8 @@ final class ElectionRules {
   static final Rule TIMER =
       new Rule(
           "Election Timer",
-          "A node resets its election timer when it starts an election, grants a vote, or hears from its leader. A leader ignores the timer.",
+          "A node resets its election timer when it starts an election, grants a vote, or hears"
+              + " from its leader. A leader ignores the timer.",
           "Suppose that a candidate with a stale log keeps requesting votes. If each request resets"
               + " the other nodes' timers, when can one of them start an election?",
           "Check each call to resetElectionTimer(). Do you reset the timer for a request that you"
@@ -40,7 +41,8 @@ final class ElectionRules {
   static final Rule TIMEOUT =
       new Rule(
           "Election Timeout",
-          "An election timeout is a random number of ticks, normally between electionTicks() and twice that value.",
+          "An election timeout is a random number of ticks, normally between electionTicks()"
+              + " and twice that value.",
           "Which values can your timeout take?",
           "Check the argument of resetElectionTimer().",
           "Raft paper, sections 5.2 and 5.6.");
@@ -73,7 +75,8 @@ final class ElectionRules {
       RaftRules.ONE_VOTE.when(
           "The node rejected a repeated request from the candidate that it had voted for.",
           "If the first reply was lost, how can the candidate learn about the vote?",
-          "In onRequestVote(), also grant the vote if votedFor equals the sender. Compare NodeIds with equals().");
+          "In onRequestVote(), also grant the vote if votedFor equals the sender. Compare"
+              + " NodeIds with equals().");
 
   static final Rule NO_SELF_VOTE =
       RaftRules.ONE_VOTE.when(
@@ -97,19 +100,22 @@ final class ElectionRules {
       RaftRules.TERMS.when(
           "The node did not reject a request from an earlier term.",
           "Can the sender of a request with a lower term still be a valid candidate or leader?",
-          "In onRequestVote() and onAppendEntries(), reject a request whose term is lower than the node's, and change no state.");
+          "In onRequestVote() and onAppendEntries(), reject a request whose term is lower than"
+              + " the node's, and change no state.");
 
   static final Rule REPLY_TERM =
       RaftRules.TERMS.when(
           "The reply does not carry the node's current term.",
           "How does a sender with an old term learn that it is out of date?",
-          "Adopt a higher term before you build the reply, and put your own term into the reply, not the request's.");
+          "Adopt a higher term before you build the reply, and put your own term into the"
+              + " reply, not the request's.");
 
   static final Rule OLD_LEADER_KEPT =
       RaftRules.TERMS.when(
           "In a new term, status() still names the leader of an earlier term.",
           "Who is the leader of a term whose election has not finished?",
-          "Set leader to null wherever the term increases: when you adopt a term, and when you start an election.");
+          "Set leader to null wherever the term increases: when you adopt a term, and when you"
+              + " start an election.");
 
   static final Rule REJECTION_COUNTED =
       RaftRules.MAJORITY.when(
@@ -145,7 +151,8 @@ final class ElectionRules {
       RaftRules.MAJORITY.when(
           "The candidate became the leader with votes from at most half of the nodes.",
           "If two of four votes were enough, what could the other two nodes do in the same term?",
-          "Compare the votes, including your own, with node.majority(). node.peers() does not include the node itself.");
+          "Compare the votes, including your own, with node.majority(). node.peers() does not"
+              + " include the node itself.");
 
   static final Rule MAJORITY_IGNORED =
       RaftRules.MAJORITY.when(
@@ -177,19 +184,22 @@ final class ElectionRules {
       HEARTBEATS.when(
           "The leader does not send every follower a heartbeat of its term at regular intervals.",
           "How does a follower know that the leader is still alive when no client writes?",
-          "In onHeartbeatTimer(), a leader sends AppendEntries with its current term to each of node.peers().");
+          "In onHeartbeatTimer(), a leader sends AppendEntries with its current term to each of"
+              + " node.peers().");
 
   static final Rule NOT_LEADER_SENDS =
       HEARTBEATS.when(
           "A node that is not the leader sent AppendEntries.",
-          "onHeartbeatTimer() is called in every role, and replies can arrive in every role. Who may send AppendEntries?",
+          "onHeartbeatTimer() is called in every role, and replies can arrive in every role."
+              + " Who may send AppendEntries?",
           "Check the role at the start of onHeartbeatTimer() and onAppendReply().");
 
   static final Rule LEADER_REJECTED =
       HEARTBEATS.when(
           "The node did not follow the leader of its current term.",
           "What does a candidate learn from an AppendEntries request whose term equals its own?",
-          "In onAppendEntries(), become a follower and reply with success, even if the term is not higher than yours.");
+          "In onAppendEntries(), become a follower and reply with success, even if the term is"
+              + " not higher than yours.");
 
   static final Rule HEARTBEAT_IGNORED =
       HEARTBEATS.when(
@@ -200,20 +210,24 @@ final class ElectionRules {
   static final Rule LEADER_STANDS =
       TIMER.when(
           "The leader started an election because its own election timer expired.",
-          "A leader receives no heartbeats. What should it do when the timer that it set as a candidate expires?",
+          "A leader receives no heartbeats. What should it do when the timer that it set as a"
+              + " candidate expires?",
           "In onElectionTimeout(), return at once if the node is the leader.");
 
   static final Rule TIMER_NOT_STARTED =
       TIMEOUT.when(
           "The node never starts an election, so its timer is not running or is far too long.",
           "The timer expires once and then stays off. Who starts it?",
-          "Call resetElectionTimer() in the constructor, and again whenever you start an election. Its unit is ticks of 10 ms.");
+          "Call resetElectionTimer() in the constructor, and again whenever you start an"
+              + " election. Its unit is ticks of 10 ms.");
 
   static final Rule TIMEOUT_TOO_LONG =
       TIMEOUT.when(
-          "The election timeout is far too long. resetElectionTimer() takes ticks, not milliseconds, and a tick is 10 ms.",
+          "The election timeout is far too long. resetElectionTimer() takes ticks, not"
+              + " milliseconds, and a tick is 10 ms.",
           "The paper suggests 150 to 300 ms. How many ticks is that?",
-          "Derive the timeout from node.electionTicks() and node.random(), so that it also fits a real server.");
+          "Derive the timeout from node.electionTicks() and node.random(), so that it also fits"
+              + " a real server.");
 
   static final Rule TIMEOUT_TOO_SHORT =
       TIMEOUT.when(
@@ -223,8 +237,10 @@ final class ElectionRules {
 
   static final Rule FIXED_TIMEOUT =
       RaftRules.LEADER_ELECTED.when(
-          "Every election timeout has the same length, so the nodes time out together and split the vote again and again.",
-          "Three candidates have each voted for themselves. What could make one of them start the next election first?",
+          "Every election timeout has the same length, so the nodes time out together and split"
+              + " the vote again and again.",
+          "Three candidates have each voted for themselves. What could make one of them start"
+              + " the next election first?",
           "Add a new value from node.random() to the timeout each time that you reset the timer.");
 
   static final Rule NO_TIMER_AFTER_LEADING =
@@ -236,8 +252,10 @@ final class ElectionRules {
   static final Rule RESET_BY_REJECTED_VOTE =
       TIMER.when(
           "The node resets its election timer for a vote request that it rejects.",
-          "A candidate with a stale log keeps requesting votes. If each request resets the other timers, when can a better candidate start?",
-          "Reset the timer only if you grant the vote. Adopting a higher term does not reset it, unless the node was the leader.");
+          "A candidate with a stale log keeps requesting votes. If each request resets the"
+              + " other timers, when can a better candidate start?",
+          "Reset the timer only if you grant the vote. Adopting a higher term does not reset"
+              + " it, unless the node was the leader.");
 
   static final Rule RESET_BY_OLD_LEADER =
       TIMER.when(
@@ -260,14 +278,17 @@ final class ElectionRules {
   static final Rule STALE_LOG_ELECTED =
       RaftRules.UP_TO_DATE.when(
           "The node voted for a candidate whose log is less up to date than its own.",
-          "Which log is more up to date: a long log with old terms, or a short log that ends in a later term?",
-          "In onRequestVote(), compare the last terms first. Compare the last indexes only if the last terms are equal.");
+          "Which log is more up to date: a long log with old terms, or a short log that ends in"
+              + " a later term?",
+          "In onRequestVote(), compare the last terms first. Compare the last indexes only if"
+              + " the last terms are equal.");
 
   static final Rule GOOD_LOG_REJECTED =
       RaftRules.UP_TO_DATE.when(
           "The node rejected a candidate whose log is at least as up to date as its own.",
           "Does the length matter if the last terms differ? Is an equal log good enough?",
-          "In onRequestVote(), a later last term is always enough. With equal last terms, an equal last index is enough.");
+          "In onRequestVote(), a later last term is always enough. With equal last terms, an"
+              + " equal last index is enough.");
 
   static final Rule LOG_MISREPORTED =
       RaftRules.UP_TO_DATE.when(

@@ -83,7 +83,8 @@ final class ElectionTimers {
         "expected an election after about 200 ms, got none while the node rejected vote requests for 2 s");
     RESET_BY_OLD_LEADER.require(
         standsDespite(attempt, bench -> bench.heartbeat(3, 1)),
-        "expected an election after about 200 ms, got none while the node rejected heartbeats of term 1 for 2 s");
+        "expected an election after about 200 ms, got none while the node rejected heartbeats"
+            + " of term 1 for 2 s");
     NO_RESET_FOR_VOTE.require(
         !standsDespite(attempt, bench -> bench.requestVote(2, bench.view().term() + 1, 2, 2)),
         "expected no election for 100 ms after a granted vote, got one within 50 ms");

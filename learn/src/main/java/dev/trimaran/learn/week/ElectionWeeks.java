@@ -250,7 +250,8 @@ final class ElectionWeeks {
     Rule mistake = cluster.view(leader).term() == term ? followerMistake : LEADER_STANDS;
     mistake.require(
         !changed,
-        "expected n%d to stay the leader of term %d because nothing failed, but a new election started after %d ms",
+        "expected n%d to stay the leader of term %d because nothing failed, but a new"
+            + " election started after %d ms",
         leader,
         term,
         cluster.now() - elected);

@@ -30,31 +30,38 @@ final class ReplicationRules {
 
   static final Rule MATCH_REJECTED =
       APPEND.when(
-          "The follower rejected a request although its log contains the entry at prevLogIndex with prevLogTerm.",
-          "Does it matter whether the follower has more entries after prevLogIndex? What is the term at index 0?",
-          "In onAppendEntries(), reject only if prevLogIndex is beyond the end of your log, or the term at that index differs.");
+          "The follower rejected a request although its log contains the entry at prevLogIndex"
+              + " with prevLogTerm.",
+          "Does it matter whether the follower has more entries after prevLogIndex? What is the"
+              + " term at index 0?",
+          "In onAppendEntries(), reject only if prevLogIndex is beyond the end of your log, or"
+              + " the term at that index differs.");
 
   static final Rule ACKNOWLEDGED_TOO_LITTLE =
       APPEND.when(
           "The reply does not acknowledge all of the request's entries.",
           "Given prevLogIndex and the number of entries, what is the index of the request's last entry?",
-          "In onAppendEntries(), check the index in a successful reply. Entries that you already had count too.");
+          "In onAppendEntries(), check the index in a successful reply. Entries that you"
+              + " already had count too.");
 
   static final Rule NOT_APPENDED =
       APPEND.when(
           "The follower's log does not contain each of the request's entries exactly once.",
           "Which entries of the request are new to this follower?",
-          "In onAppendEntries(), skip the entries that you already have, and call log.append() for the others.");
+          "In onAppendEntries(), skip the entries that you already have, and call log.append()"
+              + " for the others.");
 
   static final Rule MISMATCH_ACCEPTED =
       RaftRules.LOG_MATCHING.when(
           "The follower accepted a request although it lacks the entry at prevLogIndex with prevLogTerm.",
           "Which entry does the follower have at prevLogIndex, and which entry does the leader have?",
-          "In onAppendEntries(), check both the length of your log and the term at prevLogIndex, even for a heartbeat.");
+          "In onAppendEntries(), check both the length of your log and the term at"
+              + " prevLogIndex, even for a heartbeat.");
 
   static final Rule CONFLICT_KEPT =
       RaftRules.LOG_MATCHING.when(
-          "The follower did not replace a conflicting entry, and everything after it, with the leader's entries.",
+          "The follower did not replace a conflicting entry, and everything after it, with the"
+              + " leader's entries.",
           "Two entries have the same index but different terms. Which of them stays?",
           "In onAppendEntries(), call truncateFrom() at the first index whose term differs, then append.");
 
@@ -67,8 +74,10 @@ final class ReplicationRules {
   static final Rule UNCHECKED_COMMIT =
       RaftRules.STATE_MACHINE.when(
           "The follower committed entries that the request did not prove to match the leader's log.",
-          "The follower may hold entries from an old leader. Up to which index does this request vouch for its log?",
-          "In onAppendEntries(), commit only after the consistency check has passed, and at most up to the request's last entry.");
+          "The follower may hold entries from an old leader. Up to which index does this"
+              + " request vouch for its log?",
+          "In onAppendEntries(), commit only after the consistency check has passed, and at"
+              + " most up to the request's last entry.");
 
   static final Rule WRONG_PREVIOUS =
       SEND.when(
@@ -85,20 +94,23 @@ final class ReplicationRules {
   static final Rule NO_BACKTRACKING =
       RaftRules.PROGRESS.when(
           "The leader does not go back far enough after a follower rejects its request.",
-          "A follower with an empty log rejects every request except one. Which prevLogIndex does that request have?",
+          "A follower with an empty log rejects every request except one. Which prevLogIndex"
+              + " does that request have?",
           "In onAppendReply(), lower nextIndex after a rejection. Its smallest value is 1.");
 
   static final Rule COMMITS_LATE =
       RaftRules.PROGRESS.when(
           "The leader commits too late: a majority has an entry of its term, but the entry is not committed.",
           "Did you count the leader's own log? Which is the highest index that a majority has?",
-          "After each successful reply, update matchIndex, and commit the highest index that node.majority() nodes have.");
+          "After each successful reply, update matchIndex, and commit the highest index that"
+              + " node.majority() nodes have.");
 
   static final Rule HALF_COMMITS =
       RaftRules.COMMIT.when(
           "The leader committed an entry that at most half of the nodes have.",
           "If two of four nodes have an entry, can the other two nodes be sure to know about it?",
-          "Compare the replicas, including the leader once, with node.majority(). If you sort matchIndex, check which element you take when the cluster size is even.");
+          "Compare the replicas, including the leader once, with node.majority(). If you sort"
+              + " matchIndex, check which element you take when the cluster size is even.");
 
   static final Rule MATCH_LOWERED =
       RaftRules.PROGRESS.when(
@@ -115,7 +127,8 @@ final class ReplicationRules {
   static final Rule OLD_MATCH_KEPT =
       RaftRules.COMMIT.when(
           "The leader used matchIndex values from an earlier term in which it was the leader.",
-          "Another leader has replaced entries since then. What do the old values say about the followers' logs now?",
+          "Another leader has replaced entries since then. What do the old values say about the"
+              + " followers' logs now?",
           "Reset matchIndex to 0 for every peer each time that the node wins an election.");
 
   static final Rule LATE_REPLY_COUNTED =
