@@ -1,5 +1,13 @@
 package dev.trimaran.learn.week;
 
+import static dev.trimaran.learn.week.GossipRules.FOREIGN_INCARNATION;
+import static dev.trimaran.learn.week.GossipRules.LOAD;
+import static dev.trimaran.learn.week.GossipRules.NEVER_BACK;
+import static dev.trimaran.learn.week.GossipRules.NEVER_DEAD;
+import static dev.trimaran.learn.week.GossipRules.NOT_REFUTED;
+import static dev.trimaran.learn.week.GossipRules.NO_FALSE_DEATH;
+import static dev.trimaran.learn.week.GossipRules.OLDER_ADOPTED;
+import static dev.trimaran.learn.week.GossipRules.UNNOTICED;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.Checks;
@@ -29,49 +37,26 @@ final class GossipCluster {
 
   static final int SUSPICION_PERIODS = 12;
 
-  static final Rule NEWER_WINS =
-      new Rule(
-          "Newer Rumour Wins",
-          "The rumour with the higher incarnation wins. For equal incarnations, DEAD overrides"
-              + " SUSPECT, and SUSPECT overrides ALIVE.",
-          "An old ALIVE rumour may arrive after a newer SUSPECT rumour. How can you tell that the"
-              + " ALIVE rumour is outdated?",
-          "Write one method that chooses between two rumours, and use it for every update.",
-          "SWIM paper, section 4.2, the order of preference.");
-
-  static final Rule REFUTE =
-      new Rule(
-          "Refutation",
-          "A member refutes a rumour of its own failure by increasing its incarnation. No member"
-              + " may increase the incarnation of another member.",
-          "This member has heard a rumour that it has failed. Which rumour could it send to"
-              + " override that one?",
-          "In onMessage(), handle a rumour about node.self() as a special case.",
-          "SWIM paper, section 4.2, incarnation numbers.");
-
-  static final Rule NO_FALSE_DEATH =
-      new Rule(
-          "No False Death",
-          "A live member must not be declared dead because of a lost message or a short pause.",
-          "How long was the member suspected? Did the member have time to learn of the suspicion"
-              + " and refute it?",
-          "In onPeriod(), wait for node.suspicionPeriods() periods before you declare a member"
-              + " dead. Count from the start of the current suspicion, not an earlier one.",
-          "SWIM paper, section 4.2.");
-
-  static final Rule LOAD =
-      new Rule(
-          "Constant Load",
-          "A member sends only a few messages per period, regardless of the size of the group.",
-          "How many members must one member ping in each period? When does it need to ask other"
-              + " members to relay a ping?",
-          "onPeriod() should ping one member. onAckTimeout() should ask up to three members to"
-              + " relay the ping, and only if no ack has arrived.",
-          "SWIM paper, section 3.1.");
-
   private static final int MAX_MESSAGES_PER_MEMBER = 200;
 
   record Sent(int from, int to, Probe probe) {}
+
+  /** A belief of a live member that differs from the true health of another member. */
+  record WrongBelief(String holder, Rumour belief, Health truth) {
+
+    /** Returns the likely mistake if this belief is never corrected. */
+    Rule mistake() {
+      if (truth == Health.ALIVE) {
+        return NEVER_BACK;
+      }
+      return belief.health() == Health.SUSPECT ? NEVER_DEAD : UNNOTICED;
+    }
+
+    void fail(Rule rule, String situation) {
+      rule.expect(
+          holder + "'s belief about " + belief.member() + " " + situation, truth, belief.health());
+    }
+  }
 
   private final List<String> names = new ArrayList<>();
   private final List<Gossip> members = new ArrayList<>();
@@ -219,15 +204,13 @@ final class GossipCluster {
     return condition.getAsBoolean();
   }
 
-  /**
-   * Describes the first case in which a live member is wrong about another member's health. Returns
-   * empty if all live members are right.
-   */
-  Optional<String> firstWrongBelief() {
+  /** Returns the first wrong belief of a live member, or empty if all live members are right. */
+  Optional<WrongBelief> firstWrongBelief() {
     for (int i = 0; i < size(); i++) {
       for (int j = 0; j < size() && !isCrashed(i); j++) {
-        if (beliefs[i][j].health() != (isCrashed(j) ? Health.DEAD : Health.ALIVE)) {
-          return Optional.of(names.get(i) + " believes " + beliefs[i][j]);
+        Health truth = isCrashed(j) ? Health.DEAD : Health.ALIVE;
+        if (beliefs[i][j].health() != truth) {
+          return Optional.of(new WrongBelief(names.get(i), beliefs[i][j], truth));
         }
       }
     }
@@ -273,25 +256,30 @@ final class GossipCluster {
                 + now
                 + (source < 0 ? "" : ", after a message from m" + (source + 1)));
       }
-      beliefs[member][other] = requireNonNull(now, "about returned null");
-      NEWER_WINS.require(
+      beliefs[member][other] = requireNonNull(now, "about() returned null");
+      OLDER_ADOPTED.require(
           now.incarnation() > before.incarnation()
               || (now.incarnation() == before.incarnation()
                   && now.health().compareTo(before.health()) > 0),
-          "%s went from %s to %s",
+          "%s's belief: expected %s or a newer rumour, got %s",
           name,
           before,
           now);
-      REFUTE.require(
-          other == member
-              ? now.health() == Health.ALIVE
-              : now.incarnation() <= beliefs[other][other].incarnation(),
-          "%s believes %s",
+      NOT_REFUTED.require(
+          other != member || now.health() == Health.ALIVE,
+          "%s's belief about itself: expected ALIVE, got %s",
           name,
+          now);
+      long highest = beliefs[other][other].incarnation();
+      FOREIGN_INCARNATION.require(
+          now.incarnation() <= highest,
+          "%s's belief: expected an incarnation of at most %d, got %s",
+          name,
+          highest,
           now);
       NO_FALSE_DEATH.require(
           now.health() != Health.DEAD || isCrashed(other) || allowsFalseDeaths,
-          "%s believes %s, but that member is alive",
+          "%s's belief about a live member: expected ALIVE or SUSPECT, got %s",
           name,
           now);
     }

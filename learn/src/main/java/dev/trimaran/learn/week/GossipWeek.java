@@ -1,9 +1,19 @@
 package dev.trimaran.learn.week;
 
-import static dev.trimaran.learn.week.GossipCluster.LOAD;
-import static dev.trimaran.learn.week.GossipCluster.NEWER_WINS;
-import static dev.trimaran.learn.week.GossipCluster.NO_FALSE_DEATH;
-import static dev.trimaran.learn.week.GossipCluster.REFUTE;
+import static dev.trimaran.learn.week.GossipRules.ACK_TO_RELAY;
+import static dev.trimaran.learn.week.GossipRules.DIRECT_ACK;
+import static dev.trimaran.learn.week.GossipRules.FORWARD_ACK;
+import static dev.trimaran.learn.week.GossipRules.FORWARD_PING;
+import static dev.trimaran.learn.week.GossipRules.INDIRECT;
+import static dev.trimaran.learn.week.GossipRules.INITIAL;
+import static dev.trimaran.learn.week.GossipRules.LOAD;
+import static dev.trimaran.learn.week.GossipRules.NEVER_DEAD;
+import static dev.trimaran.learn.week.GossipRules.NEWER_IGNORED;
+import static dev.trimaran.learn.week.GossipRules.NOT_REFUTED;
+import static dev.trimaran.learn.week.GossipRules.NOT_SPREAD;
+import static dev.trimaran.learn.week.GossipRules.OLDER_ADOPTED;
+import static dev.trimaran.learn.week.GossipRules.REFUTED_TWICE;
+import static dev.trimaran.learn.week.GossipRules.UNNOTICED;
 
 import dev.trimaran.learn.gossip.Gossip;
 import dev.trimaran.learn.gossip.GossipNode;
@@ -18,48 +28,14 @@ import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Week;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Week 7: gossip. */
 final class GossipWeek {
 
-  private static final Rule PROBES =
-      new Rule(
-          "Probe Path",
-          "The target answers a ping with an ack. A relay forwards a ping request as a ping, and"
-              + " forwards the ack to the prober.",
-          "For this message, is your member the prober (which started the probe), the target, or a"
-              + " relay between the two?",
-          "Compare onMessage() with the diagram in the Javadoc of Probe, which shows all four"
-              + " messages.",
-          "SWIM paper, section 3.1 and figure 1.");
-
-  private static final Rule INDIRECT =
-      new Rule(
-          "Second Opinion",
-          "A member must not be suspected while other members can reach it.",
-          "Your ping got no ack. Did the target fail, or only your link to the target? Which"
-              + " members could find out?",
-          "In onAckTimeout(), send a PING_REQUEST to other members. Suspect the target only if the"
-              + " period ends without an ack.",
-          "SWIM paper, section 3.1.");
-
-  private static final Rule TRUTH =
-      new Rule(
-          "All Learn the Truth",
-          "Once the faults stop, every member soon knows which members are alive and which are"
-              + " dead.",
-          "Which member still has a wrong belief? Which message could correct it, and who would"
-              + " send that message?",
-          "In onPeriod(), check which members you suspect and which you declare dead. Do you ever"
-              + " ping a member that you believe to be dead?",
-          "SWIM paper, sections 4.1 and 4.3. The lesson covers members that were wrongly declared"
-              + " dead.");
-
   private static final int FAULT_PERIODS = 20;
-  private static final int TIMEOUT_PERIODS = 300;
+  static final int TIMEOUT_PERIODS = 300;
 
   private enum Fault {
     CRASH,
@@ -83,6 +59,9 @@ final class GossipWeek {
             Step.example("relay", "relays probes for other members", GossipWeek::relay),
             Step.example("merge", "keeps the newer rumour", GossipWeek::merge),
             Step.example("refute", "refutes rumours of its own failure", GossipWeek::refute),
+            Step.example("probe", "suspects a member that does not answer", ProbeExamples::probe),
+            Step.example("late-ack", "ignores the acks of other probes", ProbeExamples::lateAck),
+            Step.example("suspicion", "times each suspicion", ProbeExamples::suspicion),
             Step.story("crash", "detects a crashed member", GossipWeek::crash),
             Step.story("bad-link", "probes indirectly when a link fails", GossipWeek::badLink),
             Step.story("pause", "gives a suspect time to respond", GossipWeek::pause),
@@ -98,42 +77,39 @@ final class GossipWeek {
 
   /** Delivers a message to m1, and returns descriptions of the messages that m1 sends. */
   private static List<String> deliver(GossipCluster cluster, String from, Probe probe) {
-    cluster.narrate("m1 gets " + probe + " from " + from);
+    cluster.narrate(
+        "m1 gets "
+            + LoneMember.describe(probe)
+            + " from "
+            + from
+            + (probe.rumours().isEmpty() ? "" : ", with the rumours " + probe.rumours()));
     cluster.member(0).onMessage(from, probe);
     return cluster.takeSent().stream()
-        .map(sent ->
-            String.format(
-                Locale.ROOT,
-                "%s(%s, %s, %d) to m%d",
-                sent.probe().kind(),
-                sent.probe().prober(),
-                sent.probe().target(),
-                sent.probe().sequence(),
-                sent.to() + 1))
+        .map(sent -> LoneMember.describe(sent.probe()) + " to m" + (sent.to() + 1))
         .toList();
   }
 
   private static void ack(Attempt attempt) {
     GossipCluster cluster = cluster(attempt, 3);
-    PROBES.expect(
-        "what m1 sends",
-        List.of("ACK(m2, m1, 7) to m2"),
+    DIRECT_ACK.expect(
+        "the messages that m1 sends",
+        List.of("ACK(prober m2, target m1, sequence 7) to m2"),
         deliver(cluster, "m2", new Probe(Kind.PING, "m2", "m1", 7, List.of())));
-    PROBES.expect(
-        "what m1 sends",
-        List.of("ACK(m2, m1, 8) to m3"),
+    ACK_TO_RELAY.expect(
+        "the messages that m1 sends",
+        List.of("ACK(prober m2, target m1, sequence 8) to m3"),
         deliver(cluster, "m3", new Probe(Kind.PING, "m2", "m1", 8, List.of())));
   }
 
   private static void relay(Attempt attempt) {
     GossipCluster cluster = cluster(attempt, 3);
-    PROBES.expect(
-        "what m1 sends",
-        List.of("PING(m2, m3, 7) to m3"),
+    FORWARD_PING.expect(
+        "the messages that m1 sends",
+        List.of("PING(prober m2, target m3, sequence 7) to m3"),
         deliver(cluster, "m2", new Probe(Kind.PING_REQUEST, "m2", "m3", 7, List.of())));
-    PROBES.expect(
-        "what m1 sends",
-        List.of("ACK(m2, m3, 7) to m2"),
+    FORWARD_ACK.expect(
+        "the messages that m1 sends",
+        List.of("ACK(prober m2, target m3, sequence 7) to m2"),
         deliver(cluster, "m3", new Probe(Kind.ACK, "m2", "m3", 7, List.of())));
   }
 
@@ -142,6 +118,13 @@ final class GossipWeek {
   }
 
   private static void merge(Attempt attempt) {
+    Gossip fresh = cluster(attempt, 3).member(0);
+    for (String member : List.of("m1", "m2", "m3")) {
+      INITIAL.expect(
+          "m1's first belief about " + member,
+          new Rumour(member, 0, Health.ALIVE),
+          fresh.about(member));
+    }
     List<Rumour> rising = new ArrayList<>();
     for (int incarnation = 1; incarnation <= 2; incarnation++) {
       for (Health health : Health.values()) {
@@ -152,9 +135,11 @@ final class GossipWeek {
       for (int second = 0; second < rising.size(); second++) {
         GossipCluster cluster = cluster(attempt, 3);
         deliverRumour(cluster, rising.get(first));
+        NEWER_IGNORED.expect("m1's belief", rising.get(first), cluster.member(0).about("m3"));
         deliverRumour(cluster, rising.get(second));
         Rumour newer = rising.get(Math.max(first, second));
-        NEWER_WINS.expect("what m1 believes", newer, cluster.member(0).about("m3"));
+        Rule rule = second > first ? NEWER_IGNORED : OLDER_ADOPTED;
+        rule.expect("m1's belief", newer, cluster.member(0).about("m3"));
       }
     }
   }
@@ -166,16 +151,20 @@ final class GossipWeek {
       cluster.narrate("m1 gets a ping with " + rumour);
       cluster.member(0).onMessage("m2", new Probe(Kind.PING, "m2", "m1", 1, List.of(rumour)));
       Rumour selfBelief = cluster.member(0).about("m1");
-      REFUTE.require(
+      NOT_REFUTED.require(
           selfBelief.health() == Health.ALIVE && selfBelief.incarnation() > rumour.incarnation(),
-          "m1 believes %s",
+          "m1's belief about itself: expected ALIVE with an incarnation above %d, got %s",
+          rumour.incarnation(),
           selfBelief);
-      REFUTE.require(
-          cluster.takeSent().stream().anyMatch(sent -> sent.probe().rumours().contains(selfBelief)),
-          "the ack of m1 does not carry %s",
-          selfBelief);
+      List<Rumour> spread =
+          cluster.takeSent().stream().flatMap(sent -> sent.probe().rumours().stream()).toList();
+      NOT_SPREAD.require(
+          spread.contains(selfBelief),
+          "the rumours in m1's ack: expected %s among them, got %s",
+          selfBelief,
+          spread);
       deliverRumour(cluster, rumour);
-      REFUTE.expect(
+      REFUTED_TWICE.expect(
           "m1's belief after it hears the old rumour again",
           selfBelief,
           cluster.member(0).about("m1"));
@@ -185,11 +174,10 @@ final class GossipWeek {
   private static int awaitConvergence(GossipCluster cluster) {
     int start = cluster.period;
     cluster.runUntil(TIMEOUT_PERIODS, () -> cluster.firstWrongBelief().isEmpty());
-    TRUTH.require(
-        cluster.firstWrongBelief().isEmpty(),
-        "after %d periods without faults, %s",
-        TIMEOUT_PERIODS,
-        cluster.firstWrongBelief().orElse(""));
+    cluster
+        .firstWrongBelief()
+        .ifPresent(wrong ->
+            wrong.fail(wrong.mistake(), "after " + TIMEOUT_PERIODS + " periods without faults"));
     return cluster.period - start;
   }
 
@@ -199,7 +187,10 @@ final class GossipWeek {
       GossipCluster cluster = cluster(attempt, size);
       cluster.runUntil(5, () -> false);
       double load = cluster.messages / (5.0 * size);
-      LOAD.require(load <= 4, "%.1f messages per member and period, although nothing failed", load);
+      LOAD.require(
+          load <= 4,
+          "messages per member and period without any fault: expected at most 4, got %.1f",
+          load);
       cluster.crash(2);
       times.add(awaitConvergence(cluster) + " periods with " + size);
     }
@@ -208,12 +199,11 @@ final class GossipWeek {
 
   private static void badLink(Attempt attempt) {
     GossipCluster cluster = cluster(attempt, 5);
-    cluster.narrate("the link between m1 and m2 is cut");
+    cluster.narrate("the link between m1 and m2 fails; all other links work");
     cluster.cut[0][1] = true;
     cluster.cut[1][0] = true;
     cluster.runUntil(60, () -> cluster.firstWrongBelief().isPresent());
-    INDIRECT.require(
-        cluster.firstWrongBelief().isEmpty(), "%s", cluster.firstWrongBelief().orElse(""));
+    cluster.firstWrongBelief().ifPresent(wrong -> wrong.fail(INDIRECT, "with one broken link"));
   }
 
   /**
@@ -228,8 +218,9 @@ final class GossipWeek {
       awaitConvergence(cluster);
     }
     long refutations = cluster.member(3).about("m4").incarnation();
-    NO_FALSE_DEATH.require(
-        refutations > 0, "m4 was paused twelve times, but never had to refute a suspicion");
+    UNNOTICED.require(
+        refutations > 0,
+        "the suspicions that m4 refuted after twelve pauses: expected at least 1, got 0");
     attempt.note("m4 refuted %d suspicions", refutations);
   }
 
@@ -237,7 +228,9 @@ final class GossipWeek {
     GossipCluster cluster = cluster(attempt, 5);
     cluster.partition(2);
     cluster.runUntil(60, () -> false);
-    TRUTH.expect("m5, as m1 sees it", Health.DEAD, cluster.member(0).about("m5").health());
+    Health health = cluster.member(0).about("m5").health();
+    Rule rule = health == Health.SUSPECT ? NEVER_DEAD : UNNOTICED;
+    rule.expect("m1's belief about m5 after 60 periods of the partition", Health.DEAD, health);
     cluster.partition(0);
     attempt.note("converged after %d periods", awaitConvergence(cluster));
   }

@@ -1,5 +1,19 @@
 package dev.trimaran.learn.week;
 
+import static dev.trimaran.learn.week.QuorumRules.BLOCKED_HINT;
+import static dev.trimaran.learn.week.QuorumRules.HINTS;
+import static dev.trimaran.learn.week.QuorumRules.KEPT_HINT;
+import static dev.trimaran.learn.week.QuorumRules.NEEDLESS_REPAIR;
+import static dev.trimaran.learn.week.QuorumRules.NOT_DELIVERED;
+import static dev.trimaran.learn.week.QuorumRules.NOT_REPAIRED;
+import static dev.trimaran.learn.week.QuorumRules.NOT_WRITTEN;
+import static dev.trimaran.learn.week.QuorumRules.OLD_HINT;
+import static dev.trimaran.learn.week.QuorumRules.STALE_READ;
+import static dev.trimaran.learn.week.QuorumRules.STRICT_READ;
+import static dev.trimaran.learn.week.QuorumRules.STRICT_WRITE;
+import static dev.trimaran.learn.week.QuorumRules.WEAK_READ;
+import static dev.trimaran.learn.week.QuorumRules.WEAK_WRITE;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.learn.grader.Attempt;
 import dev.trimaran.learn.grader.Rule;
@@ -25,49 +39,6 @@ import java.util.stream.IntStream;
  * Each key has three replicas, and a read or write needs a quorum of two.
  */
 final class QuorumWeek {
-
-  private static final Rule WRITE_QUORUM =
-      new Rule(
-          "Write Quorum",
-          "A put is sent to all three replicas, and succeeds if and only if at least two"
-              + " acknowledge it.",
-          "How many replicas acknowledged the write? Did you send the write to all three replicas?",
-          "In put(), count the write() calls that return true. Always call write() for all three"
-              + " replicas, even after a failure or after two successes.",
-          "Dynamo paper, section 4.5.");
-
-  private static final Rule READ_QUORUM =
-      new Rule(
-          "Read Quorum",
-          "A get succeeds if and only if at least two replicas respond, and returns the newest of"
-              + " their values.",
-          "Two of the three replicas acknowledged a write, and two respond to a later read. Why"
-              + " must at least one of the responses contain that write?",
-          "In get(), a replica that returns Versioned.NONE still counts as a response. Compare all"
-              + " responses, because the first one may not have the newest value.",
-          "Dynamo paper, section 4.5: R + W > N.");
-
-  private static final Rule READ_REPAIR =
-      new Rule(
-          "Read Repair",
-          "A get writes its result to each replica that responded with an older value, and to no"
-              + " other replica.",
-          "A read has found that a replica has an outdated value. If get() does not update that"
-              + " replica, what else will?",
-          "In get(), remember each replica's response. Once you know the newest value, write it"
-              + " only to the replicas that returned an older value.",
-          "Dynamo paper, section 5, on read repair.");
-
-  private static final Rule HINTS =
-      new Rule(
-          "Hinted Handoff",
-          "If a replica misses a write, the coordinator stores the write as a hint. It delivers the"
-              + " hint later, and then discards the hint.",
-          "What must you store so that you can deliver the write later? What should happen to the"
-              + " hint if the replica is still unreachable?",
-          "Check put() and handOff(). A replica can miss two writes to the same key, and the older"
-              + " write may come second. Which value does your hint keep?",
-          "Dynamo paper, section 4.6.");
 
   private static final List<String> NODES = List.of("a", "b", "c", "d");
   private static final List<String> KEYS = List.of("x", "y");
@@ -164,11 +135,18 @@ final class QuorumWeek {
       boolean done = coordinator.put(key, value);
       narrate("put " + key + " " + value, done, key);
       long confirmed = reachable(key).stream().filter(n -> !losingAcks.contains(n)).count();
-      WRITE_QUORUM.expect("the result of put", confirmed >= 2, done);
       for (String node : reachable(key)) {
-        WRITE_QUORUM.require(
-            !value.isNewerThan(storedValue(node, key)), "%s did not get the write", node);
+        Versioned stored = storedValue(node, key);
+        NOT_WRITTEN.require(
+            !value.isNewerThan(stored),
+            "the value on %s: expected %s, got %s",
+            node,
+            value,
+            stored);
       }
+      Rule rule = done ? WEAK_WRITE : STRICT_WRITE;
+      rule.expect(
+          "the result of put with " + confirmed + " of 3 acknowledgments", confirmed >= 2, done);
       return done;
     }
 
@@ -185,14 +163,20 @@ final class QuorumWeek {
               .filter(_ -> responses.size() > 1);
       writes = 0;
       Optional<Versioned> result = coordinator.get(key);
-      narrate("get " + key, result, key);
-      READ_QUORUM.expect("the result of get", newest, result);
+      narrate("get " + key, describe(result), key);
+      if (!newest.equals(result)) {
+        Rule rule = newest.isEmpty() ? WEAK_READ : result.isEmpty() ? STRICT_READ : STALE_READ;
+        rule.expect(
+            "the result of get with the responses " + responses,
+            describe(newest),
+            describe(result));
+      }
       if (checkRepair && newest.isPresent()) {
         for (String node : reachable(key)) {
-          READ_REPAIR.expect("the value on " + node, newest.get(), storedValue(node, key));
+          NOT_REPAIRED.expect("the value on " + node, newest.get(), storedValue(node, key));
         }
         long stale = responses.stream().filter(newest.get()::isNewerThan).count();
-        READ_REPAIR.expect("the number of writes", stale, (long) writes);
+        NEEDLESS_REPAIR.expect("the number of writes during get", stale, (long) writes);
       }
       return result;
     }
@@ -210,6 +194,12 @@ final class QuorumWeek {
   }
 
   private QuorumWeek() {}
+
+  private static String describe(Optional<Versioned> result) {
+    return result
+        .map(value -> value.equals(Versioned.NONE) ? "Versioned.NONE" : value.toString())
+        .orElse("Optional.empty()");
+  }
 
   static Week week() {
     return new Week(
@@ -244,6 +234,10 @@ final class QuorumWeek {
     side.put("x", "green", 2);
     side.connectAllExcept("a", "b");
     side.put("x", "blue", 3);
+    side.connectAllExcept();
+    side.losingAcks.addAll(List.of("b", "c"));
+    attempt.story().add("acknowledgments from b and c to P are lost");
+    side.put("x", "black", 4);
   }
 
   private static void get(Attempt attempt, boolean checkRepair) {
@@ -255,11 +249,30 @@ final class QuorumWeek {
       harnesses.getFirst().put("x", "red", 1);
       harnesses.getFirst().connectAllExcept(stale);
       harnesses.getFirst().put("x", "green", 2);
+      reader.connectAllExcept(
+          NODES.stream().limit(3).filter(node -> !node.equals(stale)).toArray(String[]::new));
+      reader.get("x", checkRepair);
+      reader.connectAllExcept();
       reader.get("x", checkRepair);
       reader.connectAllExcept(stale);
       reader.get("x", checkRepair);
       reader.connectAllExcept("a", "b");
       reader.get("x", checkRepair);
+    }
+    for (String stale : NODES.subList(0, 3)) {
+      attempt.story().clear();
+      List<CoordinatorHarness> harnesses = harnesses(attempt, attempt.story());
+      CoordinatorHarness p = harnesses.getFirst();
+      CoordinatorHarness q = harnesses.getLast();
+      // Both writes have the same timestamp, so the writer's name decides.
+      p.put("x", "red", 1);
+      q.connectAllExcept(stale);
+      q.put("x", "green", 1);
+      p.get("x", checkRepair);
+      // The replica that misses the first write of a key responds with NONE.
+      q.connectAllExcept("d");
+      q.put("y", "blue", 2);
+      p.get("y", checkRepair);
     }
   }
 
@@ -272,9 +285,26 @@ final class QuorumWeek {
     side.handOff();
     side.connectAllExcept();
     side.handOff();
-    HINTS.expect("the value of key x on node c", "green", side.storedValue("c", "x").value());
-    HINTS.expect("the value of key y on node c", "blue", side.storedValue("c", "y").value());
-    HINTS.expect("the number of writes after all hints were delivered", 0, side.handOff());
+    Rule rule = side.storedValue("c", "x").value().equals("red") ? OLD_HINT : NOT_DELIVERED;
+    rule.expect("key x on node c", new Versioned("green", 2, "P"), side.storedValue("c", "x"));
+    NOT_DELIVERED.expect(
+        "key y on node c", new Versioned("blue", 3, "P"), side.storedValue("c", "y"));
+    KEPT_HINT.expect("the number of writes after all hints were delivered", 0, side.handOff());
+    oneReplicaReturns(attempt, "a", "x", "d");
+    oneReplicaReturns(attempt, "d", "y", "a");
+  }
+
+  private static void oneReplicaReturns(Attempt attempt, String node, String key, String down) {
+    attempt.story().clear();
+    CoordinatorHarness side = harnesses(attempt, attempt.story()).getFirst();
+    side.connectAllExcept("a", "d");
+    KEYS.forEach(each -> side.put(each, "red", 1));
+    side.connectAllExcept(down);
+    side.handOff();
+    BLOCKED_HINT.expect(
+        "key " + key + " on node " + node,
+        new Versioned("red", 1, "P"),
+        side.storedValue(node, key));
   }
 
   /**
@@ -349,11 +379,11 @@ final class QuorumWeek {
         Versioned storedValue = harnesses.getFirst().storedValue(node, key);
         HINTS.require(
             !value.isNewerThan(storedValue),
-            "key %s on node %s has the value %s instead of %s",
+            "key %s on node %s after handOff: expected %s or a newer value, got %s",
             key,
             node,
-            storedValue,
-            value);
+            value,
+            storedValue);
       }
     });
   }

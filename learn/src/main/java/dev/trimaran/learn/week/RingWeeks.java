@@ -1,5 +1,28 @@
 package dev.trimaran.learn.week;
 
+import static dev.trimaran.learn.week.RingRules.ALL_POSITIONS;
+import static dev.trimaran.learn.week.RingRules.AT_KEY;
+import static dev.trimaran.learn.week.RingRules.BAD_SENDER;
+import static dev.trimaran.learn.week.RingRules.BALANCE;
+import static dev.trimaran.learn.week.RingRules.CLOCKWISE;
+import static dev.trimaran.learn.week.RingRules.MINIMAL_MOVES;
+import static dev.trimaran.learn.week.RingRules.NEEDLESS;
+import static dev.trimaran.learn.week.RingRules.NOT_SENT;
+import static dev.trimaran.learn.week.RingRules.REMOVED_OTHER;
+import static dev.trimaran.learn.week.RingRules.REPEATED;
+import static dev.trimaran.learn.week.RingRules.REPLICAS;
+import static dev.trimaran.learn.week.RingRules.RESHUFFLED;
+import static dev.trimaran.learn.week.RingRules.SAME_VIEW;
+import static dev.trimaran.learn.week.RingRules.SIGNED;
+import static dev.trimaran.learn.week.RingRules.STILL_THERE;
+import static dev.trimaran.learn.week.RingRules.TIE;
+import static dev.trimaran.learn.week.RingRules.TIE_REMOVED;
+import static dev.trimaran.learn.week.RingRules.TOO_FEW;
+import static dev.trimaran.learn.week.RingRules.TOO_MANY;
+import static dev.trimaran.learn.week.RingRules.WRAPS;
+import static dev.trimaran.learn.week.RingRules.WRONG_ORDER;
+import static dev.trimaran.learn.week.RingRules.WRONG_START;
+
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.learn.grader.Attempt;
 import dev.trimaran.learn.grader.Rule;
@@ -26,72 +49,6 @@ import java.util.stream.Stream;
 
 /** Weeks 5 and 6: consistent hashing. */
 final class RingWeeks {
-
-  private static final String PARTITIONING = "Dynamo paper, section 4.2 and figure 2.";
-
-  private static final Rule CLOCKWISE =
-      new Rule(
-          "Clockwise",
-          "A key belongs to the first virtual node at or after its position, wrapping around at the"
-              + " end of the ring.",
-          "Draw the positions on a circle. Which virtual node do you reach first when you walk"
-              + " clockwise from the key?",
-          "In owner(), you can use a TreeMap to find the next position. What if there is no larger"
-              + " position? What if a virtual node has exactly the key's position?",
-          PARTITIONING);
-
-  private static final Rule SAME_VIEW =
-      new Rule(
-          "Same Members, Same Ring",
-          "Rings with the same members assign keys identically, regardless of the order in which"
-              + " members joined and left.",
-          "Two virtual nodes can have the same position. What happens to the virtual node that was"
-              + " added first?",
-          "In add() and remove(), can one member overwrite or delete another member's virtual node"
-              + " at the same position?",
-          "The Javadoc of Ring has the rule for equal positions.");
-
-  private static final Rule MINIMAL_MOVES =
-      new Rule(
-          "Minimal Moves",
-          "When a member joins, keys move only to that member. When a member leaves, only that"
-              + " member's keys move.",
-          "Does the owner of a key depend on how many members there are?",
-          "remove() must delete all virtual nodes of the member, and no virtual nodes of other"
-              + " members.",
-          PARTITIONING);
-
-  private static final Rule BALANCE =
-      new Rule(
-          "Balance",
-          "With 256 virtual nodes per unit of weight, every member is within 25% of its fair share"
-              + " of the keys.",
-          "How many positions does each member have on your ring?",
-          "In add(), create one virtual node for each number from 0 to virtualNodes() - 1. Each"
-              + " number gives a different position.",
-          PARTITIONING);
-
-  private static final Rule REPLICAS =
-      new Rule(
-          "Preference List",
-          "A key's replicas are distinct members in clockwise order, in different zones where"
-              + " possible.",
-          "What do you do if the next virtual node belongs to a member or a zone that you have"
-              + " already selected?",
-          "The Javadoc of replicas() describes two passes around the ring. When does each pass"
-              + " end?",
-          "Dynamo paper, sections 4.3 and 4.6.");
-
-  private static final Rule COPIES =
-      new Rule(
-          "Copies Follow the Ring",
-          "Each new replica receives the key exactly once, from a member that has the key and is"
-              + " still in the ring.",
-          "Which of the new replicas do not have the key yet? Which of the previous replicas can"
-              + " still send the key?",
-          "In transfers(), compare the old and new lists of replicas. Remember that the first"
-              + " member in the old list may be the member that left.",
-          "Dynamo paper, section 4.9.");
 
   private static final int KEY_COUNT = 40;
   private static final int REPLICA_COUNT = 3;
@@ -140,6 +97,7 @@ final class RingWeeks {
             Step.example("wrap", "wraps around at the end of the ring", RingWeeks::wrap),
             Step.example("virtual", "adds and removes virtual nodes", RingWeeks::virtual),
             Step.example("collision", "handles equal positions", RingWeeks::collision),
+            Step.story("join", "moves keys only to a new member", RingWeeks::join),
             Step.story("balance", "distributes keys by weight", RingWeeks::balance),
             Step.seeds(
                 "churn", "moves few keys when members change", attempt -> churn(attempt, false))));
@@ -190,34 +148,68 @@ final class RingWeeks {
     Ring ring = ringOf(attempt, "b=50", "a=10", "c=90");
     expectOwner(CLOCKWISE, ring, 5, "a=10");
     expectOwner(CLOCKWISE, ring, 11, "b=50");
-    expectOwner(CLOCKWISE, ring, 50, "b=50");
     expectOwner(CLOCKWISE, ring, 89, "c=90");
+    expectOwner(AT_KEY, ring, 50, "b=50");
   }
 
   private static void wrap(Attempt attempt) {
     Ring ring = ringOf(attempt, "b=50", "a=-10");
-    expectOwner(CLOCKWISE, ring, 51, "a=-10");
-    expectOwner(CLOCKWISE, ring, Long.MAX_VALUE, "a=-10");
-    expectOwner(CLOCKWISE, ring, Long.MIN_VALUE, "a=-10");
-    expectOwner(CLOCKWISE, ring, -9, "b=50");
+    expectOwner(SIGNED, ring, -9, "b=50");
+    expectOwner(WRAPS, ring, 51, "a=-10");
+    expectOwner(SIGNED, ring, Long.MAX_VALUE, "a=-10");
+    expectOwner(SIGNED, ring, Long.MIN_VALUE, "a=-10");
   }
 
   private static void virtual(Attempt attempt) {
     Ring ring = ringOf(attempt, "a=10,60", "b=30", "c=80");
-    expectOwner(CLOCKWISE, ring, 40, "a=10,60");
-    attempt.story().add("remove a=10,60");
-    ring.remove("a=10,60");
-    expectOwner(MINIMAL_MOVES, ring, 5, "b=30");
-    expectOwner(MINIMAL_MOVES, ring, 40, "c=80");
+    expectOwner(ALL_POSITIONS, ring, 5, "a=10,60");
+    expectOwner(ALL_POSITIONS, ring, 40, "a=10,60");
+    remove(attempt, ring, "a=10,60");
+    expectOwner(STILL_THERE, ring, 5, "b=30");
+    expectOwner(STILL_THERE, ring, 40, "c=80");
+    ring = ringOf(attempt, "a=10", "a=100", "b=200");
+    remove(attempt, ring, "a=10");
+    expectOwner(REMOVED_OTHER, ring, 50, "a=100");
+  }
+
+  private static void remove(Attempt attempt, Ring ring, String member) {
+    attempt.story().add("remove %s", member);
+    ring.remove(member);
   }
 
   private static void collision(Attempt attempt) {
-    expectOwner(SAME_VIEW, ringOf(attempt, "a=10", "b=10", "c=50"), 5, "a=10");
-    Ring ring = ringOf(attempt, "b=10", "a=10", "c=50");
-    expectOwner(SAME_VIEW, ring, 5, "a=10");
-    attempt.story().add("remove a=10");
-    ring.remove("a=10");
-    expectOwner(SAME_VIEW, ring, 5, "b=10");
+    List<String> tied = List.of("a=10", "b=10");
+    for (List<String> joins : List.of(tied, tied.reversed())) {
+      for (List<String> leaves : List.of(tied, tied.reversed())) {
+        Ring ring = ringOf(attempt, joins.getFirst(), joins.getLast(), "c=50");
+        expectOwner(TIE, ring, 5, "a=10");
+        remove(attempt, ring, leaves.getFirst());
+        expectOwner(TIE_REMOVED, ring, 5, leaves.getLast());
+      }
+    }
+  }
+
+  private static void join(Attempt attempt) {
+    Ring ring = ring(attempt, new HashedPositions(1, 64));
+    IntStream.rangeClosed(1, 3).forEach(i -> ring.add(new Member("n" + i, "z", 256)));
+    int keys = 1000;
+    List<String> before = IntStream.range(0, keys).mapToObj(i -> ring.owner("key" + i)).toList();
+    attempt.story().add("n1, n2 and n3 own %d keys, and n4 joins", keys);
+    ring.add(new Member("n4", "z", 256));
+    int moved = 0;
+    int needless = 0;
+    for (int i = 0; i < keys; i++) {
+      String owner = ring.owner("key" + i);
+      if (!owner.equals(before.get(i))) {
+        moved++;
+        if (!owner.equals("n4") && ++needless <= 3) {
+          attempt.story().add("key%d moves from %s to %s", i, before.get(i), owner);
+        }
+      }
+    }
+    RESHUFFLED.expect(
+        moved + " of " + keys + " keys moved; the number that did not move to n4", 0, needless);
+    attempt.note("%d of %d keys moved to the fourth member", moved, keys);
   }
 
   private static void balance(Attempt attempt) {
@@ -234,22 +226,52 @@ final class RingWeeks {
     double fullest = 0;
     for (int i = 0; i < members; i++) {
       double load = keys.getOrDefault("n" + i, 0) / (i == 0 ? 2.0 * share : share);
-      BALANCE.require(Math.abs(load - 1) <= 0.25, "n%d has %.2f times its fair share", i, load);
+      attempt
+          .story()
+          .add(
+              "n%d has weight %d and owns %d keys",
+              i, i == 0 ? 2 : 1, keys.getOrDefault("n" + i, 0));
+      BALANCE.require(
+          Math.abs(load - 1) <= 0.25,
+          "the keys of n%d: expected 0.75 to 1.25 times its fair share of %d, got %.2f times",
+          i,
+          i == 0 ? 2 * share : share,
+          load);
       fullest = Math.max(fullest, load);
     }
     attempt.note("the fullest node has %.2f times its fair share", fullest);
   }
 
   private static void expectReplicas(Ring ring, long key, int count, String... members) {
-    REPLICAS.expect(
+    checkReplicas(
         count + " replicas of position " + key,
         List.of(members),
         ring.replicas(String.valueOf(key), count));
   }
 
+  private static void checkReplicas(
+      String description, List<String> expected, List<String> actual) {
+    if (expected.equals(actual)) {
+      return;
+    }
+    Rule rule;
+    if (actual == null || actual.isEmpty()) {
+      rule = REPLICAS;
+    } else if (new HashSet<>(actual).size() < actual.size()) {
+      rule = REPEATED;
+    } else if (actual.size() != expected.size()) {
+      rule = actual.size() < expected.size() ? TOO_FEW : TOO_MANY;
+    } else {
+      rule = expected.getFirst().equals(actual.getFirst()) ? WRONG_ORDER : WRONG_START;
+    }
+    rule.expect(description, expected, actual);
+  }
+
   private static void replicas(Attempt attempt) {
     Ring ring = ringOf(attempt, "a=10,20", "b=30", "c=40", "d=50");
     expectReplicas(ring, 25, 3, "b=30", "c=40", "d=50");
+    expectReplicas(ring, 25, 1, "b=30");
+    expectReplicas(ring, 25, 4, "b=30", "c=40", "d=50", "a=10,20");
     expectReplicas(ring, 45, 3, "d=50", "a=10,20", "b=30");
     expectReplicas(ringOf(attempt, "a=10,20", "b=30"), 25, 3, "b=30", "a=10,20");
   }
@@ -264,11 +286,11 @@ final class RingWeeks {
   private static void transfers(Attempt attempt) {
     Ring ring = ringOf(attempt, "a=10", "b=20", "d=40");
     List<String> holders = List.of("a=10", "b=20");
-    COPIES.expect("transfers when nothing has changed", List.of(), ring.transfers("5", 2, holders));
-    attempt.story().add("a=10 and b=20 hold position 5; remove a=10");
-    ring.remove("a=10");
-    COPIES.expect(
-        "transfers", List.of(new Transfer("b=20", "d=40")), ring.transfers("5", 2, holders));
+    attempt.story().add("a=10 and b=20 hold position 5");
+    NEEDLESS.expect(
+        "transfers when nothing has changed", List.of(), ring.transfers("5", 2, holders));
+    remove(attempt, ring, "a=10");
+    checkTransfers(ring, "5", 2, holders, Set.of("b=20", "d=40"));
   }
 
   private static void addNode(Attempt attempt) {
@@ -287,7 +309,7 @@ final class RingWeeks {
     attempt.story().add("n9 joins a ring of nine members");
     int copied = 0;
     for (int key = 0; key < keys; key++) {
-      copied += checkTransfers(ring, "key" + key, before.get(key), members);
+      copied += checkTransfers(ring, "key" + key, REPLICA_COUNT, before.get(key), members);
     }
     double part = 100.0 * copied / (keys * REPLICA_COUNT);
     MINIMAL_MOVES.require(
@@ -301,21 +323,25 @@ final class RingWeeks {
    * Checks the data transfers that the ring plans for a key, and returns the number of transfers.
    */
   private static int checkTransfers(
-      Ring ring, String key, List<String> holders, Set<String> members) {
-    List<String> missing = new ArrayList<>(ring.replicas(key, REPLICA_COUNT));
-    missing.removeAll(holders);
-    List<Transfer> transfers = ring.transfers(key, REPLICA_COUNT, holders);
+      Ring ring, String key, int count, List<String> holders, Set<String> members) {
+    List<String> expected = new ArrayList<>(ring.replicas(key, count));
+    expected.removeAll(holders);
+    List<String> senders = holders.stream().filter(members::contains).toList();
+    List<Transfer> transfers = ring.transfers(key, count, holders);
+    List<String> receivers = transfers.stream().map(Transfer::to).toList();
+    String detail = "the receivers of key %s, which %s held: expected %s, got %s";
+    NOT_SENT.require(receivers.containsAll(expected), detail, key, holders, expected, receivers);
+    NEEDLESS.require(
+        receivers.size() == expected.size(), detail, key, holders, expected, receivers);
     for (Transfer transfer : transfers) {
-      COPIES.require(
-          holders.contains(transfer.from()) && members.contains(transfer.from()),
-          "%s can't send %s: the sender must still be in the ring and be one of %s",
-          transfer.from(),
+      BAD_SENDER.require(
+          senders.contains(transfer.from()),
+          "the sender of key %s to %s: expected one of %s, got %s",
           key,
-          holders);
-      COPIES.require(
-          missing.remove(transfer.to()), "%s does not need to receive %s", transfer.to(), key);
+          transfer.to(),
+          senders,
+          transfer.from());
     }
-    COPIES.require(missing.isEmpty(), "the new replicas %s never receive %s", missing, key);
     return transfers.size();
   }
 
@@ -353,27 +379,40 @@ final class RingWeeks {
               String key = "key" + i;
               List<String> expected = nearest(positions, members.values(), key);
               if (!replicated) {
-                checkOwner(ring, positions, key, expected.getFirst());
+                checkOwner(ring, positions, key, expected.getFirst(), members);
                 continue;
               }
-              REPLICAS.expect(
-                  "the replicas of " + key, expected, ring.replicas(key, REPLICA_COUNT));
-              checkTransfers(ring, key, holders.getOrDefault(key, expected), members.keySet());
+              checkReplicas(
+                  "the replicas of " + key + " at " + positions.ofKey(key),
+                  expected,
+                  ring.replicas(key, REPLICA_COUNT));
+              checkTransfers(
+                  ring, key, REPLICA_COUNT, holders.getOrDefault(key, expected), members.keySet());
               holders.put(key, expected);
             }
           }
         });
   }
 
-  private static void checkOwner(Ring ring, Positions positions, String key, String expected) {
+  private static void checkOwner(
+      Ring ring,
+      HashedPositions positions,
+      String key,
+      String expected,
+      Map<String, Member> members) {
     String owner = ring.owner(key);
-    SAME_VIEW.require(
-        expected.equals(owner),
-        "%s at %d belongs to %s, but your ring returns %s",
-        key,
-        positions.ofKey(key),
-        expected,
-        owner);
+    if (expected.equals(owner)) {
+      return;
+    }
+    Rule rule;
+    if (owner != null && !members.containsKey(owner)) {
+      rule = STILL_THERE;
+    } else if (positions.bits() < Long.SIZE) {
+      rule = SAME_VIEW;
+    } else {
+      rule = CLOCKWISE;
+    }
+    rule.expect("the owner of " + key + " at " + positions.ofKey(key), expected, owner);
   }
 
   private static LongStream positionsOf(Positions positions, Member member) {
