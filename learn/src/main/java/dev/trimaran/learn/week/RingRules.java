@@ -170,6 +170,13 @@ final class RingRules {
               + " before you start the second pass at the key. Visit equal positions in the"
               + " order of the names.");
 
+  static final Rule SAME_ZONE =
+      REPLICAS.when(
+          "Two replicas are in the same zone, although another zone has no replica.",
+          "Which replicas are left if that zone loses power?",
+          "In the first pass of replicas(), remember the zones that you have selected, and"
+              + " skip their other members.");
+
   static final Rule BAD_SENDER =
       COPIES.when(
           "The sender has left the ring, or does not have the key.",

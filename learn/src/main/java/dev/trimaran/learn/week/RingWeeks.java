@@ -13,6 +13,7 @@ import static dev.trimaran.learn.week.RingRules.REPEATED;
 import static dev.trimaran.learn.week.RingRules.REPLICAS;
 import static dev.trimaran.learn.week.RingRules.RESHUFFLED;
 import static dev.trimaran.learn.week.RingRules.SAME_VIEW;
+import static dev.trimaran.learn.week.RingRules.SAME_ZONE;
 import static dev.trimaran.learn.week.RingRules.SIGNED;
 import static dev.trimaran.learn.week.RingRules.STILL_THERE;
 import static dev.trimaran.learn.week.RingRules.TIE;
@@ -223,14 +224,17 @@ final class RingWeeks {
     for (int key = 0; key < (members + 1) * share; key++) {
       keys.merge(ring.owner("key" + key), 1, Integer::sum);
     }
-    double fullest = 0;
     for (int i = 0; i < members; i++) {
-      double load = keys.getOrDefault("n" + i, 0) / (i == 0 ? 2.0 * share : share);
       attempt
           .story()
           .add(
               "n%d has weight %d and owns %d keys",
               i, i == 0 ? 2 : 1, keys.getOrDefault("n" + i, 0));
+    }
+    double fullest = 0;
+    for (int i = 0; i < members; i++) {
+      double load = keys.getOrDefault("n" + i, 0) / (i == 0 ? 2.0 * share : share);
+
       BALANCE.require(
           Math.abs(load - 1) <= 0.25,
           "the keys of n%d: expected 0.75 to 1.25 times its fair share of %d, got %.2f times",
@@ -270,6 +274,7 @@ final class RingWeeks {
   private static void replicas(Attempt attempt) {
     Ring ring = ringOf(attempt, "a=10,20", "b=30", "c=40", "d=50");
     expectReplicas(ring, 25, 3, "b=30", "c=40", "d=50");
+    expectReplicas(ring, 5, 3, "a=10,20", "b=30", "c=40");
     expectReplicas(ring, 25, 1, "b=30");
     expectReplicas(ring, 25, 4, "b=30", "c=40", "d=50", "a=10,20");
     expectReplicas(ring, 45, 3, "d=50", "a=10,20", "b=30");
@@ -278,6 +283,11 @@ final class RingWeeks {
 
   private static void zones(Attempt attempt) {
     Ring ring = ringOf(attempt, "a=10 east", "b=20 east", "c=30 west", "d=40 west");
+    List<String> pair = ring.replicas("5", 2);
+    SAME_ZONE.require(
+        !List.of("a=10", "b=20").equals(pair),
+        "2 replicas of position 5: expected [a=10, c=30], got %s",
+        pair);
     expectReplicas(ring, 5, 2, "a=10", "c=30");
     expectReplicas(ring, 5, 3, "a=10", "c=30", "b=20");
     expectReplicas(ring, 15, 3, "b=20", "c=30", "d=40");
