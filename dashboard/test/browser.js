@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { closeAll, inspect, offences, open, row, rows, trimaran, type, until } from "./harness.js";
-import { demoHealth, healthStories, realLinkFault } from "./health.js";
+import { demoHealth, healthStories, manualPagesExist, realLinkFault } from "./health.js";
 import { largeCluster } from "./large.js";
 import { replays } from "./replay.js";
 import { stories } from "./truthful.js";
@@ -249,6 +249,7 @@ try {
   for (const [what, story] of stories) await check(what, story);
   for (const [what, story] of healthStories) await check(what, story);
   for (const [what, replay] of replays) await check(what, replay);
+  await check("the help names existing manual pages", manualPagesExist);
   await live();
   if (isLong) {
     await check("the trace of a bug hunt", hunt);

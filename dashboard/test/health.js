@@ -1,5 +1,7 @@
 // The Cluster view: the verdict, the charts, the demo's writes, fault injection and the help panel.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { inspect, open, row, until } from "./harness.js";
 import { healthyCluster, serve } from "./scripted.js";
 
@@ -134,6 +136,16 @@ export const healthStories = Object.entries({
     await page.close();
   },
 ]);
+
+/** Every manual page and section that the help panel names exists. */
+export function manualPagesExist() {
+  const source = readFileSync(new URL("../src/help.ts", import.meta.url), "utf8");
+  for (const [, path, anchor] of source.matchAll(/"([\w/-]+\.md)(?:#([\w-]+))?"/g)) {
+    const headings = readFileSync(`${dirname(process.env.TRIMARAN)}/docs/${path}`, "utf8").match(/^#+ .*/gm);
+    const anchors = headings.map((each) => each.toLowerCase().replaceAll(/^#+ |[^\w -]/g, "").replaceAll(" ", "-"));
+    assert.ok(!anchor || anchors.includes(anchor), `docs/${path} has no section ${anchor}`);
+  }
+}
 
 /** The real demo reports load on each system, and has read its writes back. */
 export async function demoHealth(page) {

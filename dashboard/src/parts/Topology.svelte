@@ -102,7 +102,7 @@
   </div>
   <p class="faint hint">
     {#if canInject}
-      Select a node to kill or pause it, or a link to partition it.
+      Select a node or a link to inject a fault.
     {:else if page.hello}
       To inject faults here, start the cluster with <code>trimaran up --chaos</code>.
     {/if}
@@ -153,7 +153,8 @@
           style:top="{middle(link)[1]}%"
           onclick={(event) => select(link, event)}
         >
-          {text || "⇄"}
+          <!-- Between more than three nodes there is room only for the countdown. -->
+          {(names.length > 3 ? text.split(" · ").at(-1) : text) || "⇄"}
         </button>
       {/if}
     {/each}
