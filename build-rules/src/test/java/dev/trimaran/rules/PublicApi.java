@@ -48,7 +48,8 @@ final class PublicApi {
               // The toolkit for events and the Spring Boot starter
               + "|(events/(toolkit|embedded|testkit)|spring)/.+"
               // What learners implement, and what the files that `learn init` writes refer to
-              + "|learn/((raft|ring|gossip|quorum|store|show|views)/[^/]+|Lab|adapter/LabConsensus)"
+              + "|learn/((raft|ring|gossip|quorum|store|show|views|parts)/[^/]+"
+              + "|Lab|adapter/LabConsensus|adapter/Parts)"
               + ")\\.class");
 
   /** Generated from .proto files. The protocols have their own tests, and the classes are large. */

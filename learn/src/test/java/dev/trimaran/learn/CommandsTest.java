@@ -84,7 +84,7 @@ class CommandsTest {
   @Test
   void mistakesEndInOneClearMessage() throws IOException {
     assertThat(expect(1, "check", "--dir", scratch)).contains("there is no exercise");
-    assertThat(expect(2, "init", 13, scratch)).contains("the weeks are 1 to 12");
+    assertThat(expect(2, "init", 17, scratch)).contains("the weeks are 1 to 12");
     Files.writeString(scratch.resolve("thesis.txt"), "mine");
     assertThat(expect(1, "init", 1, scratch)).contains("neither empty nor an exercise");
     Files.delete(scratch.resolve("thesis.txt"));

@@ -22,8 +22,11 @@ import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.raft.core.model.TimerView;
 import dev.trimaran.raft.core.model.View;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,18 +41,20 @@ final class Adapter implements Consensus {
   private final Function<Node, Raft> factory;
   private final boolean guarded;
   private final ElectionGuards guards;
-  private final Reads reads;
+  private final ReadRequests reads;
+  private final MemberChanges changes;
   private final SnapshotInstall install;
   private Raft raft;
   private Status status;
   private long ticks;
 
-  Adapter(LabNode node, Function<Node, Raft> factory, boolean guarded) {
+  Adapter(LabNode node, Function<Node, Raft> factory, Parts parts, boolean guarded) {
     this.node = node;
     this.factory = factory;
     this.guarded = guarded;
     guards = new ElectionGuards(node);
-    reads = new Reads(node);
+    reads = new ReadRequests(node, parts.reads);
+    changes = new MemberChanges(node);
     install = new SnapshotInstall(node);
     raft = factory.apply(node);
     status = requireNonNull(raft.status(), "status() returned null");
@@ -58,7 +63,14 @@ final class Adapter implements Consensus {
   @Override
   public List<Effect> step(Input input) {
     dispatch(input);
+    return finishStep();
+  }
+
+  private List<Effect> finishStep() {
     detectStatusChange();
+    if (node.quorums.canChange()) {
+      followConfiguration();
+    }
     if (node.takeTimerReset()) {
       guards.cancelPreVote();
     }
@@ -74,7 +86,61 @@ final class Adapter implements Consensus {
 
   @Override
   public List<Effect> changeMembers(View seen, Configuration target) {
-    throw unsupportedChange();
+    if (!node.quorums.canChange()) {
+      throw unsupportedChange();
+    }
+    changes.begin(seen, target, status);
+    updatePeers();
+    raft.onNewEntries();
+    return finishStep();
+  }
+
+  /** Applies the decisions that depend on the learner's membership rules. */
+  private void followConfiguration() {
+    updatePeers();
+    if (status.role() == Role.CANDIDATE && changes.hasWon()) {
+      grantAllVotes();
+      detectStatusChange();
+    }
+    if (!isLeader()) {
+      return;
+    }
+    if (changes.advance(status.term())) {
+      updatePeers();
+      raft.onNewEntries();
+    } else if (!node.quorums.mayLead(node.log().commitIndex())) {
+      raft.onHeartbeatTimer(); // Announce the commit index before stepping down.
+      raft = factory.apply(node);
+      detectStatusChange();
+    }
+  }
+
+  /**
+   * Replaces the learner's Raft when the members have changed, because it may rely on a constant
+   * list of peers. The new instance continues in the same term, with the same leader.
+   */
+  private void updatePeers() {
+    if (!node.updatePeers()) {
+      return;
+    }
+    NodeId leader = status.leader();
+    if (isLeader()) {
+      node.replayElection(() -> {
+        raft = factory.apply(node);
+        raft.onElectionTimeout();
+        grantAllVotes();
+      });
+    } else {
+      raft = factory.apply(node);
+      if (leader != null) {
+        deliver(leader, heartbeat(status.term()));
+      }
+    }
+    detectStatusChange();
+  }
+
+  private void grantAllVotes() {
+    node.peers().forEach(peer -> raft.onVoteReply(peer, new VoteReply(status.term(), true)));
   }
 
   /**
@@ -82,15 +148,15 @@ final class Adapter implements Consensus {
    * counting the old voters, and could elect a second leader.
    */
   private void requireSameMembers(Message message) {
-    boolean changes =
+    boolean differs =
         switch (message) {
           case Message.AppendRequest request ->
               request.entries().stream().anyMatch(entry -> entry.kind() == EntryKind.CONFIGURATION);
           case Message.SnapshotChunk chunk ->
-              !chunk.meta().configuration().equals(node.configuration);
+              !chunk.meta().configuration().equals(node.quorums.current());
           default -> false;
         };
-    if (changes) {
+    if (differs && !node.quorums.canChange()) {
       throw unsupportedChange();
     }
   }
@@ -151,6 +217,8 @@ final class Adapter implements Consensus {
     status = now;
     reads.rejectAll();
     node.catchUp.clear();
+    changes.clear();
+    node.log().ignoreCommits(isLeader() && node.quorums.canChange());
     node.emit(new Effect.RoleChanged(now.role(), now.term(), now.leader()));
     if (guarded && isLeader()) {
       // Append a no-op entry (Raft paper, section 8). Committing it also commits the entries of
@@ -178,13 +246,17 @@ final class Adapter implements Consensus {
   }
 
   private void timeout() {
-    if (install.isInstalling()) {
+    if (!canCampaign()) {
       node.resetElectionTimer(node.electionTicks());
-    } else if (guarded && !isLeader() && !node.peers().isEmpty()) {
+    } else if (guarded && !isLeader() && !node.quorums.isQuorumWith(Set.of())) {
       guards.requestPreVotes(status.term());
     } else {
       raft.onElectionTimeout();
     }
+  }
+
+  private boolean canCampaign() {
+    return !install.isInstalling() && node.quorums.mayLead(node.log().commitIndex());
   }
 
   private void onMessage(NodeId from, Message message) {
@@ -192,13 +264,13 @@ final class Adapter implements Consensus {
       case Message.VoteRequest m when m.pre() -> guards.respondToPreVote(from, m, status);
       case Message.VoteRequest m -> vote(from, m);
       case Message.VoteResponse m when m.pre() -> onPreVoteResponse(from, m);
-      case Message.VoteResponse m -> raft.onVoteReply(from, new VoteReply(m.term(), m.granted()));
+      case Message.VoteResponse m -> onVoteResponse(from, m);
       case Message.AppendRequest m -> append(from, m);
       case Message.AppendResponse m -> onAppendResponse(from, m);
       case Message.SnapshotChunk m -> chunk(from, m);
       case Message.SnapshotResponse m -> onSnapshotResponse(from, m);
       case Message.TimeoutNow m -> {
-        if (m.term() == status.term() && !install.isInstalling()) {
+        if (m.term() == status.term() && canCampaign()) {
           node.asTransfer(raft::onElectionTimeout);
         }
       }
@@ -208,6 +280,7 @@ final class Adapter implements Consensus {
       case Message.ReadIndexRequest m -> reads.onReadIndexRequest(from, m.context(), status);
       case Message.ReadIndexResponse m -> reads.onReadIndexResponse(m);
       case Message.RejoinRequest _ -> {
+        changes.forget(from);
         if (isLeader() && node.catchUp.rejoin(from, status.term())) {
           raft.onNewEntries();
         }
@@ -226,13 +299,21 @@ final class Adapter implements Consensus {
     node.sendDurable(from, new Message.VoteResponse(reply.term(), false, reply.granted()));
   }
 
+  private void onVoteResponse(NodeId from, Message.VoteResponse vote) {
+    if (node.quorums.canChange() && vote.granted() && vote.term() == status.term()) {
+      changes.recordVote(from);
+    } else {
+      raft.onVoteReply(from, new VoteReply(vote.term(), vote.granted()));
+    }
+  }
+
   private void onPreVoteResponse(NodeId from, Message.VoteResponse vote) {
     if (!vote.granted() && vote.term() > status.term()) {
       raft.onVoteReply(from, new VoteReply(vote.term(), false));
     } else if (vote.granted()
         && vote.term() == status.term() + 1
         && guards.countPreVote(from)
-        && !install.isInstalling()) {
+        && canCampaign()) {
       raft.onElectionTimeout();
     }
   }
@@ -265,23 +346,15 @@ final class Adapter implements Consensus {
     return reply;
   }
 
-  /**
-   * Returns the request without the entries that this node's snapshot already covers. Those entries
-   * are committed, so they are known to match the leader's log.
-   */
   private AppendEntries withoutCompactedEntries(Message.AppendRequest request) {
-    long base = node.stored.snapshotIndex();
-    if (request.prevIndex() >= base) {
-      return new AppendEntries(
-          request.term(),
-          request.prevIndex(),
-          request.prevTerm(),
-          request.entries(),
-          request.leaderCommit());
-    }
-    List<Entry> rest = request.entries().stream().filter(entry -> entry.index() > base).toList();
-    return new AppendEntries(
-        request.term(), base, node.log().termAt(base), rest, request.leaderCommit());
+    var whole =
+        new AppendEntries(
+            request.term(),
+            request.prevIndex(),
+            request.prevTerm(),
+            request.entries(),
+            request.leaderCommit());
+    return requireNonNull(node.snapshots.trim(whole), "trim returned null");
   }
 
   private AppendEntries heartbeat(long term) {
@@ -299,10 +372,16 @@ final class Adapter implements Consensus {
 
   private void onAppendReply(NodeId from, AppendReply reply) {
     boolean current = isLeader() && reply.term() == status.term();
+    if (current && !node.peers().contains(from)) {
+      return; // a late reply from a removed member
+    }
     if (current) {
       guards.recordFollowerContact(from);
     }
     if (!current || node.catchUp.shouldDeliver(from, reply)) {
+      if (current && reply.success()) {
+        changes.recordMatch(from, reply.index());
+      }
       raft.onAppendReply(from, reply);
     }
   }
@@ -367,6 +446,11 @@ final class Adapter implements Consensus {
   }
 
   @Override
+  public Optional<TimerView> electionTimer() {
+    return node.timer();
+  }
+
+  @Override
   public View view() {
     RaftLog log = node.stored;
     return new View(
@@ -382,6 +466,6 @@ final class Adapter implements Consensus {
         log.durable(),
         log.lastIndex(),
         log.lastTerm(),
-        node.configuration);
+        node.quorums.current());
   }
 }

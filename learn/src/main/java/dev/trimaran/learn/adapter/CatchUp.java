@@ -60,7 +60,7 @@ final class CatchUp {
   void send(NodeId to, AppendEntries original) {
     Rejoining voter = rejoining.get(to);
     AppendEntries request = voter == null ? original : from(voter.next, original.term());
-    if (request.prevLogIndex() >= 0 && request.prevLogIndex() < node.log().base()) {
+    if (request.prevLogIndex() >= 0 && node.snapshots.mustSendSnapshot(request.prevLogIndex())) {
       if (!transfers.containsKey(to)) {
         startTransfer(to);
       }
@@ -75,7 +75,7 @@ final class CatchUp {
             request.prevLogTerm(),
             request.entries(),
             request.leaderCommit(),
-            node.rounds.context()));
+            node.readRound));
   }
 
   /**
@@ -83,8 +83,7 @@ final class CatchUp {
    * check on every follower.
    */
   void heartbeat(NodeId to, long term) {
-    node.sendDurable(
-        to, new Message.AppendRequest(term, 0, 0, List.of(), 0, node.rounds.context()));
+    node.sendDurable(to, new Message.AppendRequest(term, 0, 0, List.of(), 0, node.readRound));
   }
 
   private AppendEntries from(long next, long term) {

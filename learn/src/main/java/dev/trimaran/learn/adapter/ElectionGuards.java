@@ -43,8 +43,8 @@ final class ElectionGuards {
     if (leadingTicks < node.electionTicks()) {
       return false;
     }
-    boolean lost =
-        heard.stream().filter(node.catchUp::countsTowardMajority).count() + 1 < node.majority();
+    heard.removeIf(follower -> !node.catchUp.countsTowardMajority(follower));
+    boolean lost = !node.quorums.isQuorumWith(heard);
     heard.clear();
     leadingTicks = 0;
     return lost;
@@ -69,7 +69,7 @@ final class ElectionGuards {
 
   /** Records a granted pre-vote, and returns whether this node has just reached a majority. */
   boolean countPreVote(NodeId from) {
-    if (preVotes.isEmpty() || !preVotes.add(from) || preVotes.size() < node.majority()) {
+    if (preVotes.isEmpty() || !preVotes.add(from) || !node.quorums.isQuorum(preVotes)) {
       return false;
     }
     preVotes.clear();

@@ -20,16 +20,23 @@ import java.util.function.Function;
 public class LabConsensus implements ConsensusFactory {
 
   private final Function<Node, Raft> raft;
+  private final Parts parts;
   private final boolean guarded;
 
   /**
    * Creates a factory that extends the learner's Raft with all features needed in a real cluster.
    */
   public LabConsensus(Function<Node, Raft> raft) {
-    this(raft, true);
+    this(raft, Parts.BUILT_IN);
   }
 
-  private LabConsensus(Function<Node, Raft> raft, boolean guarded) {
+  /** Creates a factory that uses the learner's solutions of the optional exercises. */
+  public LabConsensus(Function<Node, Raft> raft, Parts parts) {
+    this(raft, parts, true);
+  }
+
+  private LabConsensus(Function<Node, Raft> raft, Parts parts, boolean guarded) {
+    this.parts = parts;
     this.raft = raft;
     this.guarded = guarded;
   }
@@ -40,7 +47,7 @@ public class LabConsensus implements ConsensusFactory {
    * the grader.
    */
   public static LabConsensus bare(Function<Node, Raft> raft) {
-    return new LabConsensus(raft, false);
+    return new LabConsensus(raft, Parts.BUILT_IN, false);
   }
 
   @Override
@@ -52,6 +59,7 @@ public class LabConsensus implements ConsensusFactory {
       Randomness randomness) {
     Checks.argument(
         restored.retention() == Retention.COMPACT, "a learner's Raft cannot run the event store");
-    return new Adapter(new LabNode(self, initial, limits, restored, randomness), raft, guarded);
+    var node = new LabNode(self, initial, limits, restored, randomness, parts);
+    return new Adapter(node, raft, parts, guarded);
   }
 }

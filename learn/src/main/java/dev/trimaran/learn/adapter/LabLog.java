@@ -1,5 +1,6 @@
 package dev.trimaran.learn.adapter;
 
+import dev.trimaran.learn.parts.CompactedLog;
 import dev.trimaran.learn.raft.Log;
 import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.raft.core.model.Entry;
@@ -12,18 +13,26 @@ import java.util.List;
  * {@link #base} instead. That term may be wrong, so {@link CatchUp} intercepts any AppendEntries
  * request that refers to a compacted entry and sends a snapshot.
  */
-final class LabLog implements Log {
+final class LabLog implements Log, CompactedLog {
 
   private final RaftLog log;
   private final RaftLimits limits;
+  private final Quorums quorums;
+  private boolean ignoresCommits;
 
-  LabLog(RaftLog log, RaftLimits limits) {
+  LabLog(RaftLog log, RaftLimits limits, Quorums quorums) {
+    this.quorums = quorums;
     this.log = log;
     this.limits = limits;
   }
 
-  /** Returns the first index whose term is known. */
-  long base() {
+  /** Sets whether {@link #commit} has no effect, because {@link MemberChanges} commits instead. */
+  void ignoreCommits(boolean ignore) {
+    ignoresCommits = ignore;
+  }
+
+  @Override
+  public long base() {
     long before = log.firstIndex() - 1;
     return log.termAt(before) == RaftLog.UNKNOWN_TERM ? before + 1 : before;
   }
@@ -66,6 +75,7 @@ final class LabLog implements Log {
               + lastTerm());
     }
     log.append(entry);
+    quorums.appended(entry);
   }
 
   @Override
@@ -80,6 +90,7 @@ final class LabLog implements Log {
     }
     if (index <= lastIndex()) {
       log.truncateFrom(index);
+      quorums.truncated(index);
     }
   }
 
@@ -91,7 +102,9 @@ final class LabLog implements Log {
   @Override
   public void commit(long index) {
     checkRange("commit", index, 0, lastIndex());
-    log.commitTo(index);
+    if (!ignoresCommits) {
+      log.commitTo(index);
+    }
   }
 
   private void checkRange(String call, long index, long first, long last) {

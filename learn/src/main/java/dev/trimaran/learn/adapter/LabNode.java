@@ -3,6 +3,7 @@ package dev.trimaran.learn.adapter;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.learn.parts.Snapshots;
 import dev.trimaran.learn.raft.AppendEntries;
 import dev.trimaran.learn.raft.Node;
 import dev.trimaran.learn.raft.RequestVote;
@@ -13,10 +14,11 @@ import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Restored;
-import dev.trimaran.raft.core.role.ReadRounds;
+import dev.trimaran.raft.core.model.TimerView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,39 +39,73 @@ final class LabNode implements Node {
 
   final RaftLog stored;
   final RaftLimits limits;
-  final Configuration configuration;
+  final Quorums quorums;
+  final Snapshots snapshots;
   final Randomness randomness;
   final CatchUp catchUp = new CatchUp(this);
-  final ReadRounds rounds = new ReadRounds();
+
+  /** The latest round of heartbeats for reads. Every AppendEntries request carries it. */
+  long readRound;
 
   private final NodeId self;
-  private final List<NodeId> peers;
   private final LabLog log;
   private final ArrayDeque<HeldMessage> held = new ArrayDeque<>();
   private List<Effect> effects = new ArrayList<>();
+  private List<NodeId> peers;
   private HardState saved;
   private boolean hasUnsavedState;
   private long issued;
   private long durable;
   private int sent;
   private int timer;
+  private int timeout;
   private boolean timerWasReset;
   private boolean transfer;
+  private boolean replaying;
 
   LabNode(
       NodeId self,
       Configuration configuration,
       RaftLimits limits,
       Restored restored,
-      Randomness randomness) {
+      Randomness randomness,
+      Parts parts) {
     this.self = self;
-    this.configuration = configuration;
     this.limits = limits;
     this.randomness = randomness;
-    peers = configuration.voters().stream().filter(id -> !id.equals(self)).toList();
+    quorums = new Quorums(self, configuration, restored, parts);
+    peers = otherMembers();
     stored = new RaftLog(restored);
-    log = new LabLog(stored, limits);
+    log = new LabLog(stored, limits, quorums);
+    snapshots = parts.snapshots.apply(log);
     saved = restored.hardState();
+  }
+
+  private List<NodeId> otherMembers() {
+    Configuration current = quorums.current();
+    return (quorums.canChange() ? current.members() : current.voters())
+        .stream().filter(id -> !id.equals(self)).toList();
+  }
+
+  /** Adopts the members of the current configuration, and returns whether they have changed. */
+  boolean updatePeers() {
+    List<NodeId> before = peers;
+    peers = otherMembers();
+    return !peers.equals(before);
+  }
+
+  /**
+   * Runs an election that this node has already won, so that a new instance of the learner's Raft
+   * becomes the leader of the current term. No vote request leaves the node, and the earlier term
+   * never reaches the disk.
+   */
+  void replayElection(Runnable election) {
+    HardState won = saved;
+    saved = new HardState(won.term() - 1, null);
+    replaying = true;
+    election.run();
+    replaying = false;
+    saved = won;
   }
 
   @Override
@@ -111,6 +147,9 @@ final class LabNode implements Node {
 
   @Override
   public void send(NodeId to, RequestVote request) {
+    if (replaying) {
+      return;
+    }
     sendDurable(
         peer(to),
         new Message.VoteRequest(
@@ -119,7 +158,9 @@ final class LabNode implements Node {
 
   @Override
   public void send(NodeId to, AppendEntries request) {
-    catchUp.send(peer(to), request);
+    if (!replaying) {
+      catchUp.send(peer(to), request);
+    }
   }
 
   private NodeId peer(NodeId to) {
@@ -143,7 +184,12 @@ final class LabNode implements Node {
   public void resetElectionTimer(int ticks) {
     Checks.argument(ticks > 0, "an election timeout must be at least one tick");
     timer = ticks;
+    timeout = ticks;
     timerWasReset = true;
+  }
+
+  Optional<TimerView> timer() {
+    return timer > 0 ? Optional.of(new TimerView(timer, timeout)) : Optional.empty();
   }
 
   /** Advances the election timer by one tick, and returns whether the timer has just expired. */

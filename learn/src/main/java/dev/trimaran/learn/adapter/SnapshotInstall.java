@@ -1,21 +1,32 @@
 package dev.trimaran.learn.adapter;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.learn.parts.Chunk;
+import dev.trimaran.learn.parts.Snapshots;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.SnapshotMeta;
-import dev.trimaran.raft.core.state.IncomingSnapshot;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The follower's side of InstallSnapshot (Raft paper, figure 13). The learner's code never sees
- * snapshot chunks, and receives a heartbeat in place of each chunk.
+ * The follower's side of InstallSnapshot (Raft paper, figure 13). {@link Snapshots} makes the
+ * decisions, and this class waits for the disk. The learner's Raft never sees snapshot chunks, and
+ * receives a heartbeat in place of each chunk.
  */
 final class SnapshotInstall {
 
+  private enum Phase {
+    WRITING,
+    COMPLETE,
+    INSTALLING
+  }
+
+  /** An accepted chunk that has not been answered yet. Further chunks are dropped meanwhile. */
+  private record Pending(NodeId leader, Message.SnapshotChunk chunk, Phase phase) {}
+
   private final LabNode node;
-  private final IncomingSnapshot incoming = new IncomingSnapshot();
-  private long term;
+  private @Nullable Pending pending;
 
   SnapshotInstall(LabNode node) {
     this.node = node;
@@ -26,49 +37,37 @@ final class SnapshotInstall {
    * nothing is applied.
    */
   boolean isInstalling() {
-    return incoming.isInstalling();
+    return pending != null && pending.phase() == Phase.INSTALLING;
   }
 
   /** Handles a chunk from the leader of the current term. */
   void received(NodeId from, Message.SnapshotChunk chunk) {
     SnapshotMeta meta = chunk.meta();
-    if (isInstalling()) {
+    if (pending != null) {
       return;
     }
-    term = chunk.term();
-    if (isAlreadyInLog(meta)) {
-      incoming.end();
+    if (node.snapshots.alreadyHas(meta.index(), meta.term())) {
       node.stored.commitTo(meta.index());
-      reply(from, meta, true);
-      return;
-    }
-    if (!incoming.isFor(from, term, meta)) {
-      incoming.begin(from, term, meta);
-    }
-    if (incoming.phase() != IncomingSnapshot.Phase.WAITING) {
-      return;
-    }
-    if (chunk.offset() == incoming.nextOffset()) {
-      incoming.startWriting(chunk.data().length, chunk.last());
+      reply(from, chunk, true);
+    } else if (node.snapshots.accept(
+        new Chunk(chunk.term(), meta.index(), chunk.offset(), chunk.data().length))) {
+      pending = new Pending(from, chunk, Phase.WRITING);
       node.emit(new Effect.WriteSnapshotChunk(meta, chunk.offset(), chunk.data()));
     } else {
-      reply(from, meta, false);
+      reply(from, chunk, false);
     }
   }
 
   void written(Input.SnapshotChunkWritten written) {
-    SnapshotMeta meta = incoming.meta();
-    NodeId leader = incoming.leader();
-    if (meta == null
-        || leader == null
-        || incoming.phase() != IncomingSnapshot.Phase.WRITING
-        || meta.index() != written.snapshotIndex()
-        || incoming.nextOffset() != written.nextOffset()) {
+    Pending write = pending;
+    if (write == null || write.chunk().meta().index() != written.snapshotIndex()) {
       return;
     }
-    incoming.finishWriting();
-    if (incoming.phase() == IncomingSnapshot.Phase.WAITING) {
-      reply(leader, meta, false);
+    if (write.chunk().last()) {
+      pending = new Pending(write.leader(), write.chunk(), Phase.COMPLETE);
+    } else {
+      pending = null;
+      reply(write.leader(), write.chunk(), false);
     }
   }
 
@@ -77,34 +76,34 @@ final class SnapshotInstall {
    * the term has changed.
    */
   void flush(long currentTerm) {
-    SnapshotMeta meta = incoming.meta();
-    if (meta == null || incoming.phase() != IncomingSnapshot.Phase.COMPLETE) {
+    Pending file = pending;
+    if (file == null || file.phase() != Phase.COMPLETE) {
       return;
     }
-    if (currentTerm != term || isAlreadyInLog(meta)) {
-      incoming.end();
+    SnapshotMeta meta = file.chunk().meta();
+    if (currentTerm != file.chunk().term()
+        || node.snapshots.alreadyHas(meta.index(), meta.term())) {
+      pending = null;
     } else if (!node.stored.isApplying()) {
-      incoming.startInstalling();
+      pending = new Pending(file.leader(), file.chunk(), Phase.INSTALLING);
       node.emit(new Effect.InstallSnapshot(meta));
     }
   }
 
   void installed(SnapshotMeta meta) {
-    NodeId leader = incoming.leader();
-    incoming.end();
+    Pending file = pending;
+    pending = null;
     node.stored.reset(meta);
-    if (leader != null) {
-      reply(leader, meta, true);
+    node.quorums.reset(meta.configuration());
+    if (file != null) {
+      reply(file.leader(), file.chunk(), true);
     }
   }
 
-  private boolean isAlreadyInLog(SnapshotMeta meta) {
-    return meta.index() <= node.stored.knownCommit()
-        || node.stored.matches(meta.index(), meta.term());
-  }
-
-  private void reply(NodeId leader, SnapshotMeta meta, boolean installed) {
-    long offset = installed ? 0 : incoming.nextOffset();
-    node.sendDurable(leader, new Message.SnapshotResponse(term, meta.index(), offset, installed));
+  private void reply(NodeId leader, Message.SnapshotChunk chunk, boolean installed) {
+    long offset = installed ? 0 : node.snapshots.nextOffset();
+    node.sendDurable(
+        leader,
+        new Message.SnapshotResponse(chunk.term(), chunk.meta().index(), offset, installed));
   }
 }

@@ -8,10 +8,14 @@
  *
  * <pre>
  *   ElectionGuards    pre-vote and check-quorum
- *   Reads             linearizable reads
+ *   ReadRequests      linearizable reads
  *   CatchUp           sending snapshots, and recovering followers that lost their data
  *   SnapshotInstall   receiving snapshots
+ *   MemberChanges     membership changes, if the learner has implemented them
  * </pre>
+ *
+ * <p>In the optional exercises, the learner replaces the rules behind the last four classes through
+ * {@link dev.trimaran.learn.adapter.Parts}.
  *
  * <p>The learner's code sends messages and saves state through {@code LabNode}. See {@code
  * docs/internals/consensus.md} for a description of these features.

@@ -3,6 +3,7 @@ package dev.trimaran.learn.week;
 import dev.trimaran.learn.grader.Gate;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Week;
+import dev.trimaran.learn.optional.OptionalWeeks;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +13,7 @@ public final class Course {
   public static final int WEEKS = 12;
 
   /** The number of the last optional exercise. These exercises are numbered after the weeks. */
-  public static final int LAST = 12;
+  public static final int LAST = 16;
 
   private Course() {}
 
@@ -36,9 +37,20 @@ public final class Course {
       case 10 -> AggregateWeek.week();
       case 11 -> ProjectionWeek.week();
       case 12 -> RebuildWeek.week();
+      case 13 -> OptionalWeeks.reads();
+      case 14 -> OptionalWeeks.sessions();
+      case 15 -> OptionalWeeks.snapshots();
+      case 16 -> OptionalWeeks.members();
       default ->
           throw new IllegalArgumentException(
-              "there is no week " + number + "; the weeks are 1 to " + WEEKS);
+              "there is no week "
+                  + number
+                  + "; the weeks are 1 to "
+                  + WEEKS
+                  + ", and the optional exercises are "
+                  + (WEEKS + 1)
+                  + " to "
+                  + LAST);
     };
   }
 

@@ -54,7 +54,7 @@ class MutationTest {
   private static final Gate LAST_GATE = Gate.valueOf(System.getProperty("mutate.gate", "SEEDS"));
 
   private static Stream<Week> weeks() {
-    return IntStream.rangeClosed(1, Course.WEEKS).mapToObj(Course::week);
+    return IntStream.rangeClosed(1, Course.LAST).mapToObj(Course::week);
   }
 
   @TestFactory

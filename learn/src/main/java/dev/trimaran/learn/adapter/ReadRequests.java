@@ -1,6 +1,8 @@
 package dev.trimaran.learn.adapter;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.learn.parts.ReadLeader;
+import dev.trimaran.learn.parts.Reads;
 import dev.trimaran.learn.raft.Status;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Message;
@@ -8,20 +10,34 @@ import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.role.ForwardedReads;
 import dev.trimaran.raft.core.role.ReadRounds;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Serves linearizable reads with a read index (Raft dissertation, section 6.4), on leaders and
- * followers.
+ * Routes linearizable reads (Raft dissertation, section 6.4). A follower forwards its reads to the
+ * leader, and the leader passes all reads to a {@link Reads} instance.
  */
-final class Reads {
+final class ReadRequests implements ReadLeader {
 
   private final LabNode node;
+  private final Function<ReadLeader, Reads> factory;
   private final ForwardedReads forwarded = new ForwardedReads();
-  private long context;
+  private final Map<Long, ReadRounds.Read> waiting = new LinkedHashMap<>();
 
-  Reads(LabNode node) {
+  /** The instance for the current term of leadership, or null until its first read arrives. */
+  private @Nullable Reads reads;
+
+  private long context;
+  private long lastId;
+  private long reportedCommit;
+
+  ReadRequests(LabNode node, Function<ReadLeader, Reads> factory) {
     this.node = node;
+    this.factory = factory;
     // Start at a random value, so that a reply to a request from before a restart cannot match a
     // new request.
     context = node.randomness.nextLong();
@@ -29,7 +45,7 @@ final class Reads {
 
   void onReadRequested(long id, Status status) {
     if (status.role() == Role.LEADER) {
-      node.rounds.add(new ReadRounds.Read(node.self(), id));
+      add(new ReadRounds.Read(node.self(), id));
     } else if (status.leader() != null) {
       forwarded.add(id);
     } else {
@@ -40,7 +56,7 @@ final class Reads {
   void onReadIndexRequest(NodeId from, long id, Status status) {
     var read = new ReadRounds.Read(from, id);
     if (status.role() == Role.LEADER) {
-      node.rounds.add(read);
+      add(read);
     } else {
       answer(List.of(read), -1);
     }
@@ -57,20 +73,58 @@ final class Reads {
    * heartbeats that it acknowledged.
    */
   void onHeartbeatAcknowledged(NodeId from, long echo) {
-    if (node.rounds.recordEcho(from, echo)) {
-      confirm();
+    if (reads != null && node.catchUp.countsTowardMajority(from)) {
+      reads.onHeartbeatReply(from, echo);
     }
   }
 
-  private void confirm() {
-    long echoes =
-        node.peers().stream()
-            .filter(node.rounds::hasEchoed)
-            .filter(node.catchUp::countsTowardMajority)
-            .count();
-    if (echoes + 1 >= node.majority()) {
-      answer(node.rounds.takeRound(), node.rounds.index());
+  private void add(ReadRounds.Read read) {
+    if (reads == null) {
+      reads = factory.apply(this);
     }
+    waiting.put(++lastId, read);
+    reads.onRead(lastId);
+  }
+
+  @Override
+  public NodeId self() {
+    return node.self();
+  }
+
+  @Override
+  public long term() {
+    return node.savedTerm();
+  }
+
+  @Override
+  public long commitIndex() {
+    return node.log().commitIndex();
+  }
+
+  @Override
+  public long commitTerm() {
+    return node.log().termAt(commitIndex());
+  }
+
+  @Override
+  public boolean isMajority(Set<NodeId> nodes) {
+    return node.quorums.isQuorum(nodes);
+  }
+
+  @Override
+  public long startRound() {
+    node.readRound++;
+    node.peers().forEach(peer -> node.catchUp.heartbeat(peer, term()));
+    return node.readRound;
+  }
+
+  @Override
+  public void serve(long id, long index) {
+    ReadRounds.Read read = waiting.remove(id);
+    if (read == null) {
+      throw new IllegalArgumentException("cannot serve read " + id + ", which is not waiting");
+    }
+    answer(List.of(read), index);
   }
 
   void tick() {
@@ -82,22 +136,17 @@ final class Reads {
   /** Rejects all pending reads after a change of role, term or leader. */
   void rejectAll() {
     reject(forwarded.takeAll());
-    answer(node.rounds.takeAll(), -1);
+    answer(List.copyOf(waiting.values()), -1);
+    waiting.clear();
+    reads = null;
   }
 
-  /**
-   * Starts processing the queued reads. A leader sends a round of heartbeats to confirm that it is
-   * still the leader. A follower forwards the reads to the leader.
-   */
+  /** Reports a new commit index on a leader, and forwards the queued reads on a follower. */
   void flush(Status status) {
     NodeId leader = status.leader();
-    if (status.role() == Role.LEADER && node.rounds.canStart()) {
-      long commit = node.log().commitIndex();
-      if (node.log().termAt(commit) == status.term()) {
-        node.rounds.start(commit);
-        node.peers().forEach(peer -> node.catchUp.heartbeat(peer, status.term()));
-        confirm();
-      }
+    if (reads != null && commitIndex() > reportedCommit) {
+      reportedCommit = commitIndex();
+      reads.onCommit();
     } else if (leader != null && forwarded.canForward()) {
       forwarded.forward(++context);
       node.sendNow(leader, new Message.ReadIndexRequest(status.term(), context));
