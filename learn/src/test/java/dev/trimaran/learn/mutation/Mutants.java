@@ -182,7 +182,7 @@ final class Mutants {
     // Reflection links and verifies the classes, so invalid bytecode cannot count as a killed
     // mutant.
     for (String type : classes.keySet()) {
-      Class.forName(type, false, loader).getDeclaredConstructors();
+      var _ = Class.forName(type, false, loader).getDeclaredConstructors();
     }
     return Class.forName(name, false, loader);
   }
