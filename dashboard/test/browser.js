@@ -219,6 +219,15 @@ async function hunt() {
   const [, words] = await trimaran("learn", "hunt", "2", "--trace", file).said(/viewer: .* (trace open .*)\n/);
   const [url] = await trimaran(...words.split(" ")).said(/http:\S+/);
   const page = await open(url);
+  await shows(page, "#position", "Line 1 of");
+  const [, line] = await trimaran("learn", "hunt", "2", "--reveal").said(/^ *(\d+) /);
+  await page.click(`[aria-label="Steps"] li:nth-child(${line}) a`);
+  await page.check('[aria-label="Question"] input[value="b"]');
+  await shows(page, "#answer", `--rule b --line ${line}`);
+  await trimaran(...(await text(page, "#answer")).match(/learn hunt .*/)[0].split(" ")).said(/^Right\./);
+  await inspect(page, "hunt-lines");
+  await page.click('button:has-text("Close")');
+  await page.click('button:has-text("End")');
   await leaderIn(page, "Nodes");
   await page.keyboard.press("[");
   await shows(page, "#moment", "n3 is leader");

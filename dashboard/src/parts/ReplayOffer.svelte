@@ -42,9 +42,9 @@
   <aside class="wide callout row" aria-label="Failover">
     <p>
       {#if offered}
-        <strong>{offered.node} has taken over as the leader of {offered.group}.</strong> See how it happened, step by step.
+        <strong>{offered.node} has taken over as the leader of {offered.group}.</strong>
       {:else}
-        <strong>The cache has failed over.</strong> See how it happened, step by step.
+        <strong>The cache has failed over.</strong>
       {/if}
     </p>
     {#if offered}
@@ -61,5 +61,5 @@
   /* The offer is at the end of the page, so that its arrival moves no control from under the pointer. */
   aside { --tone: var(--link); --tone-soft: var(--link-soft); position: sticky; bottom: 12px; margin: 0; }
   aside { box-shadow: 0 2px 14px #0004; }
-  p { flex: 1 1 16em; margin: 0; }
+  p { margin: 0 8px 0 0; }
 </style>
