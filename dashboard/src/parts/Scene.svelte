@@ -32,6 +32,8 @@
   const point = (from: string, to: string, part: number) =>
     between(at.get(from) ?? ORIGIN, at.get(to) ?? ORIGIN, radius + 8, part);
 
+  const remaining = (micros: number) => (micros < 10e6 ? millis(micros) : `${Math.round(micros / 1e6)} s`);
+
   function detail({ state, ageMs }: NodeMoment): string {
     if (ageMs !== undefined && page.isLive && !hasLabels) return Number.isFinite(ageMs) ? ago(ageMs) : "";
     return state ? `term ${state.term}` : "";
@@ -52,7 +54,7 @@
     return [
       tally && { text: tallyLabel(tally), tone: hasWon ? "ok" : "warn" },
       request && { text: requestLabel(request), tone: { "read-served": "ok", refused: "alarm" }[request.type] ?? "warn" },
-      timer && { text: `timeout in ${millis(timer.left)}`, tone: "neutral" },
+      timer && { text: `timeout in ${remaining(timer.left)}`, tone: "neutral" },
     ].filter((each) => each !== undefined).slice(0, 2);
   }
 </script>

@@ -37,6 +37,7 @@
 
 <style>
   ol { position: relative; max-height: 340px; margin: 0; padding: 0; overflow-y: auto; list-style: none; }
+  ol:has(.mono) { max-height: 500px; }
   a { display: grid; grid-template-columns: 2.2em 5.2em 1fr; gap: 10px; align-items: baseline; padding: 4px 8px; }
   a { border-left: 3px solid transparent; color: var(--ink); text-decoration: none; outline-offset: -2px; }
   a:hover { background: var(--inset); }

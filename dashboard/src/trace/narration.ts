@@ -2,7 +2,7 @@
 //
 // A sentence gives a reason only if the trace shows that reason, because the node may run a learner's implementation
 // with a bug, and because a busy node skips some routine lines.
-import { conflict, isSimulated, linkFaults, termAt } from "./lines";
+import { conflict, isMessage, isSimulated, linkFaults, termAt } from "./lines";
 import type { Client, Health, Line, Message, State } from "./lines";
 import { tally } from "./progress";
 import { about, entries, list } from "./words";
@@ -252,10 +252,12 @@ class Narrator {
   }
 
   private isAnswered({ node, peer }: Message): boolean {
-    const next = this.lines
-      .slice(this.index + 1, this.index + MAX_LOOKAHEAD)
-      .find((line) => line.node === node && "peer" in line && line.peer === peer && /^Vote/.test(line.type) && (line.kind === "send") === (line.type === "VoteResponse"));
-    return next?.kind === "send";
+    const isReplyOrNextRequest = (line: Line) =>
+      isMessage(line) &&
+      line.node === node &&
+      line.peer === peer &&
+      line.type === (line.kind === "send" ? "VoteResponse" : "VoteRequest");
+    return this.lines.slice(this.index + 1, this.index + MAX_LOOKAHEAD).find(isReplyOrNextRequest)?.kind === "send";
   }
 
   private ignored({ node, peer }: Message, state: State) {

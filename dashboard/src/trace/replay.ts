@@ -101,7 +101,10 @@ export class Replay {
       const start = (this.ends.get(index) ?? Infinity) <= from ? WAITING : 0;
       return flight(message, start + share * (1 - start), share < 1 ? "flying" : "arrived");
     });
-    return onePerLink([...this.underway(from, to), ...arriving]);
+    // A numbered line describes the last message that arrived, so no earlier message may hide it.
+    const isHidden = ({ from, to }: Flight, i: number) => arriving.slice(i + 1).some((each) => each.from === from && each.to === to);
+    const shown = this.steps[0].number === undefined ? arriving : arriving.filter((each, i) => !isHidden(each, i));
+    return onePerLink([...this.underway(from, to), ...shown]);
   }
 
   private departures(from: number, to: number, share: number, moment: Moment): Flight[] {

@@ -115,40 +115,92 @@ function gossip(before: RingState, after: RingState): Change[] {
   return all.filter(Boolean).map((text) => ({ kind: "gossip", say: () => text }));
 }
 
-function ownership(before: RingState, after: RingState): Change[] {
-  const hasFailed = (name: string) => {
-    const [was, is] = [before, after].map((ring) => ring.nodes.find((node) => node.name === name));
-    const hadFailed = was?.health !== "alive" && before.observer === after.observer;
-    return hadFailed || is?.health !== "alive" || was?.run !== is.run;
-  };
-  const changes: Change[] = [];
-  const find = (kind: string, flows: (was: VNode, is: VNode) => string[][] | false, say: Change["say"]) => {
-    const found = after.vnodes.map((is, i) => (before.vnodes[i] && flows(before.vnodes[i], is)) || []);
-    const changed = found.flatMap((each, i) => (each.length ? [i] : []));
-    if (changed.length) changes.push({ kind, changed, flows: found.flat() as [string, string][], say });
-  };
-  const moved = (was: VNode, is: VNode) => was.primary !== is.primary && [[was.primary, is.primary]];
-  const missing = (from: VNode, of: VNode) => from.inSync.filter((name) => !of.inSync.includes(name));
+/** Recognizes one kind of change of a virtual node. */
+interface Rule {
+  kind: string;
+  /** The pairs of nodes that the change involves, if it has happened. The second name is empty if there is only one. */
+  flows: (was: VNode, is: VNode) => string[][];
+  say: Change["say"];
+}
 
-  find("unavailable", (was, is) => is.isUnavailable && !was.isUnavailable && [[is.primary, ""]], (vnodes, from) =>
-    from.every(hasFailed)
-      ? `${after.observer} cannot serve the keys of ${vnodes}, because it cannot reach ${list(from)}, where their primary is.`
-      : `${after.observer} cannot serve the keys of ${vnodes} at the moment.`);
-  find("failover", (was, is) => hasFailed(was.primary) && was.inSync.includes(is.primary) && moved(was, is), (vnodes, from, to) =>
-    about(to, `{replaces|replace} ${list(from)} as the primary of ${vnodes}, which needs no copying because {it was an in-sync replica|they were in-sync replicas}.`));
-  find("reassignment", (was, is) => hasFailed(was.primary) && !was.inSync.includes(is.primary) && moved(was, is), (vnodes, from, to) =>
-    about(to, `{replaces|replace} ${list(from)} as the primary of ${vnodes}.`));
-  find("eviction", (was, is) => missing(was, is).filter((name) => (hasFailed(name) || is.planned.includes(name)) && name !== was.primary).map((name) => [name, ""]), (vnodes, from) =>
-    about(from, `{is|are} removed from the in-sync replicas of ${vnodes}, so that writes do not wait for {it|them}.`));
-  find("plan", (was, is) => is.isMoving && !was.isMoving && !is.isDegraded && !was.isDegraded && [[is.primary, ""]], (vnodes) =>
-    `The planned placement of ${vnodes} now differs from the actual placement, so the ring starts to rebalance.`);
-  find("copy", (was, is) => missing(is, was).filter((name) => name !== is.primary || !hasFailed(was.primary)).map((name) => [name === is.primary ? was.primary : is.primary, name]), (vnodes, from, to) =>
-    about(to, `{has|have} copied the data of ${vnodes} from ${from.length > 1 ? "the primaries" : from[0]} and caught up, so {it becomes an in-sync replica|they become in-sync replicas}.`));
-  find("handover", (was, is) => !hasFailed(was.primary) && moved(was, is), (vnodes, from, to) =>
-    about(from, `{hands|hand} the primary role of ${vnodes} over to ${list(to)}, so that each node serves its planned share.`));
-  find("release", (was, is) => missing(was, is).filter((name) => !hasFailed(name) && !is.planned.includes(name)).map((name) => [name, ""]), (vnodes, from) =>
-    about(from, `{leaves|leave} the in-sync replicas of ${vnodes}, because the plan places that data on other nodes.`));
-  return changes;
+function rules(observer: string, hasFailed: (node: string) => boolean): Rule[] {
+  const moved = (was: VNode, is: VNode) => (was.primary === is.primary ? [] : [[was.primary, is.primary]]);
+  const missing = (from: VNode, of: VNode) => from.inSync.filter((name) => !of.inSync.includes(name));
+  const alone = (name: string) => [name, ""];
+  const replaces = (vnodes: string, from: string[]) => `{replaces|replace} ${list(from)} as the primary of ${vnodes}`;
+  return [
+    {
+      kind: "unavailable",
+      flows: (was, is) => (is.isUnavailable && !was.isUnavailable ? [alone(is.primary)] : []),
+      say: (vnodes, from) =>
+        `${observer} cannot serve the keys of ${vnodes}` +
+        (from.every(hasFailed) ? `, because it cannot reach ${list(from)}, where their primary is.` : " at the moment."),
+    },
+    {
+      kind: "failover",
+      flows: (was, is) => (hasFailed(was.primary) && was.inSync.includes(is.primary) ? moved(was, is) : []),
+      say: (vnodes, from, to) =>
+        about(to, `${replaces(vnodes, from)}, which needs no copying because {it was an in-sync replica|they were in-sync replicas}.`),
+    },
+    {
+      kind: "reassignment",
+      flows: (was, is) => (hasFailed(was.primary) && !was.inSync.includes(is.primary) ? moved(was, is) : []),
+      say: (vnodes, from, to) => about(to, `${replaces(vnodes, from)}.`),
+    },
+    {
+      kind: "eviction",
+      flows: (was, is) =>
+        missing(was, is)
+          .filter((name) => (hasFailed(name) || is.planned.includes(name)) && name !== was.primary)
+          .map(alone),
+      say: (vnodes, from) =>
+        about(from, `{is|are} removed from the in-sync replicas of ${vnodes}, so that writes do not wait for {it|them}.`),
+    },
+    {
+      kind: "plan",
+      flows: (was, is) => (is.isMoving && !was.isMoving && !is.isDegraded && !was.isDegraded ? [alone(is.primary)] : []),
+      say: (vnodes) => `The planned placement of ${vnodes} now differs from the actual placement, so the ring starts to rebalance.`,
+    },
+    {
+      kind: "copy",
+      flows: (was, is) =>
+        missing(is, was)
+          .filter((name) => name !== is.primary || !hasFailed(was.primary))
+          .map((name) => [name === is.primary ? was.primary : is.primary, name]),
+      say: (vnodes, from, to) =>
+        about(to, `{has|have} copied the data of ${vnodes} from ${from.length > 1 ? "the primaries" : from[0]} and caught up, `) +
+        (to.length > 1 ? "so they become in-sync replicas." : "so it becomes an in-sync replica."),
+    },
+    {
+      kind: "handover",
+      flows: (was, is) => (hasFailed(was.primary) ? [] : moved(was, is)),
+      say: (vnodes, from, to) =>
+        about(from, `{hands|hand} the primary role of ${vnodes} over to ${list(to)}, so that each node serves its planned share.`),
+    },
+    {
+      kind: "release",
+      flows: (was, is) =>
+        missing(was, is)
+          .filter((name) => !hasFailed(name) && !is.planned.includes(name))
+          .map(alone),
+      say: (vnodes, from) =>
+        about(from, `{leaves|leave} the in-sync replicas of ${vnodes}, because the plan places that data on other nodes.`),
+    },
+  ];
+}
+
+function ownership(before: RingState, after: RingState): Change[] {
+  const failed = new Set(before.nodes.map((node) => node.name));
+  for (const is of after.nodes) {
+    const was = before.nodes.find((node) => node.name === is.name) ?? is;
+    const hadFailed = was.health !== "alive" && before.observer === after.observer;
+    if (!hadFailed && is.health === "alive" && was.run === is.run) failed.delete(is.name);
+  }
+  return rules(after.observer, (node) => failed.has(node)).flatMap(({ kind, flows, say }) => {
+    const found = after.vnodes.map((is, i) => (before.vnodes[i] ? flows(before.vnodes[i], is) : []));
+    const changed = found.flatMap((each, i) => (each.length ? [i] : []));
+    return changed.length ? [{ kind, changed, flows: found.flat() as [string, string][], say }] : [];
+  });
 }
 
 /** The kinds of change that proceed a few virtual nodes at a time. */
