@@ -325,7 +325,8 @@ class ClientPortsTlsTest {
   void aClearTextDashboardIsNoWayAroundClientCertificates() throws IOException {
     String dashboard = "http://" + at(Port.DASHBOARD.ordinal());
     try (var _ = start(config("--dashboard-listen=" + dashboard))) {
-      for (String path : List.of("keys", "ring", "streams")) {
+      for (String path :
+          List.of("keys", "ring", "streams", "data/keys", "data/entries", "data/events")) {
         assertThat(healthCheck(dashboard + "/api/" + path)).contains("403");
       }
     }

@@ -248,6 +248,12 @@ class StoreAuthTest {
       }
       assertThat(anonymous.http("/api/keys", "")).startsWith("403").contains("dashboard-password");
       assertThat(anonymous.http("/api/keys", "{\"key\":\"k\"}")).startsWith("403");
+      for (String path : List.of("/api/data/keys", "/api/data/key?key=k")) {
+        assertThat(anonymous.http(path, "")).startsWith("403").contains("dashboard-password");
+      }
+      for (String path : List.of("/api/data/key", "/api/data/key/delete")) {
+        assertThat(anonymous.http(path, "{\"key\":\"k\"}")).startsWith("403");
+      }
     }
   }
 
@@ -271,6 +277,7 @@ class StoreAuthTest {
       String[] login = {"Authorization", "Basic OnNlc2FtZQ=="};
       assertThat(client.http("/api/keys", "{\"key\":\"k\"}", login)).startsWith("200");
       assertThat(client.http("/api/keys", "", login)).contains("\"count\":1");
+      assertThat(client.http("/api/data/keys", "", login)).contains("\"key\":\"k\"");
     }
   }
 

@@ -134,6 +134,7 @@ public final class Dashboard implements AutoCloseable {
       var keys = new KeyRoutes(store.gateway(), hasPassword);
       boolean isOpen = hasPassword || !bypassesCertificates(config.security().clients());
       add(routes, isOpen, Map.of("GET /api/keys", keys::list, "POST /api/keys", keys::put));
+      add(routes, isOpen, new KeyBrowser(keys, store.reader()).routes());
     }
   }
 
@@ -142,7 +143,8 @@ public final class Dashboard implements AutoCloseable {
     if (cache == null) {
       return null;
     }
-    var keys = new CacheRoutes(cache, config.cache().config());
+    var client = new CacheClient(cache, config.cache().config().password());
+    var keys = new CacheRoutes(client);
     boolean isInRing = config.cache().ring().isPresent();
     boolean isOpen =
         hasPassword
@@ -150,6 +152,7 @@ public final class Dashboard implements AutoCloseable {
                 && !bypassesCertificates(config.security().cache()));
     add(routes, isOpen, Map.of("GET /api/ring", keys::ring, "POST /api/cache", keys::set));
     add(routes, isOpen, Map.of("GET /api/cache", request -> keys.lookUp(request, isInRing)));
+    add(routes, isOpen, new CacheBrowser(client, isInRing).routes());
     return isOpen ? keys : null;
   }
 
@@ -172,6 +175,7 @@ public final class Dashboard implements AutoCloseable {
             "POST /api/events", streams::append,
             "GET /api/event", streams::withCauses,
             "POST /api/replay", streams::replay));
+    add(routes, isOpen, new EventBrowser(streams).routes());
     return isOpen ? streams : null;
   }
 

@@ -38,7 +38,7 @@ record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
       end[end.length - 1]++; // UTF-8 has no byte 0xff, so this cannot overflow.
     }
     JsonNode found =
-        call("range", Map.of("key", first, "range_end", end, "limit", MAX_DISPLAYED_KEYS));
+        call("kv/range", Map.of("key", first, "range_end", end, "limit", MAX_DISPLAYED_KEYS));
     List<Object> keys = new ArrayList<>();
     for (JsonNode each : found.path("kvs")) {
       keys.add(
@@ -53,7 +53,7 @@ record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
   Object put(Request request) throws RejectedRequestException, InterruptedException {
     byte[] key = request.text("key").getBytes(UTF_8);
     JsonNode result =
-        call("put", Map.of("key", key, "value", request.text("value").getBytes(UTF_8)));
+        call("kv/put", Map.of("key", key, "value", request.text("value").getBytes(UTF_8)));
     return Map.of(
         "said", "written at revision " + result.path("header").path("revision").asLong(0));
   }
@@ -62,16 +62,25 @@ record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
     return Request.toDisplayText(Base64.getDecoder().decode(base64.asString("")));
   }
 
-  private JsonNode call(String method, Map<String, Object> fields)
+  /** Calls a unary method of the gateway, such as {@code kv/range}, and waits for its response. */
+  JsonNode call(String method, Map<String, Object> fields)
       throws RejectedRequestException, InterruptedException {
+    return body(Request.await(send(method, fields)));
+  }
+
+  CompletableFuture<HttpReply> send(String method, Map<String, Object> fields) {
     var response = new UnaryResponse(new CompletableFuture<>());
     gateway.post(
-        "/v3/kv/" + method,
+        "/v3/" + method,
         Map.of(),
         hasPassword ? AuthLayer.rootConnection() : Attributes.EMPTY,
         Request.JSON.writeValueAsBytes(fields),
         response);
-    HttpReply reply = Request.await(response.reply());
+    return response.reply();
+  }
+
+  /** Returns the body of a successful response, or throws the store's error. */
+  static JsonNode body(HttpReply reply) throws RejectedRequestException {
     JsonNode body = Request.JSON.readTree(reply.body());
     if (reply.status() != 200) {
       String message = body.path("message").asString("refused");
@@ -93,7 +102,7 @@ record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
 
     @Override
     public void sendChunk(byte[] part) {
-      throw new IllegalStateException("range and put do not stream their responses");
+      throw new IllegalStateException("the dashboard makes no streaming calls");
     }
 
     @Override

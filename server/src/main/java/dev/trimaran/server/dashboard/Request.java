@@ -31,6 +31,7 @@ final class Request {
   static final int MAX_BODY_BYTES = 1 << 20;
 
   private static final long TIMEOUT_SECONDS = 10;
+  private static final long MAX_TTL_SECONDS = TimeUnit.DAYS.toSeconds(36_525);
 
   private final BlockingExchange exchange;
   private final Map<String, String> fields = new HashMap<>();
@@ -81,6 +82,50 @@ final class Request {
         400, name + " is '" + text(name) + "'; expected a non-negative integer");
   }
 
+  /** Returns a field that is written in the notation of {@link ByteText#escape}. */
+  byte[] bytes(String name) {
+    return ByteText.unescape(text(name));
+  }
+
+  /** Returns the required field {@code key}. */
+  byte[] key() throws RejectedRequestException {
+    if (text("key").isEmpty()) {
+      throw new RejectedRequestException(400, "a key is required");
+    }
+    byte[] key = bytes("key");
+    if (key.length > ByteText.MAX_KEY_BYTES) {
+      throw new RejectedRequestException(
+          400, "the dashboard accepts keys of at most 4 KiB; use the trimaran CLI for longer keys");
+    }
+    return key;
+  }
+
+  /** Returns the field {@code value}, whose {@code encoding} is text (the default) or hex. */
+  byte[] value() throws RejectedRequestException {
+    try {
+      return switch (text("encoding")) {
+        case "", "text" -> text("value").getBytes(UTF_8);
+        case "hex" -> HexFormat.of().parseHex(text("value").replaceAll("\\s", ""));
+        default ->
+            throw new RejectedRequestException(
+                400, "the encoding is '" + text("encoding") + "'; expected text or hex");
+      };
+    } catch (IllegalArgumentException _) {
+      throw new RejectedRequestException(
+          400, "the value is not hexadecimal; enter two digits for each byte, such as 00 ff 1a");
+    }
+  }
+
+  /** Returns the field {@code ttlSeconds}, or 0 if it is missing. */
+  long ttlSeconds() throws RejectedRequestException {
+    long seconds = number("ttlSeconds", 0);
+    if (!text("ttlSeconds").isEmpty() && (seconds == 0 || seconds > MAX_TTL_SECONDS)) {
+      throw new RejectedRequestException(
+          400, "the TTL must be between 1 second and 100 years; leave it empty for no TTL");
+    }
+    return seconds;
+  }
+
   /** Starts a response of unknown length. */
   OutputStream stream(String contentType) throws IOException {
     return exchange.stream(contentType);
@@ -96,6 +141,11 @@ final class Request {
    * \xNN}.
    */
   static String toDisplayText(byte[] bytes) {
+    return toDisplayText(bytes, bytes.length);
+  }
+
+  /** Returns the display text of a value of {@code size} bytes that starts with {@code bytes}. */
+  static String toDisplayText(byte[] bytes, long size) {
     ByteBuffer in = ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, MAX_DISPLAYED_BYTES));
     CharBuffer out = CharBuffer.allocate(in.remaining() * "\\xNN".length());
     CharsetDecoder decoder = UTF_8.newDecoder();
@@ -103,7 +153,7 @@ final class Request {
       out.put("\\x").put(HexFormat.of().toHexDigits(in.get()));
     }
     String text = out.flip().toString();
-    return bytes.length > MAX_DISPLAYED_BYTES ? text + "… (" + bytes.length + " bytes)" : text;
+    return size > MAX_DISPLAYED_BYTES ? text + "… (" + size + " bytes)" : text;
   }
 
   /** Waits for the result of a store operation. */

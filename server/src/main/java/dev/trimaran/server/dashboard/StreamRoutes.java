@@ -79,6 +79,10 @@ record StreamRoutes(EventServer.Parts store) {
 
   /** Returns an event followed by the chain of events that caused it. */
   Object withCauses(Request request) throws IOException, RejectedRequestException {
+    return causes(request).stream().map(StreamRoutes::describe).toList();
+  }
+
+  List<RecordedEvent> causes(Request request) throws IOException, RejectedRequestException {
     long position = request.number("position", 0);
     List<RecordedEvent> chain = new ArrayList<>();
     var page = reader().readAll(position, Direction.BACKWARDS, 1, MAX_PAGE_BYTES);
@@ -99,10 +103,10 @@ record StreamRoutes(EventServer.Parts store) {
         }
       }
     }
-    return chain.stream().map(StreamRoutes::describe).toList();
+    return chain;
   }
 
-  private EventReader reader() throws RejectedRequestException {
+  EventReader reader() throws RejectedRequestException {
     requireReady();
     return store.reader();
   }
@@ -113,11 +117,11 @@ record StreamRoutes(EventServer.Parts store) {
     }
   }
 
-  private static String idOf(RecordedEvent event) {
+  static String idOf(RecordedEvent event) {
     return new UUID(event.event().id().high(), event.event().id().low()).toString();
   }
 
-  private static String causeOf(RecordedEvent event) {
+  static String causeOf(RecordedEvent event) {
     try {
       return Request.JSON.readTree(event.event().metadata()).path("$causationId").asString("");
     } catch (JacksonException _) {
@@ -133,6 +137,7 @@ record StreamRoutes(EventServer.Parts store) {
         "type", event.type(),
         "id", idOf(event),
         "cause", causeOf(event),
+        "createdMs", event.created(),
         "data", Request.toDisplayText(event.event().data()),
         "metadata", Request.toDisplayText(event.event().metadata()));
   }
@@ -160,8 +165,12 @@ record StreamRoutes(EventServer.Parts store) {
             List.of());
     var write = new StreamAppend(stream, ExpectedRevision.ANY, List.of(event));
     var command = new EventCommand.Append(System.currentTimeMillis(), List.of(write), null);
-    if (Request.await(store.writer().write(command)) instanceof CommandResult.Written written) {
-      return Map.of("said", "written at revision " + written.written().getFirst().last());
+    try {
+      if (Request.await(store.writer().write(command)) instanceof CommandResult.Written written) {
+        return Map.of("said", "written at revision " + written.written().getFirst().last());
+      }
+    } catch (IllegalArgumentException exceedsLimit) {
+      throw new RejectedRequestException(400, String.valueOf(exceedsLimit.getMessage()));
     }
     throw new RejectedRequestException(
         409, "the stream was permanently deleted; choose another name");

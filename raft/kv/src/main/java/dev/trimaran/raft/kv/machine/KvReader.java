@@ -11,14 +11,17 @@ import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.lease.LeaseTable;
 import dev.trimaran.raft.kv.model.KvCounters;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.mvcc.Version;
 import dev.trimaran.raft.kv.txn.Ranges;
 import dev.trimaran.raft.kv.txn.Writes;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +104,43 @@ public final class KvReader {
       return error != null
           ? new KvResult((byte) 0, now, null, error)
           : new KvResult((byte) 0, now, Ranges.read(store, request, now).build(), null);
+    });
+  }
+
+  /**
+   * Lists current keys without a permission check. Unlike {@link #range}, this method does not
+   * count the keys in the span, so its cost does not depend on the size of the store.
+   *
+   * @param maxExamined the maximum number of keys to examine, including deleted keys. A page that
+   *     reaches this limit may be short or empty although more keys match
+   */
+  public KeyPage list(KeySpan span, Predicate<byte[]> filter, int maxKeys, int maxExamined) {
+    return store.read(now -> {
+      var collector = new KeyPageCollector(filter, maxKeys, maxExamined);
+      store.scanWithTombstones(span, now, collector);
+      return collector.page();
+    });
+  }
+
+  /**
+   * Returns up to {@code limit} versions of a key without a permission check, newest first,
+   * starting at {@code revision}. The result includes deletions, but no compacted versions.
+   */
+  public List<Version> history(byte[] key, long revision, int limit) {
+    return store.read(now -> {
+      List<Version> newest = new ArrayList<>();
+      store.scanWithTombstones(new KeySpan(key, null), now, newest::add);
+      long compacted = store.compactedRevision();
+      List<Version> versions = new ArrayList<>();
+      Version version = newest.isEmpty() ? null : newest.getFirst();
+      while (version != null && versions.size() < limit) {
+        boolean isOldest = version.modRevision() <= compacted;
+        if (version.modRevision() <= revision && !(isOldest && version.isTombstone())) {
+          versions.add(version);
+        }
+        version = isOldest ? null : version.previous();
+      }
+      return versions;
     });
   }
 

@@ -154,6 +154,19 @@ public final class MvccStore {
   }
 
   /**
+   * Visits the keys in {@code span} like {@link #scan}, but also visits the tombstones of deleted
+   * keys. The read lock is held throughout, so the visitor must end the scan soon.
+   */
+  public void scanWithTombstones(KeySpan span, long revision, Visitor visitor) {
+    for (Version newest : span.within(index).values()) {
+      Version version = Version.atOrBefore(newest, revision);
+      if (version != null && !visitor.visit(version)) {
+        return;
+      }
+    }
+  }
+
+  /**
    * Briefly releases the read lock if compaction is waiting for the lock. The caller must hold a
    * pin.
    */

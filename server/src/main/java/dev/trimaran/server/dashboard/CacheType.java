@@ -1,0 +1,189 @@
+package dev.trimaran.server.dashboard;
+
+import dev.trimaran.server.dashboard.CacheClient.Session;
+import dev.trimaran.server.dashboard.CacheConnection.Bulk;
+import dev.trimaran.server.dashboard.CacheConnection.Int;
+import dev.trimaran.server.dashboard.CacheConnection.Reply;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The cache's data types, with the commands by which the data browser reads and writes each. */
+enum CacheType {
+  STRING("STRLEN"),
+  HASH("HLEN"),
+  LIST("LLEN"),
+  SET("SCARD"),
+  ZSET("ZCARD"),
+  STREAM("XLEN");
+
+  private static final int PAGE_ELEMENTS = 50;
+
+  /** The maximum number of fields that are shown of one stream entry. */
+  private static final int MAX_ENTRY_FIELDS = 50;
+
+  private final String lengthCommand;
+
+  CacheType(String lengthCommand) {
+    this.lengthCommand = lengthCommand;
+  }
+
+  static CacheType of(String name) throws RejectedRequestException {
+    for (CacheType type : values()) {
+      if (type.redisName().equals(name)) {
+        return type;
+      }
+    }
+    throw new RejectedRequestException(
+        400, "the type is '" + name + "'; expected string, hash, list, set, zset or stream");
+  }
+
+  /** Returns the name that the {@code TYPE} command reports. */
+  String redisName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  String lengthCommand() {
+    return lengthCommand;
+  }
+
+  /** Returns the command that sets a string, or adds one element to a collection. */
+  List<?> writeCommand(byte[] key, Request request) throws RejectedRequestException {
+    byte[] value = request.value();
+    return switch (this) {
+      case STRING -> List.of("SET", key, value);
+      case HASH -> List.of("HSET", key, request.bytes("field"), value);
+      case LIST -> List.of("RPUSH", key, value);
+      case SET -> List.of("SADD", key, value);
+      case ZSET -> List.of("ZADD", key, request.text("score"), value);
+      case STREAM -> List.of("XADD", key, "*", request.bytes("field"), value);
+    };
+  }
+
+  /**
+   * Returns the page of a collection that starts at the request's {@code cursor}, in the fields
+   * {@code items} and {@code next}. For a string that holds a HyperLogLog, returns its estimate.
+   */
+  Map<String, Object> read(Session cache, byte[] key, Request request)
+      throws RejectedRequestException {
+    return switch (this) {
+      case STRING -> estimate(cache, key);
+      case HASH -> hash(cache, key, scanCursor(request));
+      case LIST, ZSET -> byIndex(cache, key, request.number("cursor", 0));
+      case SET -> set(cache, key, scanCursor(request));
+      case STREAM -> stream(cache, key, request.text("cursor"));
+    };
+  }
+
+  static String scanCursor(Request request) throws RejectedRequestException {
+    String cursor = request.text("cursor");
+    if (!cursor.matches("\\d{0,20}")) {
+      throw new RejectedRequestException(
+          400, "the cursor '" + cursor + "' is not valid; start again from the first page");
+    }
+    return cursor.isEmpty() ? "0" : cursor;
+  }
+
+  private static Map<String, Object> estimate(Session cache, byte[] key)
+      throws RejectedRequestException {
+    // With a single key, PFCOUNT would store its result in the value. Other strings give an error.
+    boolean isHyperLogLog = cache.call("GETRANGE", key, 0, 3).text().equals("HYLL");
+    return isHyperLogLog
+            && cache.pipeline(List.of(List.of("PFCOUNT", key, key)), 0).getFirst()
+                instanceof Int(long count)
+        ? Map.of("distinct", count)
+        : Map.of();
+  }
+
+  private static Map<String, Object> hash(Session cache, byte[] key, String cursor)
+      throws RejectedRequestException {
+    List<Reply> reply = cache.call("HSCAN", key, cursor, "COUNT", PAGE_ELEMENTS).elements();
+    List<Reply> words = reply.getLast().elements();
+    List<Object> command = new ArrayList<>(List.of("HPTTL", key, "FIELDS", words.size() / 2));
+    List<Map<String, Object>> items = new ArrayList<>();
+    for (int i = 0; i < words.size(); i += 2) {
+      command.add(((Bulk) words.get(i)).head());
+      items.add(new HashMap<>(field(words.get(i), words.get(i + 1))));
+    }
+    List<Reply> ttls =
+        items.isEmpty() ? List.of() : cache.pipeline(List.of(command), 0).getFirst().elements();
+    for (int i = 0; i < ttls.size(); i++) {
+      if (ttls.get(i) instanceof Int(long ttlMs) && ttlMs >= 0) {
+        items.get(i).put("ttlMs", ttlMs);
+      }
+    }
+    return scanned(items, reply.getFirst().text());
+  }
+
+  private static Map<String, Object> set(Session cache, byte[] key, String cursor)
+      throws RejectedRequestException {
+    List<Reply> reply = cache.call("SSCAN", key, cursor, "COUNT", PAGE_ELEMENTS).elements();
+    return scanned(
+        reply.getLast().elements().stream()
+            .sorted(Comparator.comparing(Reply::text))
+            .map(member -> Map.of("value", value(member)))
+            .toList(),
+        reply.getFirst().text());
+  }
+
+  private static Map<String, Object> scanned(List<?> items, String cursor) {
+    return Map.of("items", items, "next", cursor.equals("0") ? "" : cursor);
+  }
+
+  /** Reads one element more than a page, to find out whether another page follows. */
+  private Map<String, Object> byIndex(Session cache, byte[] key, long first)
+      throws RejectedRequestException {
+    long last = Math.min(first, Long.MAX_VALUE - PAGE_ELEMENTS) + PAGE_ELEMENTS;
+    List<Reply> words =
+        (this == LIST
+                ? cache.call("LRANGE", key, first, last)
+                : cache.call("ZRANGE", key, first, last, "WITHSCORES"))
+            .elements();
+    int width = this == LIST ? 1 : 2;
+    List<Object> items = new ArrayList<>();
+    for (int i = 0; i < Math.min(words.size() / width, PAGE_ELEMENTS); i++) {
+      Map<String, Object> item = new HashMap<>();
+      item.put("index", first + i);
+      item.put("value", value(words.get(i * width)));
+      if (this == ZSET) {
+        item.put("score", words.get(i * width + 1).text());
+      }
+      items.add(item);
+    }
+    boolean hasMore = words.size() / width > PAGE_ELEMENTS;
+    return Map.of("items", items, "next", hasMore ? Long.toString(last) : "");
+  }
+
+  /** Reads entries from the newest to the oldest. */
+  private static Map<String, Object> stream(Session cache, byte[] key, String cursor)
+      throws RejectedRequestException {
+    String start = cursor.isEmpty() ? "+" : cursor;
+    List<Reply> entries =
+        cache.call("XREVRANGE", key, start, "-", "COUNT", PAGE_ELEMENTS + 1).elements();
+    List<Object> items = new ArrayList<>();
+    for (Reply entry : entries.subList(0, Math.min(entries.size(), PAGE_ELEMENTS))) {
+      List<Reply> words = entry.elements().getLast().elements();
+      List<Object> fields = new ArrayList<>();
+      for (int i = 0; i < Math.min(words.size(), 2 * MAX_ENTRY_FIELDS); i += 2) {
+        fields.add(field(words.get(i), words.get(i + 1)));
+      }
+      String id = entry.elements().getFirst().text();
+      items.add(Map.of("id", id, "fields", fields, "fieldCount", words.size() / 2));
+    }
+    boolean hasMore = entries.size() > PAGE_ELEMENTS;
+    return Map.of(
+        "items", items, "next", hasMore ? entries.getLast().elements().getFirst().text() : "");
+  }
+
+  private static Map<String, Object> field(Reply name, Reply value) {
+    return Map.of("field", ByteText.escape(((Bulk) name).head()), "value", value(value));
+  }
+
+  private static Object value(Reply reply) {
+    Bulk bulk = (Bulk) reply;
+    return ByteText.value(bulk.head(), bulk.size(), Request.MAX_DISPLAYED_BYTES);
+  }
+}
