@@ -10,8 +10,6 @@ const EXEMPT = [
   "src/api/connection.ts",
   "src/main.ts",
   "src/page.svelte.ts",
-  "src/views/Cache.svelte",
-  "src/views/Events.svelte",
   "svelte.config.js",
   "test/browser.js",
   "test/harness.js",

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { STATUSES } from "./api/verdict";
   import { health } from "./health.svelte";
+  import { followOldLink } from "./data/links";
   import { page } from "./page.svelte";
   import Form from "./parts/Form.svelte";
   import Help from "./parts/Help.svelte";
@@ -9,6 +10,7 @@
   import ReplayOffer from "./parts/ReplayOffer.svelte";
   import Cache from "./views/Cache.svelte";
   import Cluster from "./views/Cluster.svelte";
+  import Data from "./views/Data.svelte";
   import Events from "./views/Events.svelte";
   import Raft from "./views/Raft.svelte";
 
@@ -53,6 +55,8 @@
     event.preventDefault();
     action();
   }
+
+  $effect.pre(followOldLink);
 
   function logIn({ password }: Record<string, string>) {
     sessionStorage.setItem("password", password);
@@ -104,6 +108,8 @@
     <Cache />
   {:else if page.view === "events"}
     <Events />
+  {:else if page.view === "data"}
+    <Data />
   {:else}
     <Cluster />
   {/if}

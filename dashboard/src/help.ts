@@ -95,7 +95,15 @@ export const TOPICS: Topic[] = [
   {
     id: "data",
     title: "Data",
-    paragraphs: ["Browse the keys of the key-value store, the entries of the cache and the streams of the event store."],
+    paragraphs: [
+      "Browse the keys of the key-value store, the entries of the cache and the streams of the event store. Select " +
+        "an item to see its value, and to change or delete it. The URL records the search and the open item.",
+      "In a key or a search, \\xNN stands for the byte with that hexadecimal value, so binary keys can be typed.",
+      "A revision numbers each write to the key-value store, and a key's history lists its values by revision. A lease " +
+        "deletes its keys unless a client renews it. A TTL (time to live) is the time until a key expires.",
+      "In the event store, a position numbers the events of the whole store, and a revision numbers the events of one " +
+        "stream. The stream $ce-order contains the events of all streams whose names start with order-.",
+    ],
     manual: { "The dashboard": "dashboard.md" },
   },
 ];

@@ -4,14 +4,14 @@ import assert from "node:assert/strict";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
-import { closeAll, inspect, offences, open, row, rows, trimaran, type, until } from "./harness.js";
+import { dataStories, demoEvents, demoKeysAndCache } from "./data.js";
+import { closeAll, inspect, offences, open, row, rows, trimaran, until } from "./harness.js";
 import { demoHealth, healthStories, manualPagesExist, realLinkFault } from "./health.js";
 import { largeCluster } from "./large.js";
 import { replays } from "./replay.js";
 import { stories } from "./truthful.js";
 
 const isLong = process.argv.includes("--long");
-const MARKUP = `<img src=x onerror="alert(1)"><b>&amp;`;
 const scratch = mkdtempSync(`${tmpdir()}/dashboard-`);
 
 async function check(what, work) {
@@ -31,41 +31,6 @@ async function picture(page) {
   await page.evaluate(() => new Promise(requestAnimationFrame));
   const drawn = await page.$$eval("svg, #moment, table", (all) => all.map((each) => each.outerHTML));
   return drawn.join("\n").replaceAll(/<!--.*?-->/g, "");
-}
-
-async function keysAndCache(page) {
-  await type(page, "Put", MARKUP, MARKUP);
-  await type(page, "Find", "<img");
-  await row(page, "Keys", ([key, value]) => key === MARKUP && value === MARKUP);
-  await inspect(page, "cluster");
-  await page.keyboard.press("3");
-  await shows(page, "#ring", "256 virtual nodes: 0 moving");
-  await type(page, "Set", MARKUP, `${MARKUP}!`);
-  await type(page, "Look up", MARKUP);
-  await shows(page, "#found", `${MARKUP}!`);
-  assert.match(await text(page, "#found"), /virtual node \d+, primary n\d/);
-  await row(page, "Caches", ([, keys]) => keys && keys !== "0");
-  await row(page, "Hot keys", ([key]) => key === "demo:ranking");
-  assert.equal(await page.locator("main img, main b").count(), 0);
-  await type(page, "Set", "greeting", "hello");
-  await type(page, "Look up", "greeting");
-  await shows(page, "#found", "hello");
-  await inspect(page, "cache");
-}
-
-async function events(page) {
-  await page.keyboard.press("4");
-  const [position] = await row(page, "Events", ([, , , kind]) => kind === "OrderShipped");
-  await type(page, "Show", position);
-  await shows(page, "#causes", "OrderPlaced");
-  await row(page, "Subscriptions", ([, group]) => group === "mail");
-  await row(page, "Projections", ([name]) => name === "orders");
-  await inspect(page, "events");
-  const data = JSON.stringify({ note: MARKUP });
-  await type(page, "Append", MARKUP, MARKUP, data);
-  await type(page, "Read", MARKUP);
-  await row(page, "Events", (cells) => cells.slice(1).join() === [MARKUP, 0, MARKUP, data].join());
-  assert.equal(await page.locator("main img, main b").count(), 0);
 }
 
 /** Steps back from a new leader to the first pre-vote, and forward again. */
@@ -131,8 +96,8 @@ async function live() {
   const urlOf = (node) => `http://127.0.0.1:${Number(new URL(first).port) + 10 * (node[1] - 1)}/`;
   let page = await open(first);
   await check("the page shows a leader", () => leaderIn(page, "kv"));
-  await check("keys and cache, with text that looks like markup", () => keysAndCache(page));
-  await check("events, the same", () => events(page));
+  await check("keys and cache, with text that looks like markup", () => demoKeysAndCache(page));
+  await check("events, the same", () => demoEvents(page));
 
   await page.keyboard.press("1");
   await check("health, load and acknowledged writes", () => demoHealth(page));
@@ -251,7 +216,9 @@ async function large() {
     console.log(`  view ${key}: the longest frame took ${Math.round(longest)} ms`);
   }
   await page.keyboard.press("4");
-  await shows(page, "main", "10,000, newest first");
+  await shows(page, "main", "10,000");
+  await page.keyboard.press("5");
+  await shows(page, "main", "1,000,000 in the store");
 }
 
 try {
@@ -259,6 +226,7 @@ try {
   for (const [what, story] of healthStories) await check(what, story);
   for (const [what, replay] of replays) await check(what, replay);
   await check("the help names existing manual pages", manualPagesExist);
+  for (const [what, story] of dataStories) await check(what, story);
   await live();
   if (isLong) {
     await check("the trace of a bug hunt", hunt);

@@ -29,9 +29,8 @@ const node = (name) => ["name", name, "health", "alive", "primary-of", 3, "in-se
 const vnode = (i) => ["primary", holders(i)[0], "in-sync", holders(i), "planned", holders(i)];
 const answers = {
   "/api/ring": ["nodes", names.map(node), "vnodes", Array.from({ length: 256 }, (_, i) => vnode(i))],
-  "/api/keys": { keys: [], count: 1_000_000 },
+  "/api/data/keys": { items: [], next: "", total: 1_000_000 },
   "/api/events": [],
-  "/api/streams": names.slice(0, 30).map((name, i) => ({ name, number: 9_999 - i })),
 };
 
 function feed(response) {

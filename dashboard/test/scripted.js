@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { json } from "node:stream/consumers";
 
 const NAMES = ["n1", "n2", "n3"];
 const TYPES = { js: "text/javascript", css: "text/css", html: "text/html", svg: "image/svg+xml" };
@@ -16,7 +17,7 @@ export function healthyCluster() {
     state: { role: name === "n1" ? "leader" : "follower", term: 2, leader: "n1", commit: 10 },
     figures: { run: "first", ringNodesAlive: 3, events: 40, streams: 4, groups: [], projections: [] },
     commands: 1_000_000,
-    answers: { ring: ring(NAMES), keys: { keys: [], count: 0 }, events: [], streams: [] },
+    answers: { ring: ring(NAMES), "data/keys": { items: [], next: "", total: 0 }, events: [] },
   });
   return { hasData: true, feedDelayMs: 0, nodes: Object.fromEntries(NAMES.map((name) => [name, node(name)])) };
 }
@@ -74,14 +75,22 @@ function feed(cluster, response) {
   response.on("close", () => clearInterval(timer));
 }
 
-/** Serves the page as n1. A route without an answer never responds, and one with an `error` fails. */
+/**
+ * Serves the page as n1. A route without an answer never responds, and one with an `error` fails. An answer may be a
+ * function of the request's fields, and one named "POST route" applies only to writes.
+ */
 export async function serve(cluster) {
-  const server = createServer((request, response) => {
+  const server = createServer(async (request, response) => {
     const path = request.url.split("?")[0];
-    const [, node = "n1", route] = path.match(/^(?:\/(n\d))?\/api\/(\w+)/) ?? [];
+    const [, node = "n1", route] = path.match(/^(?:\/(n\d))?\/api\/([\w/]+)/) ?? [];
     if (route === "feed") return feed(cluster, response);
     if (route) {
-      const answer = cluster.nodes[node].answers[route];
+      const { answers } = cluster.nodes[node];
+      let answer = answers[`${request.method} ${route}`] ?? answers[route];
+      if (typeof answer === "function") {
+        const query = Object.fromEntries(new URL(request.url, "http://n1").searchParams);
+        answer = answer(request.method === "POST" ? await json(request) : query);
+      }
       if (answer) response.writeHead(answer.error ? 503 : 200).end(JSON.stringify(answer));
       return;
     }

@@ -14,7 +14,7 @@ async function beforeAnyData(cluster, visit) {
   const page = await visit("events");
   await shows(page, /served by n1/, "header");
   await shows(page, /Waiting for current data/);
-  assert.match(await text(page), /events in the store: unknown/);
+  assert.match(await text(page), /Events in the store\s+unknown/);
   for (const table of ["Subscriptions", "Projections", "Events"]) await isOnly(page, table, "unknown");
   await view(page, "cache");
   for (const table of ["Ring", "Caches", "Hot keys"]) await isOnly(page, table, "unknown");
@@ -25,7 +25,7 @@ async function servedByAnIsolatedNode(cluster, visit) {
   const { n1, n2, n3 } = cluster.nodes;
   n1.figures.ringNodesAlive = 1;
   n1.answers.ring = ring(["n1"]);
-  n1.answers.keys = { error: "etcdserver: no leader" };
+  n1.answers["data/keys"] = { error: "etcdserver: no leader" };
   for (const node of [n2, n3]) {
     Object.assign(node.state, { role: node === n2 ? "leader" : "follower", term: 3, leader: "n2" });
     node.figures.ringNodesAlive = 2;
@@ -36,9 +36,11 @@ async function servedByAnIsolatedNode(cluster, visit) {
   const drawn = await page.$eval(".ring .hue1 .primary", (path) => path.getTotalLength() / (2 * Math.PI * 132));
   assert.ok(drawn > 0.99, `one virtual node fills ${drawn} of the ring`);
   await view(page, "cluster");
-  await shows(page, /n2 leads term 3\. Not following this leader: n1\.[^]*As seen by n2/);
+  await shows(page, /n2 leads term 3\. Not following this leader: n1\./);
+  await view(page, "data");
+  await shows(page, /in the store[^]*As seen by n2/);
   await view(page, "events");
-  await shows(page, /As seen by n2/);
+  await shows(page, /Latest events[^]*As seen by n2/);
 }
 
 async function onlyTheMinorityAnswers(cluster, visit) {
@@ -55,7 +57,7 @@ async function onlyTheMinorityAnswers(cluster, visit) {
   await view(page, "events");
   await isOnly(page, "Projections", "orders,unknown,unknown,0,");
   await isOnly(page, "Subscriptions", "unknown");
-  await shows(page, /in the store: unknown[^]*newer data may be missing/);
+  await shows(page, /in the store\s+unknown[^]*newer data may be missing/);
 }
 
 async function oldDataHasItsAge(cluster, visit) {
@@ -64,8 +66,9 @@ async function oldDataHasItsAge(cluster, visit) {
   n1.figures.projections = [{ name: "orders", state: "running", position: 1, quarantined: 0, atMs: Date.now() - 30_000 }];
   const page = await visit("cluster");
   await row(page, "kv", (cells) => /^n3,unknown,2,10,unknown,,\d+ s ago$/.test(cells.join()));
-  await shows(page, /0 with this prefix/);
-  n1.answers.keys = { error: "etcdserver: request timed out" };
+  await view(page, "data");
+  await shows(page, /0 in the store/);
+  n1.answers["data/keys"] = { error: "etcdserver: request timed out" };
   await shows(page, /Stale: last updated .* ago\. etcdserver: request timed out/);
   await view(page, "raft");
   await row(page, "Nodes", (cells) => cells[1] === "unknown" && /s ago/.test(cells.at(-1)));

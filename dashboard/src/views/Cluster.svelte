@@ -1,11 +1,9 @@
 <script lang="ts">
   import { ago } from "../api/freshness";
-  import { count, page, polled } from "../page.svelte";
-  import Form from "../parts/Form.svelte";
+  import { count, page } from "../page.svelte";
   import Help from "../parts/Help.svelte";
   import Load from "../parts/Load.svelte";
   import Members from "../parts/Members.svelte";
-  import Status from "../parts/Status.svelte";
   import Table, { type Cell, type Tone } from "../parts/Table.svelte";
   import Topology from "../parts/Topology.svelte";
   import Travel from "../parts/Travel.svelte";
@@ -22,17 +20,6 @@
   const TONES: Record<string, Tone> = { leader: "ok", follower: "neutral", dead: "alarm" };
 
   const groups = $derived(Object.keys(TITLES).filter((group) => page.groups.includes(group)));
-  const keys = polled<{ keys: Record<string, string>[]; count: number }>(
-    "keys",
-    () => (page.groups.includes("kv") ? { prefix: page.param("prefix") } : undefined),
-    1000,
-    () => page.sourceFor("kv"),
-  );
-  const keyCount = $derived.by(() => {
-    if (!keys.value) return "";
-    const [all, shown] = [keys.value.count, keys.value.keys.length];
-    return `${count(all)} with this prefix${shown < all ? `; the first ${shown} are shown` : ""}`;
-  });
 
   function row({ name, health, links, state, ageMs }: NodeMoment, moment: Moment): Cell[] {
     const faults = [...links].map(([peer, fault]) => `${fault} to ${peer}`).join(", ");
@@ -75,20 +62,6 @@
   <Travel />
 {/if}
 {#if page.hello?.members}<Members />{/if}
-{#if page.groups.includes("kv")}
-  <section class="wide">
-    <h2>Keys <span class="faint">{keyCount}</span></h2>
-    {#if !page.isLive}<p class="warning">This table shows the current keys, not the keys at the selected moment.</p>{/if}
-    <Status of={keys} />
-    <Form fields={["prefix"]} button="Find" values={{ prefix: page.param("prefix") }} submit={(v) => page.go(v)} />
-    <Form fields={["key", "value"]} button="Put" submit={(values) => page.act("keys", values)} />
-    <Table
-      name="Keys"
-      head={["key", "value", "revision"]}
-      rows={keys.value?.keys.map((each) => [each.key, each.value, each.revision])}
-    />
-  </section>
-{/if}
 
 <style>
   .groups { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 500px), 1fr)); gap: 16px 40px; }

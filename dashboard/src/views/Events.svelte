@@ -1,9 +1,14 @@
+<!-- The event store: its size, the consumers that follow it, and the latest events. -->
 <script lang="ts">
   import { ago } from "../api/freshness";
-  import { count, page, polled, type Answer } from "../page.svelte";
-  import Form from "../parts/Form.svelte";
+  import { localTime } from "../data/format";
+  import { dataLink } from "../data/links";
+  import { eventsWarning } from "../data/sources";
+  import { count, page, polled } from "../page.svelte";
+  import Help from "../parts/Help.svelte";
   import Status from "../parts/Status.svelte";
-  import Table from "../parts/Table.svelte";
+  import Table, { type Cell, type Tone } from "../parts/Table.svelte";
+  import Totals from "../parts/Totals.svelte";
   import { majority } from "../trace/present";
 
   interface Event {
@@ -11,26 +16,18 @@
     stream: string;
     revision: number;
     type: string;
-    id: string;
-    cause: string;
     data: string;
-    metadata: string;
+    /** Missing in the responses of release 0.2.0. */
+    createdMs?: number;
   }
 
   /** A projection reports every two seconds. */
   const REPORT_STALE_MS = 8_000;
+  const SHOWN_EVENTS = 10;
   const SHOWN_CHARACTERS = 80;
+  const TONES: Record<string, Tone> = { running: "ok", stopped: "neutral", unknown: "neutral", failed: "alarm" };
 
-  const source = () => page.sourceFor("events");
-  const stream = $derived(page.param("stream"));
-  const streams = polled<{ name: string; number: number }[]>("streams", () => ({ from: page.param("at") }), 1000, source);
-  const events = polled<Event[]>("events", () => ({ stream, from: page.param("from") }), 500, source);
-  const chain = polled<Event[]>(
-    "event",
-    () => (page.param("position") ? { position: page.param("position") } : undefined),
-    0,
-    source,
-  );
+  const events = polled<Event[]>("events", () => ({}), 1000, () => page.sourceFor("events"));
 
   const led = $derived(majority(page.present("events")).map((node) => node.name));
   const fresh = $derived(page.statistics.filter((node) => node.isFresh));
@@ -40,12 +37,6 @@
     const reported = fresh.flatMap((node) => (led.includes(node.node) ? (node[field] ?? []) : []));
     return reported.length ? Math.max(...reported) : undefined;
   }
-
-  const behind = ({ node }: Answer<unknown>) =>
-    led.includes(node) ? "" : `${node} may be separated from the majority, so newer data may be missing.`;
-
-  const oldestStream = $derived(streams.value?.at(-1)?.number);
-  const oldestEvent = $derived(events.value?.at(-1)?.[stream && stream !== "$all" ? "revision" : "position"]);
 
   /** A projection that fails before it has read its checkpoint has no position. */
   function lag(position: number): string {
@@ -63,68 +54,97 @@
     if (!reports.length && (page.missing.length || !fresh.some((node) => node.projections))) return undefined;
     return [...new Map(reports.map((report) => [report.name, report])).values()]
       .sort((a, b) => a.name.localeCompare(b.name))
-      .map(({ name, state, position, quarantined, ageMs }) => {
+      .map(({ name, state, position, quarantined, ageMs }): Cell[] => {
         const isStale = ageMs > REPORT_STALE_MS;
         // Without a leader a runner still calls itself running, although it cannot make progress.
         const isKnown = state === "stopped" || (!isStale && (state !== "running" || led.length > 0));
-        const age = isStale ? ago(ageMs) : "";
-        return [name, isKnown ? state : "unknown", isStale ? "unknown" : lag(position), quarantined, age];
+        const text = isKnown ? state : "unknown";
+        const failures: Cell = quarantined ? { text: count(quarantined), tone: "alarm" } : 0;
+        const age: Cell = isStale ? { text: ago(ageMs), tone: "warn" } : "";
+        return [name, { text, tone: TONES[text] ?? "warn" }, isStale ? "unknown" : lag(position), failures, age];
       });
   });
 
   const groups = $derived.by(() => {
     const leader = page.present("events").leader?.node;
     const report = fresh.find((node) => node.node === leader && led.includes(leader));
-    return report?.groups?.map((each) => {
-      const act = () => page.act("replay", { stream: `${each.stream}`, group: `${each.group}` }, leader);
-      const href = page.link({ stream: `$persistentsubscription-${each.stream}::${each.group}-parked`, from: "" });
-      const parked = [{ text: each.parked, href }, each.parked ? { text: "replay", act } : ""];
-      return [each.stream, each.group, each.consumers, each.lag, each.inFlight, ...parked];
-    });
+    return report?.groups;
   });
 
-  const toStream = (name: string) => ({ text: name, href: page.link({ stream: name, from: "" }) });
+  const toStream = (name: string, text = name) => ({ text, href: dataLink({ store: "events", in: name }) });
+  const sum = (field: string) => count(groups?.reduce((all, group) => all + Number(group[field]), 0));
 
-  function row(event: Event) {
-    const position = { text: event.position, href: page.link({ position: `${event.position}` }) };
-    const data = event.data.slice(0, SHOWN_CHARACTERS) + (event.data.length > SHOWN_CHARACTERS ? "…" : "");
-    return [position, toStream(event.stream), event.revision, event.type, data];
+  function groupRow({ stream, group, consumers, lag, inFlight, parked }: Record<string, string | number>): Cell[] {
+    const act = () => page.act("replay", { stream: `${stream}`, group: `${group}` }, page.present("events").leader?.node);
+    return [
+      toStream(`${stream}`),
+      group,
+      consumers ? { text: `${consumers} connected`, tone: "ok" } : { text: "none connected", tone: "warn" },
+      count(Number(lag)),
+      count(Number(inFlight)),
+      parked ? toStream(`$persistentsubscription-${stream}::${group}-parked`, count(Number(parked))) : 0,
+      parked ? { text: "Replay parked", act } : "",
+    ];
+  }
+
+  function eventRow({ position, stream, revision, type, data, createdMs }: Event): Cell[] {
+    const link = { text: position, href: dataLink({ store: "events", open: `${position}` }) };
+    const start = data.slice(0, SHOWN_CHARACTERS) + (data.length > SHOWN_CHARACTERS ? "…" : "");
+    return [link, type, toStream(stream), Number.isSafeInteger(revision) ? revision : "", localTime(createdMs), start];
   }
 </script>
 
-<section>
-  <h2>Persistent subscriptions</h2>
-  <Table name="Subscriptions" head={["stream", "group", "consumers", "lag", "in flight", "parked", "action"]} rows={groups} />
-  <h2>Projections <span class="faint">that have reported in the last minute</span></h2>
-  <Table name="Projections" head={["name", "state", "lag", "quarantined", "as of"]} rows={projections} />
-  <h2>Event and causation chain</h2>
-  <Form fields={["position"]} button="Show" values={{ position: page.param("position") }} submit={(v) => page.go(v)} />
-  <ol id="causes">
-    {#each chain.value ?? [] as event, i}
-      <li>
-        {i ? "caused by" : ""} <strong>{event.type}</strong> in {event.stream}, position {event.position}
-        <code class="value">{event.data}{"\n"}{event.metadata}</code>
-        {#if event.cause && i + 1 === chain.value!.length}Its cause {event.cause} was not found among the recent events.{/if}
-      </li>
-    {/each}
-  </ol>
-  <p>{chain.error}</p>
-  <Form fields={["stream", "type", "data"]} button="Append" submit={(values) => page.act("events", values)} />
+<section class="wide">
+  <div class="heading">
+    <h2>Event store</h2>
+    <a href={dataLink({ store: "events", list: "streams" })}>Browse streams</a>
+    <Help topic="events" />
+  </div>
+  <Totals
+    of={{
+      "Events in the store": count(total("events")),
+      Streams: count(total("streams")),
+      "Subscription lag": sum("lag"),
+      "Parked messages": sum("parked"),
+    }}
+  />
 </section>
-<section class="double">
-  <h2>{stream || "All events"} <span class="faint">events in the store: {count(total("events"))}</span></h2>
-  <Status of={events} warning={behind(events)} />
-  <Form fields={["stream"]} button="Read" values={{ stream }} submit={(v) => page.go({ ...v, from: "" })} />
-  <a href={page.link({ from: "" })}>newest events (live)</a>
-  {#if oldestEvent}<a href={page.link({ from: `${oldestEvent - 1}` })}>older events</a>{/if}
-  <Table name="Events" head={["position", "stream", "revision", "type", "data"]} rows={events.value?.map(row)} />
+<section class="double consumers">
+  <h2>Persistent subscriptions</h2>
+  <p class="faint">Lag counts the events that a group has yet to process. A message that keeps failing is parked.</p>
+  <Table
+    name="Subscriptions"
+    head={["stream", "group", "consumers", "lag", "in flight", "parked", "action"]}
+    rows={groups?.map(groupRow)}
+    empty="No consumer group has been created."
+  />
+</section>
+<section>
+  <h2>Projections</h2>
+  <p class="faint">A projection builds a read model, and quarantines events that it cannot apply.</p>
+  <Table
+    name="Projections"
+    head={["name", "state", "lag", "quarantined", "as of"]}
+    rows={projections}
+    empty="No projection has reported in the last minute."
+  />
 </section>
 <section class="wide">
-  <h2>Streams <span class="faint">{count(total("streams"))}, newest first</span></h2>
-  <Status of={streams} warning={behind(streams)} />
-  <p id="streams">
-    {#each streams.value ?? [] as { name }}<a href={toStream(name).href}>{name}</a>{/each}
-  </p>
-  <a href={page.link({ at: "" })}>newest streams</a>
-  {#if oldestStream}<a href={page.link({ at: `${oldestStream - 1}` })}>older streams</a>{/if}
+  <div class="heading">
+    <h2>Latest events</h2>
+    <a href={dataLink({ store: "events" })}>Browse events</a>
+  </div>
+  <Status of={events} warning={eventsWarning(events.node)} />
+  <Table
+    name="Events"
+    head={["position", "type", "stream", "revision", "time", "data"]}
+    rows={events.value?.slice(0, SHOWN_EVENTS).map(eventRow)}
+    empty="The store has no events yet."
+  />
 </section>
+
+<style>
+  .consumers { flex-basis: 520px; }
+  .heading a, p { font-size: 13px; }
+  .heading a { padding: 3px 0; }
+</style>

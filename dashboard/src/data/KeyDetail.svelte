@@ -1,0 +1,117 @@
+<!-- One key of the key-value store, with its earlier revisions. -->
+<script lang="ts" module>
+  import type { Value } from "./format";
+
+  /** One revision of a key. A revision without a value deleted the key. */
+  export interface Version {
+    revision: string;
+    value?: Value;
+    created?: string;
+    version?: number;
+    lease?: string;
+    expiry?: { ttlMs?: number; grantedMs?: number };
+  }
+</script>
+
+<script lang="ts">
+  import { Action, bytes, page } from "../page.svelte";
+  import Message from "../parts/Message.svelte";
+  import Detail, { type Fact } from "./Detail.svelte";
+  import { preview, remaining, timeSpan } from "./format";
+  import { Paged, type Listing } from "./paged.svelte";
+  import Prompt from "./Prompt.svelte";
+  import Rows, { type Column } from "./Rows.svelte";
+  import Source from "./Source.svelte";
+  import ValueField from "./ValueField.svelte";
+  import ValueView from "./ValueView.svelte";
+
+  const { key, changed }: { key: string; changed: () => void } = $props();
+
+  const found = new Paged<Listing<Version> & { shown?: Version; isLatest?: boolean; compacted: string }>("data/key", {
+    query: () => ({ key, revision: page.param("rev"), cursor: page.param("part") }),
+    source: () => page.sourceFor("kv"),
+    everyMs: () => 1_000,
+  });
+  const result = new Action();
+  const shown = $derived(found.value?.shown);
+  const isCurrent = $derived(found.value?.isLatest && shown?.value !== undefined);
+  /** The revision that the open form edits. The node rejects the edit if the key has changed since. */
+  let edited = $state.raw<Version>();
+
+  const facts = $derived.by((): Fact[] => {
+    if (!shown?.value) return [];
+    const { ttlMs, grantedMs } = shown.expiry ?? {};
+    const expiry = remaining(ttlMs, 0) + (grantedMs ? `, of ${timeSpan(grantedMs)} granted` : "");
+    return [
+      ["Modified", `at revision ${shown.revision}`],
+      ["Created", `at revision ${shown.created}`],
+      ["Version", shown.version],
+      ["Lease", shown.lease ?? "none"],
+      ["Expires in", shown.lease && isCurrent ? expiry : ""],
+    ];
+  });
+
+  const columns: Column<Version>[] = [
+    { name: "revision", width: 6.5, text: (v) => v.revision, href: (v) => page.link({ rev: v.revision }) },
+    { name: "change", kind: "badge", width: 6.5, text: (v) => (!v.value ? "deleted" : v.version === 1 ? "created" : "updated") },
+    { name: "value", kind: "data", text: (v) => v.value && preview(v.value) },
+    { name: "size", kind: "number", width: 5.5, minor: 1, text: (v) => v.value && bytes(v.value.size) },
+  ];
+
+  function done() {
+    page.go({ rev: "", part: "" });
+    found.reload();
+    changed();
+  }
+</script>
+
+<Detail title={key} {facts}>
+  {#snippet top()}
+    <Source of={found} />
+    <div class="row">
+      <Prompt
+        label="Edit"
+        title="Edit {key}"
+        button="Save"
+        isHidden={!isCurrent || shown?.value?.truncated}
+        {result}
+        onopen={() => (edited = shown)}
+        submit={(values) => page.act("data/key", { ...values, key, revision: edited!.revision }, found.node)}
+        {done}
+      >
+        <ValueField initial={edited?.value} />
+        <p class="faint">The value is saved only if the key is still at revision {edited?.revision}.{edited?.lease ? " The key keeps its lease." : ""}</p>
+      </Prompt>
+      <Prompt
+        label="Delete"
+        title="Delete this key?"
+        button="Delete key"
+        kind="danger"
+        isHidden={!isCurrent}
+        {result}
+        submit={() => page.act("data/key/delete", { key }, found.node)}
+        {done}
+      >
+        <p>The key <code>{key}</code> will be deleted for all clients. Its earlier values stay in the history until the store is compacted.</p>
+      </Prompt>
+    </div>
+    <Message of={result} />
+    {#if found.value && page.param("rev") && !found.value.isLatest}
+      <p class="callout warn">
+        {shown ? "This is an earlier revision." : `The history has no value at revision ${page.param("rev")}.`}
+        <a href={page.link({ rev: "" })}>Show the latest revision</a>
+      </p>
+    {:else if found.value && !shown}
+      <p class="empty">This key does not exist.</p>
+    {/if}
+    {#if shown && !shown.value}<p class="callout">This key was deleted at revision {shown.revision}.</p>{/if}
+  {/snippet}
+  {#if shown?.value}<ValueView name="Value" value={shown.value} />{/if}
+  {#if found.value?.items?.length || page.param("part")}
+    <h3>History <span class="faint">newest first</span></h3>
+    <Rows name="History" of={found} {columns} param="part" isFeed isSelected={(v) => v.revision === shown?.revision} empty="" />
+    {#if found.value?.compacted && !found.value.next}
+      <p class="faint">Compaction has removed the values that were replaced before revision {found.value.compacted}.</p>
+    {/if}
+  {/if}
+</Detail>
