@@ -28,9 +28,9 @@ public interface Snapshots {
   boolean alreadyHas(long lastIndex, long lastTerm);
 
   /**
-   * Returns whether to write this chunk to the snapshot file. A chunk at offset 0 starts a new
-   * file. Chunks come from the current leader, and may be lost, duplicated or reordered. The node
-   * installs the snapshot after it has written the final chunk.
+   * Returns whether to write this chunk to the snapshot file. If you accept a chunk at offset 0,
+   * the node starts a new file. Chunks come from the current leader, and may be lost, duplicated or
+   * reordered. The node installs the snapshot after it has written the final chunk.
    */
   boolean accept(Chunk chunk);
 
