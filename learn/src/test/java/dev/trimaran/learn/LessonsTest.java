@@ -104,7 +104,7 @@ class LessonsTest {
     for (MatchResult sample : samples) {
       checkSample(page, sample.group(1), sample.group(2));
     }
-    if (isLesson(page) && !traces.isEmpty()) {
+    if (isLesson(page)) {
       assertThat(words)
           .as("words of prose in %s", name(page))
           .isBetween((long) MIN_WORDS, (long) MAX_WORDS);

@@ -113,7 +113,7 @@ class ProjectTest {
     assertThat(texts).noneMatch(text -> text.contains("\n<!-- trace:"));
     try (var jar = new ZipFile(handout.resolve("lib/trimaran-learn.jar").toFile())) {
       assertThat(jar.stream().map(ZipEntry::getName))
-          .allMatch(name -> name.endsWith(".class") || name.equals("META-INF/LICENSE"))
+          .allMatch(name -> name.endsWith(".class") || name.startsWith("META-INF/LICENSE"))
           .noneMatch(name -> name.matches(".*/(solutions/|My[A-Z]|Variant|Mutant).*"));
     }
   }

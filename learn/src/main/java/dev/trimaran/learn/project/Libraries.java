@@ -21,6 +21,7 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.slf4j.LoggerFactory;
 
 /** The Trimaran libraries that are needed to compile and grade an exercise. */
 final class Libraries {
@@ -34,7 +35,8 @@ final class Libraries {
           ConsensusFactory.class,
           Decider.class,
           Shrinker.class,
-          Checker.class);
+          Checker.class,
+          LoggerFactory.class);
 
   private Libraries() {}
 
@@ -71,7 +73,7 @@ final class Libraries {
   }
 
   private static boolean isNeeded(String name) {
-    return name.endsWith(".class") || name.equals("META-INF/LICENSE");
+    return name.endsWith(".class") || name.startsWith("META-INF/LICENSE");
   }
 
   /** Reads the JAR file as a stream, because the container image has no ZIP file system. */

@@ -199,6 +199,13 @@ final class GossipRules {
           "Can two probers use the same sequence number?",
           "In onMessage(), count an ACK only if probe.prober() is node.self().");
 
+  static final Rule WRONG_REQUEST =
+      PROBES.when(
+          "A relay is sent a message other than a ping request.",
+          "Which kind of message makes its receiver ping the target for you?",
+          "In onAckTimeout(), send a PING_REQUEST with the target and sequence number of"
+              + " your current probe.");
+
   static final Rule NEEDLESS_RELAYS =
       LOAD.when(
           "Relays were asked although the target had already answered.",

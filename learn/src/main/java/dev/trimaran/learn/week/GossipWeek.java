@@ -164,8 +164,9 @@ final class GossipWeek {
           selfBelief,
           spread);
       deliverRumour(cluster, rumour);
+      deliverRumour(cluster, new Rumour("m1", 0, Health.SUSPECT));
       REFUTED_TWICE.expect(
-          "m1's belief after it hears the old rumour again",
+          "m1's belief after it hears old rumours again",
           selfBelief,
           cluster.member(0).about("m1"));
     }

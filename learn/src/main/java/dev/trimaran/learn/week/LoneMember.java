@@ -1,6 +1,7 @@
 package dev.trimaran.learn.week;
 
 import static dev.trimaran.learn.week.GossipRules.OWN_PING;
+import static dev.trimaran.learn.week.GossipRules.WRONG_REQUEST;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Randomness;
@@ -118,6 +119,11 @@ final class LoneMember implements GossipNode {
   /** Reports the ack timeout, and returns the number of ping requests that m1 sends. */
   int ackTimeout() {
     call(gossip::onAckTimeout);
+    for (Sent each : sent) {
+      if (!each.to().equals(each.probe().target())) {
+        WRONG_REQUEST.expect("the message to " + each.to(), Kind.PING_REQUEST, each.probe().kind());
+      }
+    }
     return (int) sent.stream().filter(each -> each.probe().kind() == Kind.PING_REQUEST).count();
   }
 

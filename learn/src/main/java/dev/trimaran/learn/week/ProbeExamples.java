@@ -49,12 +49,15 @@ final class ProbeExamples {
   /** Answers every ping for a while, and returns the acks. */
   private static List<Probe> warmUp(LoneMember m1) {
     List<Probe> acks = new ArrayList<>();
+    int requests = 0;
     for (int i = 0; i < WARM_UP_PERIODS; i++) {
       List<Probe> pings = m1.startPeriod();
       ACK_IGNORED.expect("the members that m1 suspects", List.of(), m1.notAlive());
+      // Checked second, because a member that ignores acks also asks relays.
+      NEEDLESS_RELAYS.expect("the ping requests in the previous period", 0, requests);
       pings.forEach(ping -> acks.add(m1.acknowledge(ping)));
       OWN_PING.require(!acks.isEmpty(), "the pings in the first period: expected 1, got 0");
-      NEEDLESS_RELAYS.expect("the number of ping requests", 0, m1.ackTimeout());
+      requests = m1.ackTimeout();
     }
     return acks;
   }
