@@ -1,4 +1,5 @@
 // The faults, outages and elections that the charts mark on their time axis.
+import { isSimulated } from "../trace/lines";
 import type { Timeline } from "../trace/timeline";
 import { FAULT_WORDS, isProcessFault, periods, target, type LoggedFault } from "./faults";
 
@@ -45,7 +46,8 @@ export function outages(log: LoggedFault[] | undefined, timeline: Timeline, sinc
   const observed: Outage[] = [];
   scan(timeline, sinceMs, (index) => {
     const line = timeline.lines[index];
-    if (line.kind !== "health") return;
+    // If the page loses a node before it has received any of its lines, the loss has no wall-clock time.
+    if (line.kind !== "health" || isSimulated(line.t)) return;
     const atMs = line.t / 1000;
     const earlier = open.get(line.node);
     const isDown = !["alive", "removed"].includes(line.health);

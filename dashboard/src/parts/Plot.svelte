@@ -11,7 +11,7 @@
   /** Rounds up to a number that reads well on an axis. */
   function ceiling(value: number): number {
     const unit = 10 ** Math.floor(Math.log10(value || 1));
-    return unit * ([1, 1.5, 2, 3, 5, 7.5].find((step) => step * unit >= 1.05 * value) ?? (1.05 * value > 10 * unit ? 15 : 10));
+    return unit * ([1, 1.5, 2, 3, 5, 7.5].find((step) => step * unit >= value) ?? 10);
   }
 
   /** Formats a measurement with at most three significant digits. */
