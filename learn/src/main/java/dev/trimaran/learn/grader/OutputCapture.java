@@ -38,8 +38,21 @@ final class OutputCapture extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) {
-    for (int i = 0; i < length && lines < MAX_LINES && attempt.isRecording(); i++) {
+    if (lines == MAX_LINES || !attempt.isRecording() || isLogMessage()) {
+      return;
+    }
+    for (int i = 0; i < length; i++) {
       write(bytes[offset + i]);
     }
+  }
+
+  /** The production nodes in a simulation log through SLF4J, which is not the learner's output. */
+  private static boolean isLogMessage() {
+    return StackWalker.getInstance()
+        .walk(frames ->
+            frames
+                .map(StackWalker.StackFrame::getClassName)
+                .anyMatch(
+                    name -> name.startsWith("org.slf4j.") || name.startsWith("ch.qos.logback.")));
   }
 }

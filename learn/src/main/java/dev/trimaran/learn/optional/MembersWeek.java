@@ -105,13 +105,15 @@ final class MembersWeek {
         boolean ofVoters = isMajority(nodes, configuration.voters());
         boolean ofOutgoing = !configuration.joint() || isMajority(nodes, configuration.outgoing());
         String mistake = "You reject a set that has every majority that it needs.";
+        String question = "Which majorities does this configuration need, and is it joint?";
         if (!ofVoters || !ofOutgoing) {
+          question = QUORUM.question();
           mistake =
               "You accept a set without a majority of the "
                   + (ofVoters ? "outgoing voters." : "voters.");
         }
         QUORUM
-            .when(mistake, QUORUM.question(), QUORUM.place())
+            .when(mistake, question, QUORUM.place())
             .expect(
                 "isQuorum(" + NodeCluster.names(nodes) + ")",
                 ofVoters && ofOutgoing,
