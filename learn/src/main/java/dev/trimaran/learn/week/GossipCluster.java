@@ -7,6 +7,7 @@ import static dev.trimaran.learn.week.GossipRules.NEVER_DEAD;
 import static dev.trimaran.learn.week.GossipRules.NOT_REFUTED;
 import static dev.trimaran.learn.week.GossipRules.NO_FALSE_DEATH;
 import static dev.trimaran.learn.week.GossipRules.OLDER_ADOPTED;
+import static dev.trimaran.learn.week.GossipRules.TARGET_AS_RELAY;
 import static dev.trimaran.learn.week.GossipRules.UNNOTICED;
 import static java.util.Objects.requireNonNull;
 
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated gossip cluster with the members m1, m2 and so on. It advances one protocol period at
@@ -75,6 +77,9 @@ final class GossipCluster {
   int period;
   int messages;
 
+  /** The last ping request whose receiver was also its target. */
+  private @Nullable Sent requestToTarget;
+
   GossipCluster(Function<GossipNode, Gossip> factory, int size, long seed, Story story) {
     this.story = story;
     random = new SeededRandomness(seed);
@@ -120,6 +125,16 @@ final class GossipCluster {
 
     @Override
     public void send(String to, Probe probe) {
+      if (to.equals(probe.target())) {
+        if (probe.kind() == Probe.Kind.PING_REQUEST) {
+          requestToTarget = new Sent(self, names.indexOf(to), probe);
+        } else if (requestToTarget != null && to.equals(self()) && !to.equals(probe.prober())) {
+          narrate(to + " sends " + LoneMember.describe(probe) + " to itself");
+          throw new Violation(
+              TARGET_AS_RELAY,
+              probe.prober() + "'s relay for " + to + ": expected another member, got " + to);
+        }
+      }
       Checks.argument(peers.contains(to), "cannot send to a member that is not in peers()");
       if (++messages > MAX_MESSAGES_PER_MEMBER * names.size() * (period + 1)) {
         throw new Violation(LOAD, messages + " messages in " + (period + 1) + " periods");
@@ -215,6 +230,20 @@ final class GossipCluster {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Delivers the last ping request that was addressed to its own target, if there was one. Such a
+   * request is harmless only if the target does not try to relay it.
+   */
+  void deliverRequestToTarget() {
+    Sent request = requestToTarget;
+    if (request != null) {
+      Probe probe = request.probe();
+      String from = names.get(request.from());
+      narrate(probe.target() + " gets a delayed " + LoneMember.describe(probe) + " from " + from);
+      members.get(request.to()).onMessage(from, probe);
+    }
   }
 
   private void forEachRunning(Consumer<Gossip> call) {

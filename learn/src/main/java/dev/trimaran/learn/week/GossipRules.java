@@ -206,6 +206,12 @@ final class GossipRules {
           "In onAckTimeout(), send a PING_REQUEST with the target and sequence number of"
               + " your current probe.");
 
+  static final Rule TARGET_AS_RELAY =
+      PROBES.when(
+          "The target of a probe was chosen as a relay, and tried to ping itself.",
+          "Which member of node.peers() cannot help you to reach the target?",
+          "In onAckTimeout(), leave out the target when you choose the relays.");
+
   static final Rule NEEDLESS_RELAYS =
       LOAD.when(
           "Relays were asked although the target had already answered.",

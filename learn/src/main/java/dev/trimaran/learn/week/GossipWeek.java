@@ -205,6 +205,7 @@ final class GossipWeek {
     cluster.cut[1][0] = true;
     cluster.runUntil(60, () -> cluster.firstWrongBelief().isPresent());
     cluster.firstWrongBelief().ifPresent(wrong -> wrong.fail(INDIRECT, "with one broken link"));
+    cluster.deliverRequestToTarget();
   }
 
   /**

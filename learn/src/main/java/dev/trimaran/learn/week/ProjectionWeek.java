@@ -31,6 +31,12 @@ final class ProjectionWeek {
               + " difference. You may store more data in additional tables.",
           "docs/events/read-models.md, on projections into SQL tables.");
 
+  private static final Rule OLD_SIZE =
+      FOLD.when(
+          "A second resize was calculated from the show's original size.",
+          "Which size does your table hold for this show after its first Resized event?",
+          "In handle(), store the new size for Resized as well as for Opened.");
+
   private static final Rule ONCE =
       new Rule(
           "Each Event Once",
@@ -149,10 +155,22 @@ final class ProjectionWeek {
       for (long next = 0; next <= position; next++) {
         replay.handle(season.get(next));
       }
-      FOLD.require(expected.equals(free(undisturbed)), "%s", detail);
+      Rule rule = usesOriginalSize(position, free(undisturbed)) ? OLD_SIZE : FOLD;
+      rule.require(expected.equals(free(undisturbed)), "%s", detail);
       throw hadOutage
           ? new Violation(IN_DATABASE, detail + ". Without the outage, the table is correct")
           : new Violation(ONCE, detail + ". An event that had to be ignored changed other state");
+    }
+
+    /** Returns whether the table has the value that results if earlier resizes are forgotten. */
+    private boolean usesOriginalSize(long position, Map<String, Long> free) {
+      Recorded recorded = season.get(position);
+      ShowModel before = season.hall(recorded.show(), position - 1);
+      return recorded.event() instanceof ShowEvent.Resized(int seats)
+          && before.history().getFirst() instanceof ShowEvent.Opened(int original)
+          && original != before.seats()
+          && free.getOrDefault(recorded.show(), Long.MIN_VALUE)
+              == before.seats() - before.sold() + seats - original;
     }
 
     void finish() {

@@ -34,6 +34,13 @@ final class RebuildWeek {
               + " with that table's rows.",
           SOURCE);
 
+  private static final Rule OLD_CHECKPOINT =
+      TRUE_ANSWER.when(
+          "After another rebuild(), an empty table continued from an old checkpoint.",
+          "If you reuse a table's name, what happens to its checkpoint when you drop the table?",
+          "In rebuild(), set the new table's checkpoint to -1, in the commit that drops the"
+              + " half-built table.");
+
   private static final Rule OWN_WRITES =
       new Rule(
           "Read Your Writes",
@@ -150,6 +157,9 @@ final class RebuildWeek {
     /** Whether the last call to {@code rebuild} found a second table of counts. */
     private boolean halfBuiltAtRebuild;
 
+    /** Whether the page at position 0 has been read since the last call to {@code rebuild}. */
+    private boolean readFirstPage;
+
     private long seen = -1;
 
     Run(Attempt attempt, long seed, int events, Story story) {
@@ -179,6 +189,7 @@ final class RebuildWeek {
           fromPosition >= 0,
           "page() must start after the checkpoint: expected a position of at least 0, got %d",
           fromPosition);
+      readFirstPage |= fromPosition == 0;
       return season.page(fromPosition, PAGE_SIZE);
     }
 
@@ -209,6 +220,7 @@ final class RebuildWeek {
               requireNonNull(database.tables.get(name))
                   .replaceAll((_, count) -> count + INJECTED_ERROR));
       rebuilds++;
+      readFirstPage = false;
       halfBuiltAtRebuild = sold().size() > 1;
       side.rebuild();
     }
@@ -253,7 +265,10 @@ final class RebuildWeek {
         seen = position;
         long expected = season.hall(show, position).sold();
         long error = answer.sold() - expected;
-        TRUE_ANSWER.require(
+        boolean skippedEvents =
+            rebuilds > 1 && !readFirstPage && answer.sold() < INJECTED_ERROR / 2;
+        Rule rule = skippedEvents ? OLD_CHECKPOINT : TRUE_ANSWER;
+        rule.require(
             error == 0 || (rebuilds > 0 && error > 0 && error % INJECTED_ERROR == 0),
             "the seats sold for %s as of position %d: expected %d, got %d%s",
             show,

@@ -71,6 +71,13 @@ final class RingRules {
               + " member in the old list may be the member that left.",
           "Dynamo paper, section 4.9.");
 
+  static final Rule KEY_AS_NAME =
+      CLOCKWISE.when(
+          "Two keys at the same position have different owners.",
+          "Does your lookup compare the text of the key with the names of members?",
+          "In owner(), use only the key's position. A temporary token needs a name that sorts"
+              + " before every member name.");
+
   static final Rule AT_KEY =
       CLOCKWISE.when(
           "Your ring skips a virtual node that is exactly at the key's position.",

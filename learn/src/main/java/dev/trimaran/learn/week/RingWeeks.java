@@ -5,6 +5,7 @@ import static dev.trimaran.learn.week.RingRules.AT_KEY;
 import static dev.trimaran.learn.week.RingRules.BAD_SENDER;
 import static dev.trimaran.learn.week.RingRules.BALANCE;
 import static dev.trimaran.learn.week.RingRules.CLOCKWISE;
+import static dev.trimaran.learn.week.RingRules.KEY_AS_NAME;
 import static dev.trimaran.learn.week.RingRules.MINIMAL_MOVES;
 import static dev.trimaran.learn.week.RingRules.NEEDLESS;
 import static dev.trimaran.learn.week.RingRules.NOT_SENT;
@@ -55,14 +56,14 @@ final class RingWeeks {
   private static final int REPLICA_COUNT = 3;
 
   /**
-   * Fixed positions for the examples. Each key is its own position, written as a decimal number. A
-   * member's name lists the member's positions, as in {@code a=10,70}.
+   * Fixed positions for the examples. Each key is its own position, written as a decimal number
+   * with the optional prefix "key". A member's name lists its positions, as in {@code a=10,70}.
    */
   private static final Positions FIXED_POSITIONS =
       new Positions() {
         @Override
         public long ofKey(String key) {
-          return Long.parseLong(key);
+          return Long.parseLong(key.replace("key", ""));
         }
 
         @Override
@@ -151,6 +152,8 @@ final class RingWeeks {
     expectOwner(CLOCKWISE, ring, 11, "b=50");
     expectOwner(CLOCKWISE, ring, 89, "c=90");
     expectOwner(AT_KEY, ring, 50, "b=50");
+    // Digits sort before every member name, but this key sorts after them.
+    KEY_AS_NAME.expect("the owner of \"key50\" at position 50", "b=50", ring.owner("key50"));
   }
 
   private static void wrap(Attempt attempt) {
