@@ -178,6 +178,15 @@ class ProjectTest {
   }
 
   @Test
+  void sourcesCompileInADirectoryWhoseNameContainsAColon() throws IOException {
+    write("ann 12:30/lab/A.java", "package lab; class A { B b; }");
+    write("ann 12:30/lab/B.java", "package lab; class B {}");
+    Path project = scratch.resolve("ann 12:30");
+    Compilation.compile(project, project.resolve("out"), List.of("lab.A")).close();
+    assertThat(project.resolve("out/lab/B.class")).exists();
+  }
+
+  @Test
   void sourcesCompileInTheEncodingsThatEditorsWrite() throws IOException {
     write("lab/A.java", "\uFEFFpackage lab; class A { B b; C c; D d; }");
     write("lab/B.java", "\uFEFFpackage lab; class B {}");

@@ -34,7 +34,7 @@ public final class Compilation {
             .collect(Collectors.joining(File.pathSeparator));
     List<String> arguments =
         new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-Xmaxerrs", "5", "-cp", libraries));
-    arguments.addAll(List.of("-sourcepath", sources.toString(), "-d", output.toString()));
+    arguments.addAll(List.of("-d", output.toString()));
     List<Path> files = new ArrayList<>();
     for (String name : classes) {
       Path file = sources.resolve(name.replace('.', '/') + ".java");
@@ -46,7 +46,7 @@ public final class Compilation {
     }
     deleteClassFiles(output);
     var messages = new StringWriter();
-    if (!Javac.run(arguments, files, messages)) {
+    if (!Javac.run(arguments, sources, files, messages)) {
       throw new LearnException("your code does not compile\n" + explained(messages.toString()));
     }
     return new URLClassLoader(

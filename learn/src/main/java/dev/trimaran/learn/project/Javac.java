@@ -18,6 +18,7 @@ import javax.tools.ForwardingJavaFileObject;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
@@ -32,9 +33,12 @@ final class Javac extends ForwardingJavaFileManager<StandardJavaFileManager> {
   }
 
   /** Returns whether the files compiled. The compiler's errors are written to {@code messages}. */
-  static boolean run(List<String> options, List<Path> sources, Writer messages) throws IOException {
+  static boolean run(List<String> options, Path sourceRoot, List<Path> sources, Writer messages)
+      throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (var files = new Javac(compiler.getStandardFileManager(null, null, UTF_8))) {
+      // The option -sourcepath would split a directory name that contains a colon.
+      files.fileManager.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of(sourceRoot));
       var units = decoded(files.fileManager.getJavaFileObjectsFromPaths(sources));
       return compiler.getTask(messages, files, null, options, null, units).call();
     }
