@@ -35,7 +35,7 @@ record FaultLog(Path directory) {
   }
 
   /** Appends an entry, and drops the oldest entry if the log is full. */
-  void add(Entry entry) throws IOException {
+  void add(Entry entry) {
     Path file = directory.resolve(FILE);
     List<?> earlier = read(file);
     int dropped = Math.max(0, earlier.size() + 1 - MAX_ENTRIES);
@@ -47,6 +47,10 @@ record FaultLog(Path directory) {
             "node", entry.node(),
             "to", entry.peer(),
             "seconds", entry.seconds()));
-    LocalCluster.writeReport(file, Json.write(entries));
+    try {
+      LocalCluster.writeReport(file, Json.write(entries));
+    } catch (IOException _) {
+      // The log is only for display. A full disk must not prevent other nodes from being healed.
+    }
   }
 }

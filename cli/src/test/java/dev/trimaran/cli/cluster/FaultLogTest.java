@@ -31,6 +31,12 @@ class FaultLogTest {
   }
 
   @Test
+  void keepsTheEarlierEntriesIfTheFileCannotBeWritten() throws IOException {
+    Files.createDirectory(directory.resolve(FaultLog.FILE + ".tmp"));
+    assertThat(addTo("[1]")).singleElement().hasToString("1");
+  }
+
+  @Test
   void dropsTheOldestEntryOfAFullLog() throws IOException {
     List<?> entries = addTo(IntStream.range(0, FaultLog.MAX_ENTRIES).boxed().toList().toString());
     assertThat(entries).hasSize(FaultLog.MAX_ENTRIES).first().hasToString("1");
