@@ -79,7 +79,7 @@ async function sameAt(url, page) {
   await other.close();
 }
 
-/** The page of a node that is cut off shows the ring as the other two see it. */
+/** The page of a partitioned node shows the ring as the other two see it. */
 async function fromTheMinority(url, cut) {
   const page = await open(`${url}#/cache`);
   page.expectsFailures = true;

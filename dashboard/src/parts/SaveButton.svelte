@@ -11,6 +11,9 @@
   /** The maximum number of lines saved of each group, which is about 4 MB. */
   const MAX_LINES = 20_000;
 
+  /** The URL parameters that the file opens with. The others can contain keys and searches of the Data view. */
+  const SAVED_PARAMETERS = ["group", "t", "n", "all", "replay"];
+
   let outcome = $state.raw<Outcome>();
 
   /** Returns each group's lines around the displayed moment, and whether any lines were left out. */
@@ -28,7 +31,8 @@
 
   async function onclick() {
     const [lines, isPartial] = replay ? [replay.timeline.lines, false] : recorded();
-    const hash = page.param("scene") ? "#/raft?replay=all" : page.link({ help: "", step: "" }, "raft");
+    const query = SAVED_PARAMETERS.filter((name) => page.param(name)).map((name) => `${name}=${encodeURIComponent(page.param(name))}`);
+    const hash = `#/raft?${page.param("scene") ? "replay=all" : query.join("&")}`;
     try {
       const { name, size } = await save(lines, hash);
       const extent = isPartial ? ` It has the ${count(MAX_LINES)} lines of each group around this moment.` : "";

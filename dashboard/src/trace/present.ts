@@ -28,7 +28,7 @@ export function present(
 }
 
 /**
- * The nodes that follow the leader of the latest term, or are that leader. A node that is cut off from
+ * The nodes that follow the leader of the latest term, or are that leader. A node partitioned from
  * the majority drops out after an election timeout, or as soon as the others have a new leader.
  */
 export function majority({ nodes }: Moment): NodeMoment[] {

@@ -41,7 +41,9 @@ class RingHistory {
   }
 
   private isBusy(): boolean {
-    const { nodes = [], vnodes = [] } = this.latest ?? {};
+    // A node rejects every request for the ring if the cache requires a password and the dashboard does not.
+    if (!this.latest) return false;
+    const { nodes, vnodes } = this.latest;
     const alive = nodes.filter((node) => node.health === "alive").length;
     const isDisputed = page.statistics.some((each) => each.isFresh && (each.ringNodesAlive ?? alive) !== alive);
     const isNewlyMissing = nodes.some((node) => node.health !== "dead" && page.missing.includes(node.name));
