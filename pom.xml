@@ -62,6 +62,7 @@
     <!-- Generated code rejects a protobuf runtime that is older than protoc, and applications supply their own runtime.
          This version matches Spring Boot 4.1.0, the oldest supported release. -->
     <protoc.version>4.34.2</protoc.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <spring-boot.version>4.1.0</spring-boot.version>
     <errorprone.version>2.52.0</errorprone.version>
     <!-- Warnings are disabled because they take time and never fail the build. To enable them, pass
@@ -276,6 +277,22 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>2.0.20</version>
+      </dependency>
+      <!-- Renders the manual that the dashboard links to -->
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-heading-anchor</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <!-- The server's logging backend -->
       <dependency>

@@ -110,6 +110,18 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
@@ -184,6 +196,13 @@
       <resource>
         <directory>../dashboard/page</directory>
         <targetPath>dev/trimaran/server/dashboard/page</targetPath>
+      </resource>
+      <resource>
+        <directory>../docs</directory>
+        <includes>
+          <include>**/*.md</include>
+        </includes>
+        <targetPath>dev/trimaran/server/dashboard/manual</targetPath>
       </resource>
     </resources>
   </build>

@@ -27,7 +27,11 @@
       <version>${project.version}</version>
       <scope>provided</scope>
       <exclusions>
-        <!-- The nodes use Java's own transport, and log to memory. -->
+        <!-- The nodes use Java's own transport, log to memory, and have no dashboard. -->
+        <exclusion>
+          <groupId>org.commonmark</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>io.netty</groupId>
           <artifactId>netty-transport-native-epoll</artifactId>

@@ -6,7 +6,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { dataStories, demoEvents, demoKeysAndCache } from "./data.js";
 import { closeAll, inspect, offences, open, row, rows, trimaran, until } from "./harness.js";
-import { demoHealth, healthStories, manualPagesExist, realLinkFault } from "./health.js";
+import { demoHealth, healthStories, manualPagesExist, realLinkFault, realManual } from "./health.js";
 import { largeCluster } from "./large.js";
 import { replays } from "./replay.js";
 import { stories } from "./truthful.js";
@@ -101,6 +101,7 @@ async function live() {
 
   await page.keyboard.press("1");
   await check("health, load and acknowledged writes", () => demoHealth(page));
+  await check("the help links to the manual", () => realManual(page));
   const [leader] = await leaderIn(page, "kv");
   await page.close();
   page = await open(urlOf(leader));

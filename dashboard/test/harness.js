@@ -90,10 +90,19 @@ export async function inspect(page, name) {
     for (const { id, nodes } of violations.filter(({ impact }) => /serious|critical/.test(impact))) {
       offences.push(`${name}, ${colorScheme}: ${id}: ${nodes[0].html}`);
     }
-    const directory = process.env.SCREENSHOTS;
-    if (directory) await page.evaluate(() => scrollTo(0, 0));
-    if (directory) await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` });
+    if (process.env.SCREENSHOTS) await screenshots(page, `${process.env.SCREENSHOTS}/${name}-${colorScheme}`);
   }
+}
+
+/** Saves the page at desktop width and at phone width. */
+async function screenshots(page, prefix) {
+  const before = page.viewportSize();
+  for (const [width, height] of [[1280, 800], [390, 1400]]) {
+    await page.setViewportSize({ width, height });
+    await page.evaluate(() => scrollTo(0, 0));
+    await page.screenshot({ path: `${prefix}-${width}.png` });
+  }
+  await page.setViewportSize(before);
 }
 
 export async function closeAll() {

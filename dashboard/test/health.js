@@ -115,7 +115,8 @@ async function faults(cluster, page) {
 
 async function help(cluster, page) {
   await page.press("#faults a[aria-haspopup]", "Enter");
-  await shows(page, "dialog", /Pause freezes a node[^]*docs\/faults\.md/);
+  await shows(page, "dialog", /Pause freezes a node/);
+  assert.match(await page.getAttribute('dialog a:text("The fault command")', "href"), /\/manual\/faults\.md$/);
   await page.keyboard.press("Escape");
   await until("the panel is closed", () => !page.url().includes("help="));
 }
@@ -152,6 +153,16 @@ export async function demoHealth(page) {
   await shows(page, "#verdict h2", /^The cluster is serving/);
   for (const system of ["kv", "cache", "events"]) await shows(page, `#system-${system}`, /\w+\/s\s+[1-9][^]*errors\/s/);
   await shows(page, "#writes", /Acknowledged writes\s+[1-9][^]*Lost\s+0\s+[1-9][\d,]* read back/);
+}
+
+/** A link in the help panel opens the manual from the real node. */
+export async function realManual(page) {
+  await page.press("#faults a[aria-haspopup]", "Enter");
+  const manual = await open(await page.$eval('dialog a:text("Injecting faults")', (link) => link.href));
+  await shows(manual, ":target", /^Injecting faults$/);
+  await inspect(manual, "manual");
+  await manual.close();
+  await page.keyboard.press("Escape");
 }
 
 export async function realLinkFault(page) {

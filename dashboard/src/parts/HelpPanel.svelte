@@ -2,6 +2,7 @@
 <script lang="ts">
   import { SHORTCUTS, TOPICS } from "../help";
   import { page } from "../page.svelte";
+  import { savedTrace } from "../trace/saved";
 
   const topic = $derived(TOPICS.find(({ id }) => id === page.param("help")));
 </script>
@@ -15,7 +16,15 @@
     {#each topic.paragraphs as paragraph (paragraph)}<p>{paragraph}</p>{/each}
     <h3>In the manual</h3>
     <ul>
-      {#each Object.entries(topic.manual) as [title, path] (path)}<li>{title}: <code>docs/{path}</code></li>{/each}
+      {#each Object.entries(topic.manual) as [title, path] (path)}
+        <li>
+          {#if savedTrace}
+            {title}: <code>docs/{path}</code>
+          {:else}
+            <a href="{page.hello?.nodes[page.hello.node ?? ''] ?? ''}/manual/{path}" target="_blank">{title}</a>
+          {/if}
+        </li>
+      {/each}
     </ul>
     <h3>Keyboard shortcuts</h3>
     <dl>
@@ -36,6 +45,7 @@
 <style>
   p { margin: 10px 0; }
   ul { margin: 0; padding-left: 20px; overflow-wrap: anywhere; }
+  li a { display: inline-block; padding: 2px 0; }
   dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 12px; margin: 0; }
   dd { margin: 0; }
   kbd { margin-right: 4px; }

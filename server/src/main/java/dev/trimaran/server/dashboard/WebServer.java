@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The dashboard's HTTP server. Static files are public, and the API routes require the password if
- * one is set.
+ * The dashboard's HTTP server. Static files and the manual are public, and the API routes require
+ * the password if one is set.
  *
  * <p>Any website that a user visits can make the browser send requests to this server. Cross-origin
  * requests are therefore accepted only from the cluster's own dashboards. If no password is set, a
@@ -109,6 +109,11 @@ final class WebServer implements AutoCloseable {
     Route route = routes.get(method + " " + path);
     if (method.equals("OPTIONS")) {
       exchange.respond(204, "text/plain", new byte[0]);
+    } else if (method.equals("GET") && path.startsWith(Manual.PREFIX)) {
+      String page =
+          Manual.render(path.substring(Manual.PREFIX.length()))
+              .orElseThrow(() -> new RejectedRequestException(404, "the manual has no such page"));
+      exchange.respond(200, "text/html; charset=utf-8", page.getBytes(UTF_8));
     } else if (route == null) {
       serveFile(exchange, "/".equals(path) ? "/index.html" : path);
     } else {
