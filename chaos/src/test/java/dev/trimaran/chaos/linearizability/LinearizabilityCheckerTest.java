@@ -69,7 +69,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void manyLostWritesAreCheap() {
     StringBuilder script = new StringBuilder("a:put 0 | a:ok @2");
     for (int i = 1; i < 200; i++) {

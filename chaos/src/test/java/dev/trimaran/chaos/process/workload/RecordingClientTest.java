@@ -90,6 +90,9 @@ class RecordingClientTest {
   @Test
   @Tag("slow")
   void aWriteThatReachedNobodyFailed() throws IOException {
+    // The first call of a JVM can spend its whole timeout on loading classes.
+    assertThat(outcome(PUT, server.getPort(), Duration.ofSeconds(60)).outcome())
+        .isEqualTo(Outcome.OK);
     int nobody;
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       nobody = socket.getLocalPort();
