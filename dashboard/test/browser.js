@@ -1,5 +1,5 @@
-// Uses the dashboard as a person does, by the keyboard, on the cluster of `trimaran demo`.
-// Times are printed, and not judged. Run it by .ci/check-dashboard; `--long` adds the slower parts.
+// Uses the dashboard as a person does, against scripted nodes and the cluster of `trimaran demo`.
+// Times are printed, and not judged. Run it by .ci/check-dashboard; the demo runs only with `--long`.
 import assert from "node:assert/strict";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
@@ -130,9 +130,10 @@ async function live() {
   await row(page, "Members", ([node, state]) => node === cut && state === "voter");
   await check("a cut is seen", () => row(page, "kv", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
   await leaderIn(page, "kv", cut);
+  // The 30 s of the key's fault can pass before a busy machine has loaded another page.
+  await trimaran("fault", "cut", cut, "--for", "600", "--dir", directory).said(/for 600 s/);
   await check("its node shows the majority's view", () => fromTheMinority(urlOf(cut), cut));
-  if (isLong) await furtherFaults(page, { cut, winner, directory, urlOf });
-  else await page.close();
+  await furtherFaults(page, { cut, winner, directory, urlOf });
 
   demo.child.kill("SIGINT");
   await demo.ended;
@@ -228,8 +229,8 @@ try {
   for (const [what, replay] of replays) await check(what, replay);
   await check("the help names existing manual pages", manualPagesExist);
   for (const [what, story] of dataStories) await check(what, story);
-  await live();
   if (isLong) {
+    await live();
     await check("the trace of a bug hunt", hunt);
     await check("100 nodes, 10,000 streams, a million keys", large);
   }

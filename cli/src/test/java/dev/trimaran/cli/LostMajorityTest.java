@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node of three runs: it answers, but decides nothing. */
+@Tag("slow")
 class LostMajorityTest {
 
   private static final Status TIMED_OUT =
@@ -108,7 +109,6 @@ class LostMajorityTest {
   }
 
   @Test
-  @Tag("slow")
   void aWriteSaysSoTooAndThatItMayHaveHappened() throws IOException {
     // The outcome is unknown only if the write reaches the node before the timeout expires.
     assertFails(

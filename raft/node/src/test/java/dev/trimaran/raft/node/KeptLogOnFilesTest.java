@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A log that is kept, on real files and sockets, with real threads. */
 @Timeout(120)
+@Tag("slow")
 class KeptLogOnFilesTest {
 
   private static final WalConfig SMALL = new WalConfig(256 << 10, 64 << 10, 1, 0);
@@ -174,7 +175,6 @@ class KeptLogOnFilesTest {
   }
 
   @Test
-  @Tag("slow")
   void aFollowerThatIsFarBehindIsFedFromTheLeadersDisk() throws Exception {
     NodeId low = new NodeId(1);
     NodeId high = new NodeId(2);

@@ -29,7 +29,7 @@ class SetValuePropertyTest {
     "5, 300, true",
     "6, 120, false"
   })
-  @Tag("slow")
+  @Tag("long")
   void behavesAsASet(long seed, int names, boolean integers) {
     SeededRandomness random = new SeededRandomness(seed);
     SetValue set = new SetValue(seed);
