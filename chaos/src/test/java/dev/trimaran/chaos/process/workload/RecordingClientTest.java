@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What each outcome of a call becomes in the history. */
@@ -88,32 +87,34 @@ class RecordingClientTest {
   }
 
   @Test
-  @Tag("slow")
   void aWriteThatReachedNobodyFailed() throws IOException {
-    // The first call of a JVM can spend its whole timeout on loading classes.
-    assertThat(outcome(PUT, server.getPort(), Duration.ofSeconds(60)).outcome())
-        .isEqualTo(Outcome.OK);
     int nobody;
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       nobody = socket.getLocalPort();
     }
-    Duration enoughToBeRefused = Duration.ofSeconds(3);
-    assertThat(outcome(PUT, nobody, enoughToBeRefused).outcome()).isEqualTo(Outcome.FAIL);
+    // A client that retries could reach its timeout while connecting, which leaves the outcome
+    // open.
+    KvClientConfig config = config(nobody, Duration.ofSeconds(60)).withoutWaiting();
+    assertThat(outcome(PUT, config).outcome()).isEqualTo(Outcome.FAIL);
   }
 
   @Test
   void aReadThatWasNotAnsweredFailed() {
     service.answer = Status.DEADLINE_EXCEEDED;
     Duration untilItGivesUp = Duration.ofMillis(600);
-    assertThat(outcome(GET, server.getPort(), untilItGivesUp).outcome()).isEqualTo(Outcome.FAIL);
+    assertThat(outcome(GET, config(server.getPort(), untilItGivesUp)).outcome())
+        .isEqualTo(Outcome.FAIL);
   }
 
   private Operation outcome(Command command) {
-    return outcome(command, server.getPort(), Duration.ofSeconds(20));
+    return outcome(command, config(server.getPort(), Duration.ofSeconds(20)));
   }
 
-  private Operation outcome(Command command, int port, Duration timeout) {
-    KvClientConfig config = KvClientConfig.of(List.of("127.0.0.1:" + port)).withTimeout(timeout);
+  private static KvClientConfig config(int port, Duration timeout) {
+    return KvClientConfig.of(List.of("127.0.0.1:" + port)).withTimeout(timeout);
+  }
+
+  private Operation outcome(Command command, KvClientConfig config) {
     try (RecordingClient client =
         new RecordingClient(KvClient.connect(config), recorder, new OutageMeter())) {
       client.call(1, command).join();
