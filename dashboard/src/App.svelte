@@ -29,7 +29,10 @@
 
   function injectAtLeader(fault: string) {
     const leader = page.moment().leader;
-    if (page.hello?.chaos && page.isLive && leader) page.fault(fault, leader.node);
+    if (!page.hello?.chaos || !page.isLive) return;
+    const text = "No fault was injected, because no leader is known. Try again when there is one.";
+    if (leader) page.fault(fault, leader.node);
+    else page.faultAction.track(Promise.resolve({ text, isError: true }));
   }
 
   const keys: Record<string, (() => void) | undefined> = {

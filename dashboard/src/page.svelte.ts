@@ -237,7 +237,10 @@ class Page {
 
   /** Injects a fault. The request goes to a node other than the target, which may have stopped responding. */
   async fault(fault: string, node = "", { to = "", seconds = "" } = {}) {
-    const other = Object.keys(this.hello?.nodes ?? {}).find((each) => each !== node && !this.missing.includes(each));
+    const others = Object.keys(this.hello?.nodes ?? {}).filter((each) => each !== node);
+    // Right after the page has loaded, the health of the other nodes is still unknown.
+    const withHealth = (health: string) => others.find((each) => this.healthOf(each) === health);
+    const other = withHealth("alive") ?? withHealth("unknown");
     const pending = { fault, node, to };
     this.pendingFaults = [...this.pendingFaults, pending];
     const request = this.act("fault", { ...pending, seconds }, node === this.hello?.node ? other : "");

@@ -107,6 +107,7 @@ async function live() {
   page = await open(urlOf(leader));
   page.expectsFailures = true;
   await row(page, "kv", ([node, role]) => node === leader && role === "leader");
+  await shows(page, "#verdict h2", "The cluster is serving");
   await page.keyboard.press("k");
   await shows(page, "#faults .outcome", `kill ${leader}`);
   await shows(page, `button[data-node="${leader}"]`, "killed · ");
