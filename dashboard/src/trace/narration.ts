@@ -179,7 +179,7 @@ class Narrator {
     const isRunning = (this.healths.get(node)?.health ?? "alive") === "alive";
     if (before.role === "candidate" && state.role === "leader") this.victory(before, state);
     if (before.role === "leader" && state.role !== "leader" && isRunning) this.stepDown(before, state);
-    // A candidate syncs its vote before it sends its requests, and may answer a rival in the meantime.
+    // A candidate syncs its vote before it sends its requests, and may answer another candidate meanwhile.
     const isNewCandidate = state.role === "candidate" && (before.role !== "candidate" || term > before.term);
     if (isNewCandidate && !this.reaction(node).some((line) => line.kind === "send")) {
       this.campaign({ node, peer: node, pre: false, term }, state);

@@ -37,7 +37,7 @@ export function tally(lines: Line[], index: number, state: State, size: number):
     const line = lines[i];
     if (line.node !== state.node) continue;
     if (line.kind === "state" && (line.term < state.term || line.role === "follower")) break;
-    // Each round of a pre-vote starts its count anew.
+    // Each pre-vote round has its own count.
     if (line.kind === "send" && line.type === "VoteRequest" && line.pre) break;
     if (line.kind !== "receive" || line.type !== "VoteResponse" || Boolean(line.pre) !== isPreVote) continue;
     if (line.term === state.term + (isPreVote ? 1 : 0) || (isPreVote && !line.ok)) replies.set(line.peer, line.ok === true);

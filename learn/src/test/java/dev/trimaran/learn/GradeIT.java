@@ -66,7 +66,7 @@ class GradeIT {
         student(
             "exit",
             "try { System.class.getMethod(\"exit\", int.class).invoke(null, 0); }"
-                + " catch (ReflectiveOperationException e) {}");
+                + " catch (ReflectiveOperationException e) { throw new IllegalStateException(e); }");
     Path typo = student("typo", 1, "package lab; class MyRaft {");
     Path empty = Files.createDirectory(scratch.resolve("empty"));
 
