@@ -1,5 +1,6 @@
 package dev.trimaran.server.dashboard;
 
+import com.google.protobuf.ByteString;
 import dev.trimaran.raft.kv.machine.KeyPage;
 import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.kv.mvcc.KeySpan;
@@ -150,9 +151,9 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
       Version version, int maxBytes, Map<Long, Object> leases) {
     Map<String, Object> fields = new HashMap<>();
     fields.put("revision", Long.toString(version.modRevision()));
-    byte[] value = version.value();
+    ByteString value = version.value();
     if (value != null) {
-      fields.put("value", ByteText.value(value, maxBytes));
+      fields.put("value", ByteText.value(value.toByteArray(), maxBytes));
       fields.put("created", Long.toString(version.createRevision()));
       fields.put("version", version.count());
     }

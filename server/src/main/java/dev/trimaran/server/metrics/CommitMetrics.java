@@ -42,11 +42,16 @@ public final class CommitMetrics implements StateMachine {
 
   @Override
   public Result apply(long index, long term, byte[] command) {
+    return applyInPlace(index, term, command, 0);
+  }
+
+  @Override
+  public Result applyInPlace(long index, long term, byte[] entry, int offset) {
     if (!isInBatch) {
       isInBatch = true;
       batchStartNanos = clock.nanoTime();
     }
-    return machine.apply(index, term, command);
+    return machine.applyInPlace(index, term, entry, offset);
   }
 
   @Override

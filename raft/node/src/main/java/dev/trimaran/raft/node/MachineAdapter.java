@@ -9,8 +9,8 @@ import java.io.InputStream;
 record MachineAdapter(StateMachine machine) implements Machine {
 
   @Override
-  public Object apply(long index, long term, byte[] command) {
-    return machine.apply(index, term, command);
+  public Object applyInPlace(long index, long term, byte[] entry, int offset) {
+    return machine.applyInPlace(index, term, entry, offset);
   }
 
   @Override

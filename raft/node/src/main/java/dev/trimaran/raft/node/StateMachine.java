@@ -2,6 +2,7 @@ package dev.trimaran.raft.node;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 
 /**
  * The application's replicated state machine. {@link #apply} must be deterministic: the same
@@ -29,6 +30,18 @@ public interface StateMachine {
    * @param command the command as it was proposed; must not be modified
    */
   Result apply(long index, long term, byte[] command);
+
+  /**
+   * Applies a command that is still inside its log entry. The node calls this method, which by
+   * default copies the command and calls {@link #apply(long, long, byte[])}. Override it to avoid
+   * the copy. The array never changes, so the state machine may keep a reference to it.
+   *
+   * @param entry the data of the log entry; must not be modified
+   * @param offset the start of the command, which extends to the end of {@code entry}
+   */
+  default Result applyInPlace(long index, long term, byte[] entry, int offset) {
+    return apply(index, term, Arrays.copyOfRange(entry, offset, entry.length));
+  }
 
   /** Deserializes a result that was written by {@link Result#encode}. */
   Result decodeResult(byte[] encoded);

@@ -2,6 +2,7 @@ package dev.trimaran.raft.kv.backup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import dev.trimaran.raft.kv.backup.EtcdSchema.Revision;
@@ -117,13 +118,13 @@ public final class EtcdSnapshotWriter {
 
     private KeyValue message() {
       var message = KeyValue.newBuilder().setKey(UnsafeByteOperations.unsafeWrap(version.key()));
-      byte[] value = version.value();
+      ByteString value = version.value();
       if (value != null) {
         message
             .setCreateRevision(version.createRevision())
             .setModRevision(version.modRevision())
             .setVersion(version.count())
-            .setValue(UnsafeByteOperations.unsafeWrap(value))
+            .setValue(value)
             .setLease(version.lease());
       }
       return message.build();

@@ -16,7 +16,6 @@ import dev.trimaran.raft.client.etcd.LeaseGrantResponse;
 import dev.trimaran.raft.client.etcd.LeaseRevokeRequest;
 import dev.trimaran.raft.client.etcd.LeaseRevokeResponse;
 import dev.trimaran.raft.client.etcd.Member;
-import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
@@ -97,7 +96,12 @@ public final class KvMachine implements StateMachine {
 
   @Override
   public KvResult apply(long index, long term, byte[] command) {
-    ByteBuffer in = ByteBuffer.wrap(command);
+    return applyInPlace(index, term, command, 0);
+  }
+
+  @Override
+  public KvResult applyInPlace(long index, long term, byte[] entry, int offset) {
+    ByteBuffer in = ByteBuffer.wrap(entry).position(offset);
     byte kind = in.get();
     Access access;
     if (kind == KvCommand.AS_USER) {
@@ -124,7 +128,7 @@ public final class KvMachine implements StateMachine {
       throws IOException {
     var in = CodedInputStream.newInstance(body.array(), body.position(), body.remaining());
     return switch (kind) {
-      case KvCommand.PUT -> put(PutRequest.parseFrom(in), access);
+      case KvCommand.PUT -> put(LoggedPut.parse(body), access);
       case KvCommand.DELETE_RANGE -> deleteRange(DeleteRangeRequest.parseFrom(in), access);
       case KvCommand.TXN -> txn(TxnRequest.parseFrom(in), access);
       case KvCommand.COMPACT -> compact(CompactionRequest.parseFrom(in).getRevision(), access);
@@ -152,14 +156,14 @@ public final class KvMachine implements StateMachine {
 
   // ---- keys
 
-  private KvResult put(PutRequest request, Access access) {
-    KvError denied = access.checkPut(request);
+  private KvResult put(LoggedPut put, Access access) {
+    KvError denied = access.checkPut(put.request());
     if (denied != null) {
       return rejected(KvCommand.PUT, denied);
     }
     return reader.hasNoSpaceAlarm()
         ? rejected(KvCommand.PUT, KvError.NO_SPACE)
-        : checkQuota(KvCommand.PUT, writes.put(request));
+        : checkQuota(KvCommand.PUT, writes.put(put.request(), put.value()));
   }
 
   private KvResult deleteRange(DeleteRangeRequest request, Access access) {

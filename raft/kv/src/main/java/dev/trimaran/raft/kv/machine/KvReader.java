@@ -1,5 +1,6 @@
 package dev.trimaran.raft.kv.machine;
 
+import com.google.protobuf.ByteString;
 import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.Member;
@@ -225,9 +226,9 @@ public final class KvReader {
           .putLong(v.lease());
       crc.update(numbers.array());
       crc.update(v.key());
-      byte[] value = v.value();
+      ByteString value = v.value();
       if (value != null) {
-        crc.update(value);
+        crc.update(value.asReadOnlyByteBuffer());
       }
     }
   }

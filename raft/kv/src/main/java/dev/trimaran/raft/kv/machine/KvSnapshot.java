@@ -1,5 +1,6 @@
 package dev.trimaran.raft.kv.machine;
 
+import com.google.protobuf.ByteString;
 import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.auth.AuthCodec;
@@ -119,11 +120,12 @@ final class KvSnapshot implements StateMachine.Snapshot {
       out.writeLong(v.createRevision());
       out.writeLong(v.count());
       out.writeLong(v.lease());
-      byte[] value = v.value();
+      ByteString value = v.value();
       if (value == null) {
         out.writeInt(END);
       } else {
-        writeBytes(value);
+        out.writeInt(value.size());
+        value.writeTo(out);
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.raft.kv.model.KvCounters;
 import dev.trimaran.raft.kv.mvcc.Version.Lineage;
 import dev.trimaran.raft.kv.mvcc.Version.Revision;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -334,7 +335,8 @@ public final class MvccStore {
     Version before = index.get(key);
     var at = new Revision(numbers[0], (int) numbers[1]);
     var lineage = new Lineage(numbers[2], numbers[3], numbers[4]);
-    Version version = new Version(before == null ? key : before.key(), value, at, lineage, before);
+    ByteBuffer buffer = value == null ? null : ByteBuffer.wrap(value);
+    Version version = Version.of(before == null ? key : before.key(), buffer, at, lineage, before);
     index(version);
     bytes.addAndGet(version.bytes());
   }

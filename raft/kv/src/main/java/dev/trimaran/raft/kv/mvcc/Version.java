@@ -1,5 +1,8 @@
 package dev.trimaran.raft.kv.mvcc;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -7,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version of one key. A version without a value is a tombstone, which records that the key was
  * deleted. A version is immutable, except that compaction clears its link to older versions.
+ *
+ * <p>A tombstone and the first version of a key without a lease have a lineage that follows from
+ * their other fields. Only the other versions store their lineage, which takes 24 bytes.
  */
-public final class Version {
+public sealed class Version {
 
   /** The bytes that each version counts toward the quota, in addition to its key and value. */
   public static final int OVERHEAD_BYTES = 96;
@@ -18,37 +24,56 @@ public final class Version {
       Comparator.comparingLong(Version::modRevision).thenComparingInt(Version::sub);
 
   private final byte[] key;
-  private final byte @Nullable [] value;
+
+  /**
+   * The array that contains the value, or null for a tombstone. It may be the log entry that wrote
+   * the value. The bounds are fields here because a slice object would cost 24 bytes per version.
+   */
+  private final byte @Nullable [] array;
+
+  private final int valueOffset;
+  private final int valueLength;
   private final long main;
   private final int sub;
-  private final long create;
-  private final long count;
-  private final long lease;
   private volatile @Nullable Version previous;
 
-  Version(
-      byte[] key, byte @Nullable [] value, Revision at, Lineage lineage, @Nullable Version before) {
+  private Version(byte[] key, @Nullable ByteBuffer value, Revision at, @Nullable Version before) {
     this.key = key;
-    this.value = value;
+    this.array = value == null ? null : value.array();
+    this.valueOffset = value == null ? 0 : value.arrayOffset() + value.position();
+    this.valueLength = value == null ? 0 : value.remaining();
     this.main = at.main();
     this.sub = at.sub();
-    this.create = lineage.create();
-    this.count = lineage.count();
-    this.lease = lineage.lease();
     this.previous = before;
+  }
+
+  static Version of(
+      byte[] key,
+      @Nullable ByteBuffer value,
+      Revision at,
+      Lineage lineage,
+      @Nullable Version before) {
+    Lineage implied = value == null ? Lineage.TOMBSTONE : new Lineage(at.main(), 1, 0);
+    boolean isImplied =
+        lineage.create() == implied.create()
+            && lineage.count() == implied.count()
+            && lineage.lease() == 0;
+    return isImplied
+        ? new Version(key, value, at, before)
+        : new WithLineage(key, value, at, lineage, before);
   }
 
   public byte[] key() {
     return key;
   }
 
-  /** Returns the value, or null for a tombstone. Callers must not modify the array. */
-  public byte @Nullable [] value() {
-    return value;
+  /** Returns the value without copying it, or null for a tombstone. */
+  public @Nullable ByteString value() {
+    return array == null ? null : UnsafeByteOperations.unsafeWrap(array, valueOffset, valueLength);
   }
 
   public boolean isTombstone() {
-    return value == null;
+    return array == null;
   }
 
   /** Returns the revision that wrote this version. */
@@ -63,17 +88,17 @@ public final class Version {
 
   /** Returns the revision that created the key, or 0 for a tombstone. */
   public long createRevision() {
-    return create;
+    return isTombstone() ? 0 : main;
   }
 
   /** Returns the number of puts since the key was created, starting at 1, or 0 for a tombstone. */
   public long count() {
-    return count;
+    return isTombstone() ? 0 : 1;
   }
 
   /** Returns the ID of the key's lease, or 0 if it has none. */
   public long lease() {
-    return lease;
+    return 0;
   }
 
   /** Returns the previous version, or null if there is none or it was compacted. */
@@ -105,7 +130,7 @@ public final class Version {
 
   /** Returns the number of bytes that count toward the quota. */
   public long bytes() {
-    return (long) key.length + (value == null ? 0 : value.length) + OVERHEAD_BYTES;
+    return (long) key.length + valueLength + OVERHEAD_BYTES;
   }
 
   /** Returns the newest version at or before {@code revision}, which may be a tombstone. */
@@ -115,6 +140,40 @@ public final class Version {
       version = version.previous;
     }
     return version;
+  }
+
+  private static final class WithLineage extends Version {
+
+    private final long create;
+    private final long count;
+    private final long lease;
+
+    WithLineage(
+        byte[] key,
+        @Nullable ByteBuffer value,
+        Revision at,
+        Lineage lineage,
+        @Nullable Version before) {
+      super(key, value, at, before);
+      this.create = lineage.create();
+      this.count = lineage.count();
+      this.lease = lineage.lease();
+    }
+
+    @Override
+    public long createRevision() {
+      return create;
+    }
+
+    @Override
+    public long count() {
+      return count;
+    }
+
+    @Override
+    public long lease() {
+      return lease;
+    }
   }
 
   /** A revision. {@code main} identifies the transaction, and {@code sub} the change within it. */

@@ -2,6 +2,7 @@ package dev.trimaran.raft.kv.mvcc;
 
 import dev.trimaran.raft.kv.mvcc.Version.Lineage;
 import dev.trimaran.raft.kv.mvcc.Version.Revision;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,20 +40,24 @@ public final class WriteTransaction implements AutoCloseable {
     return newest == null || newest.isTombstone() ? null : newest;
   }
 
-  public void put(byte[] key, byte[] value, long lease) {
+  /**
+   * Writes a key. The store keeps {@code key} and the array behind {@code value}, so the caller
+   * must not modify either afterwards.
+   */
+  public void put(byte[] key, ByteBuffer value, long lease) {
     Version before = store.newest(key);
     Lineage lineage =
         before == null || before.isTombstone()
             ? new Lineage(main, 1, lease)
             : new Lineage(before.createRevision(), before.count() + 1, lease);
     byte[] shared = before == null ? key : before.key();
-    store.add(new Version(shared, value, new Revision(main, changes++), lineage, before));
+    store.add(Version.of(shared, value, new Revision(main, changes++), lineage, before));
   }
 
   /** Deletes a key. {@code live} must be the key's current version, as returned by {@link #get}. */
   public void delete(Version live) {
     var at = new Revision(main, changes++);
-    store.add(new Version(live.key(), null, at, Lineage.TOMBSTONE, live));
+    store.add(Version.of(live.key(), null, at, Lineage.TOMBSTONE, live));
   }
 
   @Override

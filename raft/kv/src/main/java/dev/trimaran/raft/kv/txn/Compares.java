@@ -4,7 +4,6 @@ import dev.trimaran.raft.client.etcd.Compare;
 import dev.trimaran.raft.client.etcd.Compare.CompareTarget;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.mvcc.Version;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +57,7 @@ final class Compares {
               Long.compare(version == null ? 0 : version.modRevision(), compare.getModRevision());
           case LEASE -> Long.compare(version == null ? 0 : version.lease(), compare.getLease());
           case VALUE ->
-              version == null
-                  ? -1
-                  : Arrays.compareUnsigned(
-                      Ranges.valueOf(version), compare.getValue().toByteArray());
+              version == null ? -1 : Ranges.compare(Ranges.valueOf(version), compare.getValue());
           case UNRECOGNIZED -> 0;
         };
     return switch (compare.getResult()) {

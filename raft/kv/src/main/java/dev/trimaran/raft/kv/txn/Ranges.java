@@ -84,7 +84,7 @@ public final class Ranges {
         KeyValue.newBuilder()
             .setKey(UnsafeByteOperations.unsafeWrap(version.key()))
             .setModRevision(version.modRevision());
-    byte[] value = version.value();
+    ByteString value = version.value();
     if (value == null) {
       return kv.build();
     }
@@ -92,7 +92,7 @@ public final class Ranges {
         .setVersion(version.count())
         .setLease(version.lease());
     if (withValue) {
-      kv.setValue(UnsafeByteOperations.unsafeWrap(value));
+      kv.setValue(value);
     }
     return kv.build();
   }
@@ -116,11 +116,20 @@ public final class Ranges {
       case VERSION -> Comparator.comparingLong(Version::count);
       case CREATE -> Comparator.comparingLong(Version::createRevision);
       case MOD -> Comparator.comparingLong(Version::modRevision);
-      case VALUE -> (a, b) -> Arrays.compareUnsigned(valueOf(a), valueOf(b));
+      case VALUE -> (a, b) -> compare(valueOf(a), valueOf(b));
     };
   }
 
-  static byte[] valueOf(Version live) {
+  /** Compares two values as strings of unsigned bytes. */
+  static int compare(ByteString a, ByteString b) {
+    int at = a.asReadOnlyByteBuffer().mismatch(b.asReadOnlyByteBuffer());
+    boolean isPrefix = at < 0 || at == a.size() || at == b.size();
+    return isPrefix
+        ? Integer.compare(a.size(), b.size())
+        : Byte.compareUnsigned(a.byteAt(at), b.byteAt(at));
+  }
+
+  static ByteString valueOf(Version live) {
     return Objects.requireNonNull(live.value(), "a live version must have a value");
   }
 

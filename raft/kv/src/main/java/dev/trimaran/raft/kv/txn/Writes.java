@@ -16,6 +16,7 @@ import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.mvcc.Version;
 import dev.trimaran.raft.kv.mvcc.WriteTransaction;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +37,12 @@ public final class Writes {
     this.leases = leases;
   }
 
-  public Outcome put(PutRequest request) {
+  /**
+   * Applies a standalone put.
+   *
+   * @param value the bytes of the request's value, in an array that the store may keep
+   */
+  public Outcome put(PutRequest request, ByteBuffer value) {
     try (WriteTransaction transaction = store.begin()) {
       // As in etcd, a standalone put checks its lease before its key. A put inside a transaction
       // checks its key first.
@@ -45,7 +51,7 @@ public final class Writes {
       if (rejection != null) {
         return Outcome.rejected(transaction.revision(), rejection);
       }
-      PutResponse.Builder response = put(transaction, request);
+      PutResponse.Builder response = put(transaction, request, value);
       return new Outcome(transaction.revision(), response.build(), null);
     }
   }
@@ -226,13 +232,17 @@ public final class Writes {
   }
 
   private PutResponse.Builder put(WriteTransaction transaction, PutRequest put) {
+    return put(transaction, put, ByteBuffer.wrap(put.getValue().toByteArray()));
+  }
+
+  private PutResponse.Builder put(WriteTransaction transaction, PutRequest put, ByteBuffer given) {
     byte[] key = put.getKey().toByteArray();
     Version before = transaction.get(key);
     long lease = put.getIgnoreLease() && before != null ? before.lease() : put.getLease();
-    byte[] value =
+    ByteBuffer value =
         put.getIgnoreValue() && before != null
-            ? Ranges.valueOf(before)
-            : put.getValue().toByteArray();
+            ? ByteBuffer.wrap(Ranges.valueOf(before).toByteArray())
+            : given;
     transaction.put(key, value, lease);
     store.counters().add(Counter.PUTS, 1);
     leases.moveKey(key, before == null ? 0 : before.lease(), lease);

@@ -3,6 +3,7 @@ package dev.trimaran.raft.kv.mvcc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -19,7 +20,8 @@ class MvccStoreTest {
   private void putAll() {
     for (int i = 0; i < KEYS; i++) {
       try (WriteTransaction transaction = store.begin()) {
-        transaction.put(String.format(Locale.ROOT, "k%05d", i).getBytes(UTF_8), new byte[10], 0);
+        byte[] key = String.format(Locale.ROOT, "k%05d", i).getBytes(UTF_8);
+        transaction.put(key, ByteBuffer.allocate(10), 0);
       }
     }
     store.publish();

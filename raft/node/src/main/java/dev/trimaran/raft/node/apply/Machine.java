@@ -11,7 +11,7 @@ import java.io.InputStream;
  */
 public interface Machine extends ResultCodec<Object> {
 
-  Object apply(long index, long term, byte[] command);
+  Object applyInPlace(long index, long term, byte[] entry, int offset);
 
   void batchApplied(long index);
 

@@ -84,8 +84,8 @@ public final class ReplicatedState {
     long lowest = CommandCodec.lowestUnacknowledged(data);
     return switch (sessions.lookup(session, sequence, lowest, entry.index())) {
       case Lookup.Fresh<Object> _ -> {
-        byte[] command = CommandCodec.command(data);
-        Object result = machine.apply(entry.index(), entry.term(), command);
+        Object result =
+            machine.applyInPlace(entry.index(), entry.term(), data, CommandCodec.HEADER_BYTES);
         sessions.record(session, sequence, result);
         yield result;
       }

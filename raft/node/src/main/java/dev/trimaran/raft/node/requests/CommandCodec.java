@@ -2,7 +2,6 @@ package dev.trimaran.raft.node.requests;
 
 import dev.trimaran.base.InvariantViolation;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * Encodes a command as the data of a log entry. A header identifies the client session and the
@@ -60,9 +59,5 @@ public final class CommandCodec {
 
   public static long lowestUnacknowledged(byte[] data) {
     return ByteBuffer.wrap(data).getLong(17);
-  }
-
-  public static byte[] command(byte[] data) {
-    return Arrays.copyOfRange(data, HEADER_BYTES, data.length);
   }
 }
