@@ -129,19 +129,24 @@ final class Lifecycle {
           cache
               .ready()
               .thenRun(() ->
-                  out.printf(
-                          "ready: %s serves Redis clients on %s%s%n",
-                          name, addresses(cache), cluster)
-                      .flush());
+                  printReady(
+                      out,
+                      "%s serves Redis clients on %s%s"
+                          .formatted(name, addresses(cache), cluster)));
     }
     EventServer events = node.events();
     if (events != null) {
-      out.printf("ready: %s serves the event store on %s%n", name, events.address());
+      printReady(out, name + " serves the event store on " + events.address());
     }
     KvServer store = node.store();
     if (store != null) {
       announce(config, store, dialect, out);
     }
+  }
+
+  /** Prints the line with one write, because the log often goes to the same file. */
+  private static void printReady(PrintStream out, String text) {
+    out.print("ready: " + text + System.lineSeparator());
     out.flush();
   }
 
@@ -172,13 +177,15 @@ final class Lifecycle {
         }
       }
     }
-    out.printf(
-        "ready: %s (member %s of cluster %s) serves clients on %s, peers on %s%n",
-        name,
-        node.memberId(),
-        node.clusterId(),
-        config.client().listen(),
-        config.member().peerListen());
+    printReady(
+        out,
+        "%s (member %s of cluster %s) serves clients on %s, peers on %s"
+            .formatted(
+                name,
+                node.memberId(),
+                node.clusterId(),
+                config.client().listen(),
+                config.member().peerListen()));
   }
 
   private static void stop(RunningRoles node, String name, AtomicBoolean stopping) {

@@ -5,6 +5,8 @@ import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
+import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.kv.api.PeerUrls;
 import dev.trimaran.raft.node.ConsensusFactory;
@@ -117,12 +119,24 @@ public final class RaftHost implements AutoCloseable {
     this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
     groups.scrub(config.raft().scrub());
     groups.decorate((group, builtIn) -> {
-      ConsensusFactory chosen = group == HostedGroups.KV && custom != null ? custom : builtIn;
+      ConsensusFactory chosen =
+          group == HostedGroups.KV && custom != null ? custom : withEarlyElection(builtIn);
       Consumer<String> lines = instruments.trace();
       return lines == null || group == MemberList.GROUP
           ? chosen
           : traced(chosen, GROUP_NAMES.get(group.intValue() - 1), lines);
     });
+  }
+
+  /** Saves a new cluster from waiting a whole election timeout for its first leader. */
+  private static ConsensusFactory withEarlyElection(ConsensusFactory factory) {
+    return (self, initial, limits, restored, randomness) -> {
+      Consensus consensus = factory.create(self, initial, limits, restored, randomness);
+      if (consensus instanceof RaftCore core) {
+        core.shortenFirstElectionTimeout();
+      }
+      return consensus;
+    };
   }
 
   /** Stores this node's identity, starts the member list, and prepares the roles' groups. */

@@ -59,6 +59,13 @@ public final class Timeouts {
         || (progress != null && progress.isActive() && leader.countsTowardQuorum(node));
   }
 
+  /** Shortens the election timeout of a node that has never seen an election. */
+  public static void shortenFirst(CoreState state) {
+    if (state.term() == 0 && state.role() instanceof Follower follower) {
+      follower.timer().shorten(state.randomShortTimeout());
+    }
+  }
+
   /**
    * Handles a lost connection to a peer. If the peer is the leader, this node shortens its election
    * timeout. A lost connection does not prove that the peer has failed, but an unnecessary election

@@ -92,6 +92,15 @@ public final class RaftCore implements Consensus {
     return state.takeEffects();
   }
 
+  /**
+   * Makes a node in term 0 start its first election within two heartbeat intervals, because a new
+   * cluster has no leader to wait for. If the cluster does have a leader, the pre-vote fails and
+   * changes nothing. Call this method before the first step.
+   */
+  public void shortenFirstElectionTimeout() {
+    Timeouts.shortenFirst(state);
+  }
+
   /** Enables a deliberate bug, so that a test can verify that it detects the bug. Internal. */
   public void plant(MembershipBug bug) {
     state.plant(bug);
