@@ -15,6 +15,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -24,11 +25,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event loops that serve client connections.
  *
+ * @param acceptor the event loop that accepts connections. Netty's epoll transport accepts one
+ *     connection per iteration, so on a busy loop a burst of new clients would wait for seconds.
  * @param loopThreads the threads of the event loops
  * @param type the type of the listening sockets
  */
 record ClientLoops(
-    EventLoopGroup group, EventLoopThreads loopThreads, Class<? extends ServerChannel> type)
+    EventLoopGroup group,
+    EventLoopGroup acceptor,
+    EventLoopThreads loopThreads,
+    Class<? extends ServerChannel> type)
     implements CallThreads, AutoCloseable {
 
   static ClientLoops start() {
@@ -40,8 +46,16 @@ record ClientLoops(
     var loopThreads = new EventLoopThreads("clients");
     var group = new MultiThreadIoEventLoopGroup(threads, loopThreads, handlers);
     loopThreads.setGroup(group);
+    var acceptor =
+        new MultiThreadIoEventLoopGroup(
+            1,
+            new DefaultThreadFactory("acceptor"),
+            epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     return new ClientLoops(
-        group, loopThreads, epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
+        group,
+        acceptor,
+        loopThreads,
+        epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
   }
 
   /**
@@ -76,6 +90,7 @@ record ClientLoops(
 
   @Override
   public void close() {
+    acceptor.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

@@ -180,7 +180,7 @@ final class Ports implements AutoCloseable {
   private static void configure(
       NettyServerBuilder builder, ClientLoops loops, PortOptions options) {
     builder
-        .bossEventLoopGroup(loops.group())
+        .bossEventLoopGroup(loops.acceptor())
         .workerEventLoopGroup(loops.group())
         .channelType(loops.type())
         .handshakeTimeout(HANDSHAKE_TIMEOUT_DAYS, TimeUnit.DAYS)
