@@ -6,6 +6,9 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.node.execution.DirectReads;
+import dev.trimaran.cache.node.execution.DirectReads.Hit;
+import dev.trimaran.cache.node.execution.DirectReads.Kind;
 import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.model.CacheStats;
 import java.io.IOException;
@@ -27,7 +30,8 @@ import java.util.function.UnaryOperator;
  * An embedded cache: a complete cache node with a typed Java API. It can optionally listen on a TCP
  * port, so that Redis clients can access the same data. As in Redis, the data is divided into
  * numbered databases, and the object returned by {@link #start} uses database 0. This class is
- * thread-safe. Each call blocks until the node's event loop has executed it.
+ * thread-safe, and its reads and writes are linearizable. A read that finds its key normally runs
+ * on the calling thread. Any other call blocks until the node's event loop has executed it.
  *
  * <pre>{@code
  * try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings())) {
@@ -71,6 +75,7 @@ public final class Cache<K, V> implements AutoCloseable {
   private final CacheNode node;
   private final int database;
   private final Inside sharedClient;
+  private final DirectReads directReads;
   private final SingleFlight<V> singleFlight;
   private final EventDelivery<K, V> delivery;
 
@@ -89,6 +94,7 @@ public final class Cache<K, V> implements AutoCloseable {
     this.database = database;
     this.deliveries = deliveries;
     sharedClient = node.inside(database);
+    directReads = node.directReads();
     singleFlight =
         new SingleFlight<>(() -> node.inside(database), sharedClient, values, settings.loading());
     delivery = new EventDelivery<>(keys, values, settings.eventQueue(), database);
@@ -113,6 +119,11 @@ public final class Cache<K, V> implements AutoCloseable {
                 SYSTEM_CLOCK,
                 new SeededRandomness(new SecureRandom().nextLong()),
                 settings.disk().orElse(null)));
+    return on(node, settings);
+  }
+
+  /** Returns database 0 of a running embedded node. */
+  static <K, V> Cache<K, V> on(CacheNode node, CacheSettings<K, V> settings) {
     return new Cache<>(settings, node, 0, new CopyOnWriteArrayList<>());
   }
 
@@ -148,7 +159,11 @@ public final class Cache<K, V> implements AutoCloseable {
 
   /** Returns the value of a key, or an empty optional if the key does not exist. */
   public Optional<V> get(K key) {
-    return value(execute(GET, keys.encode(key)));
+    byte[] name = keys.encode(key);
+    Hit hit = directReads.read(database, name, Kind.VALUE);
+    return hit == null
+        ? value(execute(GET, name))
+        : Optional.ofNullable(values.decode(hit.value()));
   }
 
   /**
@@ -185,15 +200,23 @@ public final class Cache<K, V> implements AutoCloseable {
    */
   public V getOrRefresh(
       K key, Duration softTtl, Duration ttl, Function<? super K, ? extends V> loader) {
-    Checks.argument(
-        softTtl.compareTo(ttl) < 0, "softTtl must be shorter than ttl, but is " + softTtl);
-    return singleFlight.getOrRefresh(
-        keys.encode(key), Lifetime.of(softTtl, ttl), () -> loader.apply(key));
+    if (softTtl.compareTo(ttl) >= 0) {
+      throw new IllegalArgumentException("softTtl must be shorter than ttl, but is " + softTtl);
+    }
+    Lifetime lifetime = Lifetime.of(softTtl, ttl);
+    byte[] name = keys.encode(key);
+    Hit hit = directReads.read(database, name, Kind.FRESH_VALUE);
+    return hit == null
+        ? singleFlight.getOrRefresh(name, lifetime, () -> loader.apply(key))
+        : values.decode(hit.value());
   }
 
   private V load(K key, Optional<Duration> ttl, Function<? super K, ? extends V> loader) {
     Lifetime lifetime = new Lifetime(ttl, Optional.empty());
-    return singleFlight.load(keys.encode(key), lifetime, () -> loader.apply(key));
+    byte[] name = keys.encode(key);
+    Hit hit = directReads.read(database, name, Kind.VALUE);
+    V cached = hit == null ? null : values.decode(hit.value());
+    return cached == null ? singleFlight.load(name, lifetime, () -> loader.apply(key)) : cached;
   }
 
   /** Stores a value that does not expire. */
@@ -271,7 +294,9 @@ public final class Cache<K, V> implements AutoCloseable {
 
   /** Returns whether a key exists, regardless of the type of its value. */
   public boolean contains(K key) {
-    return ReplyReader.integer(execute(ascii("EXISTS"), keys.encode(key))) == 1;
+    byte[] name = keys.encode(key);
+    return directReads.read(database, name, Kind.TTL) != null
+        || ReplyReader.integer(execute(ascii("EXISTS"), name)) == 1;
   }
 
   /** Sets the TTL of a key. Returns whether the key exists. */
@@ -285,7 +310,9 @@ public final class Cache<K, V> implements AutoCloseable {
    * exist.
    */
   public Optional<Duration> timeToLive(K key) {
-    long ms = ReplyReader.integer(execute(ascii("PTTL"), keys.encode(key)));
+    byte[] name = keys.encode(key);
+    Hit hit = directReads.read(database, name, Kind.TTL);
+    long ms = hit == null ? ReplyReader.integer(execute(ascii("PTTL"), name)) : hit.ttlMs();
     return ms < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ms));
   }
 
@@ -300,14 +327,24 @@ public final class Cache<K, V> implements AutoCloseable {
     if (all.isEmpty()) {
       return found;
     }
-    List<byte[]> arguments = new ArrayList<>(List.of(ascii("MGET")));
-    all.forEach(key -> arguments.add(keys.encode(key)));
+    List<byte[]> names = new ArrayList<>(all.size());
+    all.forEach(key -> names.add(keys.encode(key)));
     int index = 0;
-    List<Optional<byte[]>> replies = ReplyReader.bulks(execute(arguments.toArray(byte[][]::new)));
+    List<Optional<byte[]>> replies = readAll(names);
     for (K key : all) {
       replies.get(index++).ifPresent(bytes -> found.put(key, values.decode(bytes)));
     }
     return found;
+  }
+
+  private List<Optional<byte[]>> readAll(List<byte[]> names) {
+    List<byte[]> hits = directReads.readAll(database, names);
+    if (hits != null) {
+      return hits.stream().map(Optional::of).toList();
+    }
+    List<byte[]> arguments = new ArrayList<>(List.of(ascii("MGET")));
+    arguments.addAll(names);
+    return ReplyReader.bulks(execute(arguments.toArray(byte[][]::new)));
   }
 
   /** Atomically stores all entries, without a TTL. */

@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.cache.node.cluster.RingStatus;
+import dev.trimaran.cache.node.execution.DirectReads;
 import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.ClientLimits;
@@ -28,6 +29,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -66,6 +68,7 @@ public final class CacheNode implements AutoCloseable {
   private final SocketLoop loop;
   private final EngineLoop execution;
   private final CacheListener listener;
+  private final @Nullable DirectReads directReads;
   private final List<InetSocketAddress> addresses = new ArrayList<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
@@ -80,7 +83,7 @@ public final class CacheNode implements AutoCloseable {
       CacheConfig config,
       Outside outside,
       HeapShare heap,
-      boolean daemon,
+      boolean embedded,
       @Nullable ClusterSetup setup,
       Encryption encryption)
       throws IOException {
@@ -90,7 +93,7 @@ public final class CacheNode implements AutoCloseable {
           "the transport %s cannot be used here: %s; omit the setting to use the best available one"
               .formatted(config.listeners().transport(), transport.unavailableReason()));
     }
-    loop = transport.loop("cache-loop", daemon);
+    loop = transport.loop("cache-loop", embedded);
     try {
       EngineLoop.ProcessContext context =
           new EngineLoop.ProcessContext(
@@ -104,6 +107,7 @@ public final class CacheNode implements AutoCloseable {
                   context,
                   setup,
                   receiver -> new TcpBusPort(loop, transport, setup, receiver, encryption.bus()));
+      directReads = embedded ? execution.shareStore() : null;
     } catch (RuntimeException | Error e) {
       stopLoop(loop);
       throw e;
@@ -303,6 +307,11 @@ public final class CacheNode implements AutoCloseable {
   /** Opens an in-process client for the given database. */
   Inside inside(int database) {
     return execution.inside(database);
+  }
+
+  /** Returns the path by which an embedded node serves hits on the caller's thread. */
+  DirectReads directReads() {
+    return Objects.requireNonNull(directReads, "only an embedded node supports direct reads");
   }
 
   /** Sets the listener for key changes. It is called on the event loop and must not block. */

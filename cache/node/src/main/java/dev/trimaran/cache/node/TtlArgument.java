@@ -2,7 +2,6 @@ package dev.trimaran.cache.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.trimaran.base.Checks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
@@ -27,6 +26,8 @@ final class TtlArgument {
   }
 
   static void check(Duration time) {
-    Checks.argument(time.isPositive(), "the time to live must be positive, not " + time);
+    if (!time.isPositive()) { // Every hit of getOrLoad gets here, so the message is built lazily.
+      throw new IllegalArgumentException("the time to live must be positive, not " + time);
+    }
   }
 }

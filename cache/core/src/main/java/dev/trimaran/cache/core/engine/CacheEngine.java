@@ -20,6 +20,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.commands.spec.PeriodicTask;
+import dev.trimaran.cache.core.commands.topkeys.HotKeys;
 import dev.trimaran.cache.core.commands.topkeys.TopKeyCommands;
 import dev.trimaran.cache.core.commands.tracking.Tracking;
 import dev.trimaran.cache.core.commands.tracking.TrackingCommands;
@@ -186,6 +187,19 @@ public final class CacheEngine {
   /** Returns the fields and sections of {@code INFO}. The shell adds its own fields to them. */
   public Counters counters() {
     return observer.counters;
+  }
+
+  /** Returns the statistics of the most frequently accessed keys. */
+  public HotKeys hotKeys() {
+    return observer.hotKeys;
+  }
+
+  /**
+   * Returns whether every read must be passed to {@link #request}, because {@code CLIENT PAUSE} may
+   * have to delay it or {@code MONITOR} has to report it.
+   */
+  public boolean interceptsReads() {
+    return databases.frozen() || !observer.monitors.isEmpty();
   }
 
   /** Returns the number of changes to the data since startup. */

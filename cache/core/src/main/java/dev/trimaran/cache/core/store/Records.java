@@ -62,6 +62,10 @@ final class Records {
   }
 
   byte[] array(long handle) {
+    return array(slabs, handle);
+  }
+
+  private static byte[] array(Slabs slabs, long handle) {
     return slabs.arrays[(int) (handle >>> Slabs.OFFSET_BITS)];
   }
 
@@ -128,6 +132,16 @@ final class Records {
 
   static int accessStats(long shape) {
     return (int) shape;
+  }
+
+  /** Returns the access statistics of a record in any database. */
+  static int accessStats(Slabs slabs, long handle) {
+    return LittleEndian.getInt(array(slabs, handle), offset(handle) + 16);
+  }
+
+  /** Writes only the access statistics, which are the low half of the shape. */
+  static void accessStats(Slabs slabs, long handle, int accessStats) {
+    LittleEndian.putInt(array(slabs, handle), offset(handle) + 16, accessStats);
   }
 
   static long withAccessStats(long shape, int accessStats) {

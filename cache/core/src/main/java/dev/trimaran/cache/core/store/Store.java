@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The store of a node: numbered databases that share one clock and one memory limit. The store must
- * be used by a single thread.
+ * be used by a single thread, except through its {@link #reader}.
  *
  * <p>Commands refer to entries by <i>handles</i>, which are the entries' addresses in memory.
  * Compaction, eviction and expiry move or remove entries, and therefore invalidate handles. These
@@ -31,6 +31,7 @@ public final class Store implements MaintainedDatabases {
   private final PromotionScan promotions;
   private final VNodeStore vnodes;
   private boolean activeExpiry = true;
+  private LongSupplier readerHits = () -> 0;
 
   /**
    * Creates an empty store with its clock at 0.
@@ -50,6 +51,16 @@ public final class Store implements MaintainedDatabases {
   /** Returns the cluster's view of this store, in which the keys are sharded into virtual nodes. */
   public VNodeStore vnodes() {
     return vnodes;
+  }
+
+  /**
+   * Returns the view through which other threads read this store.
+   *
+   * @param hits supplies the total hits of those threads, which {@link #hits} includes
+   */
+  public StoreReader reader(LongSupplier hits) {
+    readerHits = hits;
+    return new StoreReader(state, databases);
   }
 
   StoreState state() {
@@ -244,7 +255,7 @@ public final class Store implements MaintainedDatabases {
 
   @Override
   public long hits() {
-    return state.hits;
+    return state.hits + readerHits.getAsLong();
   }
 
   @Override
@@ -264,7 +275,7 @@ public final class Store implements MaintainedDatabases {
 
   @Override
   public void resetCounters() {
-    state.hits = 0;
+    state.hits = -readerHits.getAsLong();
     state.misses = 0;
     state.expired = 0;
     state.evicted = 0;

@@ -6,7 +6,8 @@ package dev.trimaran.cache.node.model;
  * @param clients the number of connected clients
  * @param accepted the number of connections accepted
  * @param refusedClients the number of connections rejected because of the client limit
- * @param commands the number of commands executed
+ * @param commands the number of commands executed, excluding hits that an embedded cache served on
+ *     the calling thread
  * @param keys the current number of keys in all databases
  * @param volatileKeys the current number of keys with a TTL
  * @param usedBytes the memory used by entries and indexes

@@ -313,6 +313,11 @@ final class AppendLog {
   boolean settle() {
     check();
     steps.runNext();
+    return isSettled();
+  }
+
+  /** Returns whether replies may be sent now. */
+  boolean isSettled() {
     return isFull()
         || (policy == SyncPolicy.ALWAYS
             ? durable == appended

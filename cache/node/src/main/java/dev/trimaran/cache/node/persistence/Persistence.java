@@ -234,6 +234,11 @@ public final class Persistence {
     return !log.isOpen() || log.settle();
   }
 
+  /** Returns whether replies may be sent now. Unlike {@link #settle}, it starts no write. */
+  public boolean isSettled() {
+    return !log.isOpen() || log.isSettled();
+  }
+
   /** Returns the number of requests appended so far. */
   public long appended() {
     return log.appended();

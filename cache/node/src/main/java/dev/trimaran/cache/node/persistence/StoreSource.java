@@ -7,6 +7,7 @@ import dev.trimaran.cache.core.commands.script.Libraries;
 import dev.trimaran.cache.core.commands.script.Library;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.node.execution.StoreLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,16 +20,28 @@ public final class StoreSource implements SnapshotSource {
   private final Libraries libraries;
   private final LongSupplier version;
   private final LongSupplier changes;
+  private final StoreLock lock;
   private final EntryRequests requests = new EntryRequests();
 
   /**
-   * Creates the source.
+   * Creates the source for a store that only the event loop reads.
    *
    * @param version supplies the version stamp of the last change
    * @param changes supplies the number of changes since startup
    */
   public StoreSource(
       Databases databases, Libraries libraries, LongSupplier version, LongSupplier changes) {
+    this(databases, libraries, version, changes, new StoreLock());
+  }
+
+  /** Creates the source for a store that other threads may read. */
+  public StoreSource(
+      Databases databases,
+      Libraries libraries,
+      LongSupplier version,
+      LongSupplier changes,
+      StoreLock lock) {
+    this.lock = lock;
     this.databases = databases;
     this.libraries = libraries;
     this.version = version;
@@ -55,6 +68,17 @@ public final class StoreSource implements SnapshotSource {
     }
     long moment = version.getAsLong();
     return (keys, place) -> keys.version(place) <= moment;
+  }
+
+  /** Takes the write lock, because the lookup removes the key if it has expired. */
+  @Override
+  public long peek(Keyspace keys, byte[] key, int offset, int length) {
+    lock.lock();
+    try {
+      return SnapshotSource.super.peek(keys, key, offset, length);
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override

@@ -24,7 +24,9 @@ import dev.trimaran.cache.core.store.StoreConfig;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
+import dev.trimaran.cache.node.execution.DirectReads;
 import dev.trimaran.cache.node.execution.Inside;
+import dev.trimaran.cache.node.execution.StoreLock;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.listener.HeapShare;
@@ -65,6 +67,10 @@ public final class EngineLoop implements RequestHandler {
   private final Randomness randomness;
   private final Consumer<Throwable> onFailure;
   private final PersistenceJournal journal = new PersistenceJournal();
+
+  /** Held during every call that can change the store, including its clock. */
+  private final StoreLock storeLock = new StoreLock();
+
   private final CacheEngine engine;
   private final LuaInterpreter interpreter;
   private final BusyScript script;
@@ -84,6 +90,7 @@ public final class EngineLoop implements RequestHandler {
   private final ValueLimits limits = new ValueLimits();
   private long nowMs;
   private boolean timeIsFresh;
+  private boolean closed;
   private long commands;
   private volatile CacheStats stats = CacheStats.NONE;
   private volatile ServerFigures metrics = ServerFigures.NONE;
@@ -108,7 +115,8 @@ public final class EngineLoop implements RequestHandler {
         loop,
         config,
         context,
-        (shell, store) -> new Standalone(store, shell.journal, shell::createEngine));
+        (shell, store) ->
+            new Standalone(store, shell.journal, shell::createEngine, shell.storeLock));
   }
 
   /** Creates a cluster member, which is empty until {@link #load} is called. */
@@ -155,7 +163,7 @@ public final class EngineLoop implements RequestHandler {
     role = roles.apply(this, EntryMemory.config(config.memory()));
     engine = role.parts().engine();
     store = role.parts().store();
-    inProcess = new InProcessClients(this, loop, script, engine);
+    inProcess = new InProcessClients(this, loop, script, engine, storeLock);
     parameters = new NodeParameters(engine.settings());
     memory = new EntryMemory(engine.databases(), heap);
     alarm = new Alarm(loop, this::tick);
@@ -234,6 +242,7 @@ public final class EngineLoop implements RequestHandler {
     repeat(clients::enforce, CLIENT_CHECK_MS, CLIENT_CHECK_MS);
     alarm.wakeAt(deadline(), clock.currentTimeMillis());
     role.loaded(persistence);
+    storeLock.refresh();
   }
 
   private void repeat(Runnable task, long firstMs, long everyMs) {
@@ -271,7 +280,7 @@ public final class EngineLoop implements RequestHandler {
   @Override
   public void opened(Connection connection) {
     if (!script.isBusy()) {
-      engine.databases().now(clock.currentTimeMillis());
+      locked(() -> engine.databases().now(clock.currentTimeMillis()));
     }
     Outbox outbox = new ConnectionOutbox(connection, saves::isWaiting);
     connection.attach(role.open(connection, outbox));
@@ -284,8 +293,22 @@ public final class EngineLoop implements RequestHandler {
       timeIsFresh = true;
     }
     commands++;
-    return role.request(client(connection), arguments, connection.reply(), nowMs)
-        && !saves.isWaiting(connection);
+    storeLock.lock();
+    try {
+      return role.request(client(connection), arguments, connection.reply(), nowMs)
+          && !saves.isWaiting(connection);
+    } finally {
+      storeLock.unlock();
+    }
+  }
+
+  private void locked(Runnable change) {
+    storeLock.lock();
+    try {
+      change.run();
+    } finally {
+      storeLock.unlock();
+    }
   }
 
   @Override
@@ -366,6 +389,21 @@ public final class EngineLoop implements RequestHandler {
     return new Inside(client::ask, client::close);
   }
 
+  /**
+   * Lets other threads read the store of a standalone node. Must be called at most once, before
+   * {@link #start}.
+   */
+  public DirectReads shareStore() {
+    Checks.argument(role instanceof Standalone, "a cluster node does not support direct reads");
+    storeLock.share(this::allowsDirectReads);
+    return new DirectReads(storeLock, store, engine.hotKeys(), clock);
+  }
+
+  /** Returns whether the event loop would answer a read at once, and without reporting it. */
+  private boolean allowsDirectReads() {
+    return !closed && !engine.interceptsReads() && (persistence == null || persistence.isSettled());
+  }
+
   /** Returns the current time, which applies to the next burst of in-process requests. */
   long readClock() {
     nowMs = clock.currentTimeMillis();
@@ -419,7 +457,7 @@ public final class EngineLoop implements RequestHandler {
   private void tick() {
     runOrDefer(() -> {
       nowMs = clock.currentTimeMillis();
-      engine.tick(nowMs);
+      locked(() -> engine.tick(nowMs));
       role.changed();
       settle();
       alarm.wakeAt(deadline(), nowMs);
@@ -453,6 +491,7 @@ public final class EngineLoop implements RequestHandler {
 
   private void onDurable() {
     if (persistence != null) {
+      storeLock.refresh();
       durabilityQueue.release(persistence.durable());
     }
   }
@@ -477,6 +516,8 @@ public final class EngineLoop implements RequestHandler {
    * @param consistent whether the in-memory state is consistent; if not, no snapshot is written
    */
   public void close(boolean consistent, Runnable done) {
+    closed = true;
+    storeLock.refresh();
     role.stop();
     if (script.isBusy()) {
       boolean isHalfWritten = engine.hasPartialScriptWrites();

@@ -4,6 +4,7 @@ import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.node.execution.StoreLock;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,15 +18,22 @@ final class InProcessClients {
   private final Executor loop;
   private final BusyScript script;
   private final CacheEngine engine;
+  private final StoreLock storeLock;
   private final Set<CompletableFuture<byte[]>> blocked = new HashSet<>();
   private boolean closed;
   private long commands;
 
-  InProcessClients(EngineLoop execution, Executor loop, BusyScript script, CacheEngine engine) {
+  InProcessClients(
+      EngineLoop execution,
+      Executor loop,
+      BusyScript script,
+      CacheEngine engine,
+      StoreLock storeLock) {
     this.execution = execution;
     this.loop = loop;
     this.script = script;
     this.engine = engine;
+    this.storeLock = storeLock;
   }
 
   /** Returns the number of requests that have been executed. */
@@ -64,9 +72,14 @@ final class InProcessClients {
     for (InProcessClient.Exchange next = requester.current();
         next != null;
         next = requester.advance()) {
-      while (!client.isBlocked() && next.hasRequest()) {
-        commands++;
-        engine.request(client, next.take(reply), reply, nowMs);
+      storeLock.lock();
+      try {
+        while (!client.isBlocked() && next.hasRequest()) {
+          commands++;
+          engine.request(client, next.take(reply), reply, nowMs);
+        }
+      } finally {
+        storeLock.unlock();
       }
       if (client.isBlocked()) {
         blocked.add(next.future);

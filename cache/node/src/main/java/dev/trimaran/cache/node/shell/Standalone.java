@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.store.StoreConfig;
 import dev.trimaran.cache.node.cluster.RingStatus;
+import dev.trimaran.cache.node.execution.StoreLock;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.persistence.Persistence;
 import dev.trimaran.cache.node.persistence.SnapshotSource;
@@ -25,9 +26,11 @@ final class Standalone implements Role {
 
   private final ClusterNode.EngineParts parts;
   private final CacheEngine engine;
+  private final StoreLock lock;
   private long version;
 
-  Standalone(StoreConfig config, Journal journal, EngineFactory factory) {
+  Standalone(StoreConfig config, Journal journal, EngineFactory factory, StoreLock lock) {
+    this.lock = lock;
     parts = factory.create(config, () -> ++version, journal);
     engine = parts.engine();
   }
@@ -39,7 +42,7 @@ final class Standalone implements Role {
 
   @Override
   public SnapshotSource snapshotSource() {
-    return new StoreSource(parts.store(), engine.libraries(), () -> version, engine::changes);
+    return new StoreSource(parts.store(), engine.libraries(), () -> version, engine::changes, lock);
   }
 
   @Override

@@ -1,7 +1,8 @@
 /**
  * Runs the {@code CacheEngine}, which holds the data and executes commands, on the event loop. The
- * event loop also owns the sockets. No other thread accesses the engine, so this package needs no
- * locks.
+ * event loop also owns the sockets. No other thread executes commands. In an embedded cache, other
+ * threads read the store directly, so the event loop changes it only under the {@link
+ * dev.trimaran.cache.node.execution.StoreLock}.
  *
  * <p>{@code EngineLoop} receives requests from network connections and in-process clients. A
  * request that changes data takes this path:

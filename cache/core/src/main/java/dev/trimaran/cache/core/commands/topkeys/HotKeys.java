@@ -76,6 +76,13 @@ public final class HotKeys {
     }
   }
 
+  /** Counts a key that the caller has sampled with a probability of one in {@link #sample()}. */
+  public void record(int database, byte[] key, long nowMs) {
+    // Concurrent readers report slightly out of order, which must not restart the window.
+    rotate(Math.max(nowMs, currentSinceMs));
+    current.add(database, key, 0, key.length, sampleInterval);
+  }
+
   private void rotate(long nowMs) {
     if (currentSinceMs < 0 || nowMs < currentSinceMs) {
       currentSinceMs = nowMs;

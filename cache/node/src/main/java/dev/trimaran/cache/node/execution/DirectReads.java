@@ -1,0 +1,185 @@
+package dev.trimaran.cache.node.execution;
+
+import dev.trimaran.base.port.Clock;
+import dev.trimaran.cache.core.commands.topkeys.HotKeys;
+import dev.trimaran.cache.core.store.Store;
+import dev.trimaran.cache.core.store.StoreReader;
+import dev.trimaran.cache.core.store.StoredValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the hits of an embedded cache on the caller's thread, by reading the store under the
+ * {@link StoreLock}. This class is thread-safe.
+ *
+ * <p>A result of null does not mean that the key is missing. It means that the caller must send the
+ * request to the event loop, which handles everything that has side effects: a miss publishes an
+ * event, an expired key is removed, and a stale value needs a lease.
+ */
+public final class DirectReads {
+
+  /** The kinds of read, which correspond to {@code GET}, {@code GETLEASE} and {@code PTTL}. */
+  public enum Kind {
+    /** Reads a string. */
+    VALUE,
+    /** Reads a string whose soft TTL has not passed. */
+    FRESH_VALUE,
+    /** Reads only the TTL of an entry of any type. This does not protect it from eviction. */
+    TTL
+  }
+
+  /**
+   * The result of a read.
+   *
+   * @param value a copy of the string, which is empty for {@link Kind#TTL}
+   * @param ttlMs the remaining TTL, or -1 if the key has none
+   */
+  public record Hit(byte[] value, long ttlMs) {}
+
+  /**
+   * Longer strings are copied under the read lock. An optimistic copy would often be wasted, and
+   * must not allocate a huge array because of a length that was read during a change.
+   */
+  private static final int MAX_OPTIMISTIC_BYTES = 64 << 10;
+
+  private static final byte[] NO_VALUE = new byte[0];
+
+  private final StoreLock lock;
+  private final StoreReader store;
+  private final HotKeys hotKeys;
+  private final Clock clock;
+  private final LongAdder hits = new LongAdder();
+
+  /** Serializes the readers that update {@link #hotKeys}. The read lock excludes the event loop. */
+  private final ReentrantLock sampling = new ReentrantLock();
+
+  /** Creates the reader of a store, and adds its hits to the store's statistics. */
+  public DirectReads(StoreLock lock, Store store, HotKeys hotKeys, Clock clock) {
+    this.lock = lock;
+    this.store = store.reader(hits::sum);
+    this.hotKeys = hotKeys;
+    this.clock = clock;
+  }
+
+  /** Reads a key. Returns null if the request must be sent to the event loop. */
+  public @Nullable Hit read(int database, byte[] key, Kind kind) {
+    long random = ThreadLocalRandom.current().nextLong();
+    // The stamp precedes the clock, so the entry is unchanged at the moment that the time refers
+    // to.
+    long stamp = lock.tryOptimisticRead();
+    if (stamp != 0 && !isSampled(random)) {
+      try {
+        long nowMs = clock.currentTimeMillis();
+        StoredValue found = find(database, key, kind, nowMs);
+        if (found == null) {
+          if (lock.validate(stamp)) {
+            return null;
+          }
+        } else if (kind == Kind.TTL
+            || (found.length() <= MAX_OPTIMISTIC_BYTES
+                && !store.changesAccessStats(found, nowMs, (int) random))) {
+          Hit hit = hit(found, kind, nowMs);
+          if (lock.validate(stamp)) {
+            hits.increment();
+            return hit;
+          }
+        }
+      } catch (RuntimeException e) {
+        if (lock.validate(stamp)) {
+          throw e; // The store did not change, so the cause is not an inconsistent read.
+        }
+      }
+    }
+    return readLocked(database, key, kind, random);
+  }
+
+  private @Nullable Hit readLocked(int database, byte[] key, Kind kind, long random) {
+    long stamp = lock.readLock();
+    try {
+      long nowMs = clock.currentTimeMillis();
+      StoredValue found = find(database, key, kind, nowMs);
+      if (found == null) {
+        return null;
+      }
+      if (kind != Kind.TTL) {
+        store.recordAccess(found, nowMs, (int) random);
+      }
+      count(database, key, nowMs, random);
+      return hit(found, kind, nowMs);
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
+  /**
+   * Reads several strings atomically. Returns null if the request must be sent to the event loop,
+   * for example because a key is missing.
+   */
+  public @Nullable List<byte[]> readAll(int database, List<byte[]> keys) {
+    long stamp = lock.readLock();
+    try {
+      long nowMs = clock.currentTimeMillis();
+      List<StoredValue> entries = new ArrayList<>(keys.size());
+      for (byte[] key : keys) {
+        StoredValue found = find(database, key, Kind.VALUE, nowMs);
+        if (found == null) {
+          return null;
+        }
+        entries.add(found);
+      }
+      List<byte[]> values = new ArrayList<>(keys.size());
+      for (int i = 0; i < keys.size(); i++) {
+        long random = ThreadLocalRandom.current().nextLong();
+        store.recordAccess(entries.get(i), nowMs, (int) random);
+        count(database, keys.get(i), nowMs, random);
+        values.add(copy(entries.get(i)));
+      }
+      return values;
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
+  private @Nullable StoredValue find(int database, byte[] key, Kind kind, long nowMs) {
+    StoredValue found = lock.isReadable() ? store.find(database, key) : null;
+    boolean isHit =
+        found != null
+            && !found.isExpired(nowMs)
+            && (kind == Kind.TTL || found.isString())
+            && !(kind == Kind.FRESH_VALUE && found.isStale(nowMs));
+    return isHit ? found : null;
+  }
+
+  private static Hit hit(StoredValue found, Kind kind, long nowMs) {
+    return new Hit(
+        kind == Kind.TTL ? NO_VALUE : copy(found),
+        found.expiryMs() < 0 ? -1 : found.expiryMs() - nowMs);
+  }
+
+  private static byte[] copy(StoredValue found) {
+    return Arrays.copyOfRange(found.array(), found.offset(), found.offset() + found.length());
+  }
+
+  /** Selects one in {@code hotkeys-sample} reads, using the high half of the random number. */
+  private boolean isSampled(long random) {
+    int interval = hotKeys.sample();
+    return interval > 0 && (random >>> 32) * interval >>> 32 == 0;
+  }
+
+  /** Counts a hit under the read lock. A sample is dropped rather than delay the event loop. */
+  private void count(int database, byte[] key, long nowMs, long random) {
+    hits.increment();
+    if (isSampled(random) && sampling.tryLock()) {
+      try {
+        hotKeys.record(database, key, nowMs);
+      } finally {
+        sampling.unlock();
+      }
+    }
+  }
+}
