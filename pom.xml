@@ -381,6 +381,12 @@
         <artifactId>bucket4j_jdk17-lettuce</artifactId>
         <version>8.19.0</version>
       </dependency>
+      <!-- Tests: checks that the embedded cache is linearizable. MPL 2.0; never distributed. -->
+      <dependency>
+        <groupId>org.jetbrains.lincheck</groupId>
+        <artifactId>lincheck</artifactId>
+        <version>3.7</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

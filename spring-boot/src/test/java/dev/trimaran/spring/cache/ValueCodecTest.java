@@ -59,6 +59,13 @@ class ValueCodecTest {
   }
 
   @Test
+  void stringsComeBackEqual() {
+    for (String text : List.of("", "plain", "\0\u00e9\ud83d\ude00", "\ud83d", "x".repeat(70_000))) {
+      assertThat(codec.decode(codec.encode(text))).isEqualTo(text);
+    }
+  }
+
+  @Test
   void theErrorNamesThePartThatCannotBeCopied() {
     assertThatThrownBy(() -> codec.encode(new Box<>(Thread.currentThread())))
         .hasMessageContaining("Box cannot be cached because of java.lang.Thread");

@@ -70,7 +70,7 @@ final class DirectReadsTest {
     String longKey = "k".repeat(2000);
     String longValue = "v".repeat(100_000);
     port.mset("k", "v", longKey, longValue, "", "");
-    port.psetex("ttl", 500, "v");
+    cache.put("ttl", "v", Duration.ofMillis(500));
     port.sadd("set", "member");
 
     assertThat(cache.get("k")).contains("v");
