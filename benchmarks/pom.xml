@@ -22,7 +22,27 @@
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-io</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-raft-core</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-raft-node</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-raft-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-cache-node</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -1,5 +1,8 @@
 package dev.trimaran.benchmarks;
 
+import dev.trimaran.benchmarks.cache.expiry.ExpiryCommand;
+import dev.trimaran.benchmarks.cache.memory.MemoryCommand;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputCommand;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -13,22 +16,16 @@ import picocli.CommandLine.Spec;
     name = "cache",
     mixinStandardHelpOptions = true,
     description = {
-      "Compares the cache with Redis and memcached.",
+      "Compares the cache with Valkey or Redis, and with memcached.",
       "Without a subcommand, runs all cache benchmarks with their default settings."
     },
     footer = {"", "Example:", "  trimaran bench cache --quick"},
-    subcommands = {
-      CacheThroughputCommand.class,
-      CacheMemoryCommand.class,
-      CacheExpiryCommand.class
-    })
+    subcommands = {ThroughputCommand.class, MemoryCommand.class, ExpiryCommand.class})
 final class CacheBenchCommand implements Callable<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
-  @Option(
-      names = "--quick",
-      description = "Run fewer and shorter measurements, which takes about a minute per benchmark.")
+  @Option(names = "--quick", description = "Run fewer and shorter measurements.")
   boolean quick;
 
   @Override

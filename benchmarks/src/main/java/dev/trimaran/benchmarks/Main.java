@@ -1,6 +1,13 @@
 package dev.trimaran.benchmarks;
 
+import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
+import dev.trimaran.benchmarks.events.EventsCommand;
+import dev.trimaran.benchmarks.kv.KvCommand;
+import dev.trimaran.benchmarks.kv.RestartCommand;
+import dev.trimaran.benchmarks.library.EmbeddedCommand;
+import dev.trimaran.benchmarks.library.RaftCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
+import dev.trimaran.benchmarks.startup.UpCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -9,14 +16,19 @@ import picocli.CommandLine.Command;
     name = "trimaran bench",
     mixinStandardHelpOptions = true,
     description = "Runs benchmarks that compare Trimaran with other systems on this machine.",
-    footer = {"", "Examples:", "  trimaran bench kv", "  trimaran bench cache --quick"},
+    footer = {"", "Examples:", "  trimaran bench all --quick", "  trimaran bench kv"},
     subcommands = {
-      KvBenchCommand.class,
+      AllCommand.class,
+      ReportCommand.class,
+      UpCommand.class,
+      KvCommand.class,
       RestartCommand.class,
       CacheBenchCommand.class,
-      CacheClusterCommand.class,
-      EventsBenchCommand.class,
-      ProjectionsCommand.class
+      ClusterCommand.class,
+      EmbeddedCommand.class,
+      EventsCommand.class,
+      ProjectionsCommand.class,
+      RaftCommand.class
     })
 public final class Main {
 

@@ -1,11 +1,12 @@
 /**
- * {@code trimaran bench}: benchmarks that measure Trimaran and a baseline system in the same run
- * and report the ratio.
+ * {@code trimaran bench}: measures Trimaran and its competitors in the same run and reports the
+ * ratios. Each subcommand is one suite of the harness, and {@code all} runs every suite.
  *
- * <p>Results are organized as tables. A <em>row</em> is a workload, a <em>round</em> measures every
- * row once on every system, and a <em>cell</em> is one such measurement. Reports show the median of
- * the rounds. <em>Foreign CPU</em> is the CPU used by unrelated processes during a measurement,
- * which shows whether the machine was quiet enough to trust the result.
+ * <pre>
+ *   SuiteCommand ──▶ Suite ──▶ Runner ──▶ Results ──▶ Report (text, Markdown), JSON, Chart
+ *   (kv, events, …)              │
+ *                              Turn: one program in one round, on fresh processes
+ * </pre>
  */
 @NullMarked
 package dev.trimaran.benchmarks;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ClosedLoop {
 
   private static final long MAX_LATENCY_MICROS = 120_000_000;
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
 
   /** One call of a client. Returning false or throwing an exception counts as an error. */
   @FunctionalInterface
@@ -48,7 +49,9 @@ final class ClosedLoop {
     probe.closed();
     ended = true;
     for (Client client : clients) {
-      client.thread.join();
+      if (!client.thread.join(DRAIN_TIMEOUT)) {
+        throw new IllegalStateException("calls did not complete within " + DRAIN_TIMEOUT);
+      }
     }
     return sum(clients, to - from);
   }

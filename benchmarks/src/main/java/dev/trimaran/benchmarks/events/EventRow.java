@@ -1,28 +1,41 @@
 package dev.trimaran.benchmarks.events;
 
+import dev.trimaran.benchmarks.report.Metric;
+import dev.trimaran.benchmarks.report.Row;
 import java.util.Locale;
+import java.util.Map;
 
 /**
- * A workload of the event store benchmark. Each workload is one row of the result table.
+ * A workload of the event store benchmark.
  *
- * @param kind the operation
  * @param clients the number of clients, each with one call in progress at a time
- * @param events the number of events appended or read per call; for {@link Kind#CATCH_UP}, the
- *     number of events written to the log before the benchmark starts
+ * @param events the number of events appended or read per call
  */
-public record EventRow(Kind kind, int clients, int events) {
+record EventRow(Kind kind, int clients, int events) {
 
   /** The operation that each client performs. */
-  public enum Kind {
+  enum Kind {
     /** Appends to the client's own stream, specifying the expected revision. */
     APPEND,
-    /** Reads a whole stream of {@link EventsPlan#STREAM_EVENTS} events. */
+    /** Reads a whole stream. */
     READ,
     /** Reads the log from its start. */
     CATCH_UP
   }
 
+  /** Returns the name that selects this workload in {@code --rows}. */
   String name() {
     return kind == Kind.APPEND ? "append " + events : kind.name().toLowerCase(Locale.ROOT);
+  }
+
+  Row row() {
+    String operation =
+        switch (kind) {
+          case APPEND -> "append " + Row.count(events, "event");
+          case READ -> "read a stream of " + events;
+          case CATCH_UP -> "read the whole log";
+        };
+    return Row.of(operation + ", " + Row.count(clients, "client"), Metric.PER_SECOND)
+        .with(Map.of("row", name(), "clients", clients));
   }
 }

@@ -13,7 +13,7 @@ final class Fill implements Workload {
   private long next;
 
   Fill(int dataBytes) {
-    this.appends = new AppendCalls("filled", 1, EventsPlan.STREAM_EVENTS, dataBytes);
+    this.appends = new AppendCalls("filled", 1, EventData.STREAM_EVENTS, dataBytes);
   }
 
   @Override

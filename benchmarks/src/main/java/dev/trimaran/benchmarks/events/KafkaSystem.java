@@ -2,6 +2,7 @@ package dev.trimaran.benchmarks.events;
 
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
+import dev.trimaran.benchmarks.process.Executables;
 import dev.trimaran.chaos.process.cluster.FreePorts;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
@@ -32,57 +33,31 @@ final class KafkaSystem implements EventSystem {
   private static final String TOPIC = "events";
 
   private final ServerGroup group;
-  private final int port;
-  private int dataBytes = 1;
+  private final Path jars;
+  private final int dataBytes;
+  private int port;
 
-  private KafkaSystem(ServerGroup group, int port) {
+  KafkaSystem(ServerGroup group, Path jars, int dataBytes) {
     this.group = group;
-    this.port = port;
+    this.jars = jars;
+    this.dataBytes = dataBytes;
   }
 
-  /**
-   * Returns a program that runs Kafka from the jars in a directory.
-   *
-   * @param jars the directory into which {@code benchmarks/kafka/pom.xml} has downloaded the jars
-   */
-  static EventProgram program(String jars) throws IOException {
-    Path directory = Path.of(jars);
-    if (jars.isEmpty() || !Files.isDirectory(directory)) {
-      throw new IOException(
-          "Kafka's jars were not found ("
-              + (jars.isEmpty() ? "no directory was specified" : jars)
-              + "); download them with ./build -q -f benchmarks/kafka/pom.xml package and specify"
-              + " --kafka benchmarks/kafka/target/lib, or pass --rivals without kafka");
-    }
-    try (var files = Files.list(directory)) {
-      String version =
-          files
-              .map(file -> file.getFileName().toString())
-              .filter(name -> name.startsWith("kafka_"))
-              .findFirst()
-              .orElseThrow(() -> new IOException(directory + " has no kafka_*.jar"));
-      return new EventProgram("kafka", version.replace(".jar", ""), () -> start(directory));
-    }
+  static String version(Path jars) throws IOException {
+    return Executables.jarVersion(
+        jars,
+        "kafka_",
+        "download it with ./build -q -f benchmarks/kafka/pom.xml package, or specify --kafka DIR");
   }
 
-  private static KafkaSystem start(Path jars) throws IOException, InterruptedException {
-    ServerGroup group = ServerGroup.temporary("bench-kafka");
+  @Override
+  public void start() throws IOException, InterruptedException {
     List<Integer> ports = FreePorts.pick(2);
-    var system = new KafkaSystem(group, ports.getFirst());
-    try {
-      system.launch(jars, ports.getLast());
-      return system;
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      system.close();
-      throw e;
-    }
-  }
-
-  private void launch(Path jars, int controller) throws IOException, InterruptedException {
+    port = ports.getFirst();
+    int controller = ports.getLast();
     Path settings = group.directory().resolve("server.properties");
     Files.writeString(settings, settings(controller));
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    Program jvm = Program.of("kafka", List.of(java, "-Xmx1g", "-cp", jars + "/*"));
+    Program jvm = Program.of("kafka", List.of(Executables.java(), "-Xmx1g", "-cp", jars + "/*"));
     group.run(
         jvm.with("kafka.tools.StorageTool", "format", "--standalone")
             .with("-t", "MkU3OEVBNTcwNTJENDM2Qg", "-c", settings.toString()),
@@ -135,11 +110,6 @@ final class KafkaSystem implements EventSystem {
   }
 
   @Override
-  public void fill(EventsPlan plan) {
-    dataBytes = plan.dataBytes();
-  }
-
-  @Override
   public LoadResult run(EventRow row, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws InterruptedException {
     try (KafkaProducer<byte[], byte[]> producer = producer()) {
@@ -161,22 +131,5 @@ final class KafkaSystem implements EventSystem {
       one.get();
     }
     return true;
-  }
-
-  @Override
-  public List<Long> pids() {
-    return group.pids();
-  }
-
-  @Override
-  public Path keepFiles() {
-    return group.keepFiles();
-  }
-
-  @Override
-  public void close() {
-    try (group) {
-      group.shutDown();
-    }
   }
 }

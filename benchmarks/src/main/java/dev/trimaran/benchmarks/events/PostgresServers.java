@@ -14,7 +14,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A PostgreSQL primary with optional standbys. If there are standbys, a commit is acknowledged once
@@ -114,26 +113,16 @@ final class PostgresServers {
 
   /** Opens a connection to the primary. */
   Connection connect() throws SQLException {
-    String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?reWriteBatchedInserts=true";
+    String url =
+        "jdbc:postgresql://127.0.0.1:"
+            + port
+            + "/postgres?reWriteBatchedInserts=true&socketTimeout=120";
     return DriverManager.getConnection(url, USER, "");
   }
 
-  /** Returns the process IDs of all servers and their backend processes. */
-  List<Long> pids() {
-    return group.running().stream()
-        .flatMap(PostgresServers::processTree)
-        .map(ProcessHandle::pid)
-        .toList();
-  }
-
-  private static Stream<ProcessHandle> processTree(ServerProcess server) {
-    return ProcessHandle.of(server.pid()).stream()
-        .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()));
-  }
-
   /**
-   * Stops the servers. The standbys are stopped first, because a primary that is shutting down
-   * waits for its connected standbys.
+   * Stops the servers, because killed servers would leave their shared memory behind. The standbys
+   * are stopped first, because a primary that is shutting down waits for its connected standbys.
    */
   void stop() {
     group.running().reversed().forEach(ServerProcess::shutDown);

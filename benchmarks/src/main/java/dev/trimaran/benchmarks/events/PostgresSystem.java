@@ -2,10 +2,9 @@ package dev.trimaran.benchmarks.events;
 
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
-import dev.trimaran.benchmarks.process.ProgramVersion;
-import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.benchmarks.process.Executables;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,6 +12,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * PostgreSQL used as an event store. The table has a unique key on stream and version, so an append
@@ -21,67 +22,58 @@ import java.util.List;
  */
 final class PostgresSystem implements EventSystem {
 
-  /** The location of the executables on Debian. */
-  private static final String BINARIES = "/usr/lib/postgresql/15/bin";
+  /** The directory in which Debian installs each major version. */
+  private static final File DEBIAN_VERSIONS = new File("/usr/lib/postgresql");
 
-  private final ServerGroup group;
+  private static final String REMEDY =
+      "install PostgreSQL (Debian: apt-get install postgresql), or specify --postgres DIR";
+
   private final PostgresServers servers;
-  private EventsPlan plan = EventsPlan.none();
+  private final int standbys;
+  private final EventData data;
   private int runs;
 
-  private PostgresSystem(ServerGroup group, PostgresServers servers) {
-    this.group = group;
+  /** Prepares the system. If there are standbys, one of them must sync each commit. */
+  PostgresSystem(PostgresServers servers, int standbys, EventData data) {
     this.servers = servers;
+    this.standbys = standbys;
+    this.data = data;
   }
 
-  /**
-   * Returns the locally installed PostgreSQL.
-   *
-   * @param binaries the directory of the executables, or empty for Debian's location
-   * @param standbys the number of standbys, one of which must sync each commit before it is
-   *     acknowledged
-   */
-  static EventProgram program(String name, String binaries, int standbys) throws IOException {
-    Path directory = Path.of(binaries.isEmpty() ? BINARIES : binaries);
-    String server = directory.resolve("postgres").toString();
-    if (!Files.isExecutable(Path.of(server))) {
-      throw new IOException(
-          server
-              + " was not found, but is needed as a baseline; install it (Debian: apt-get install"
-              + " postgresql-15), specify its directory with --postgres PATH, or pass --rivals"
-              + " without postgres");
+  /** Returns the directory of the executables of the newest installed version. */
+  static Path newest() throws IOException {
+    List<Path> candidates = new ArrayList<>();
+    Executables.find("postgres").ifPresent(server -> candidates.add(server.toAbsolutePath()));
+    for (File each : Objects.requireNonNullElse(DEBIAN_VERSIONS.listFiles(), new File[0])) {
+      Executables.find(each + "/bin/postgres").ifPresent(candidates::add);
     }
-    String version = ProgramVersion.firstLine(List.of(server, "--version"));
-    return new EventProgram(
-        name, version + ", standbys: " + standbys, () -> start(directory, standbys));
+    var byMajorVersion = new TreeMap<Integer, Path>();
+    for (Path server : candidates) {
+      Path binaries = server.toRealPath().resolveSibling("");
+      byMajorVersion.putIfAbsent(
+          Integer.valueOf(version(binaries).replaceFirst("\\D*(\\d+).*", "$1")), binaries);
+    }
+    if (byMajorVersion.isEmpty()) {
+      throw new IOException("postgres was not found; " + REMEDY);
+    }
+    return byMajorVersion.lastEntry().getValue();
   }
 
-  private static PostgresSystem start(Path binaries, int standbys)
-      throws IOException, InterruptedException {
-    ServerGroup group = ServerGroup.temporary("bench-postgres");
-    var system = new PostgresSystem(group, new PostgresServers(binaries, group));
-    try {
-      system.servers.start(PostgresEvents.SCHEMA, standbys);
-      return system;
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      group.keepFiles();
-      system.close();
-      throw e;
-    }
+  static String version(Path binaries) throws IOException {
+    return Executables.version(binaries.resolve("postgres").toString(), REMEDY);
   }
 
   @Override
-  public boolean supports(EventRow row) {
-    return true;
+  public void start() throws IOException, InterruptedException {
+    servers.start(PostgresEvents.SCHEMA, standbys);
   }
 
   @Override
-  public void fill(EventsPlan newPlan) throws IOException {
-    this.plan = newPlan;
+  public void fill() throws IOException {
     try (Connection connection = servers.connect()) {
-      var appends = new PostgresEvents.Appends(connection, newPlan.dataBytes());
-      for (int i = 0; i < newPlan.filledStreams(); i++) {
-        appends.append(RequestFields.stream("filled", i), 0, EventsPlan.STREAM_EVENTS);
+      var appends = new PostgresEvents.Appends(connection, data.dataBytes());
+      for (int i = 0; i < data.filledStreams(); i++) {
+        appends.append(RequestFields.stream("filled", i), 0, EventData.STREAM_EVENTS);
       }
       try (Statement statement = connection.createStatement()) {
         connection.setAutoCommit(true);
@@ -118,7 +110,7 @@ final class PostgresSystem implements EventSystem {
       throws SQLException {
     return switch (row.kind()) {
       case APPEND -> {
-        var appends = new PostgresEvents.Appends(connection, plan.dataBytes());
+        var appends = new PostgresEvents.Appends(connection, data.dataBytes());
         long[] next = {0};
         yield () -> {
           appends.append(stream, next[0], row.events());
@@ -127,7 +119,7 @@ final class PostgresSystem implements EventSystem {
         };
       }
       case READ -> {
-        var reads = new PostgresEvents.StreamReads(connection, plan.filledStreams());
+        var reads = new PostgresEvents.StreamReads(connection, data.filledStreams());
         yield () -> reads.read() == row.events();
       }
       case CATCH_UP -> {
@@ -146,18 +138,7 @@ final class PostgresSystem implements EventSystem {
   }
 
   @Override
-  public List<Long> pids() {
-    return servers.pids();
-  }
-
-  @Override
-  public Path keepFiles() {
-    return group.keepFiles();
-  }
-
-  @Override
   public void close() {
     servers.stop();
-    group.close();
   }
 }

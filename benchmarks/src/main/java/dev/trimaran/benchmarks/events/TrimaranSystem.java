@@ -4,7 +4,7 @@ import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.load.LoadShape;
 import dev.trimaran.benchmarks.load.Workload;
-import dev.trimaran.benchmarks.process.ProgramVersion;
+import dev.trimaran.benchmarks.process.Launcher;
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.Program;
@@ -15,10 +15,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -30,50 +29,28 @@ final class TrimaranSystem implements EventSystem {
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration FILL_TIMEOUT = Duration.ofMinutes(10);
   private static final int MAX_CONNECTIONS = 16;
 
   private final ServerGroup group;
+  private final Program program;
+  private final int nodes;
   private final boolean usesCallPerAppend;
+  private final EventData data;
   private final LoadGenerator generator = new LoadGenerator();
   private String leader = "";
-  private EventsPlan plan = EventsPlan.none();
   private int runs;
 
-  private TrimaranSystem(ServerGroup group, boolean usesCallPerAppend) {
+  TrimaranSystem(
+      ServerGroup group, Launcher launcher, int nodes, boolean usesCallPerAppend, EventData data) {
     this.group = group;
+    this.program = launcher.command("server");
+    this.nodes = nodes;
     this.usesCallPerAppend = usesCallPerAppend;
+    this.data = data;
   }
 
-  /**
-   * Returns the Trimaran event store.
-   *
-   * @param launcher the path of the launcher, or empty for the launcher that started this process
-   * @param usesCallPerAppend whether each append is a separate gRPC call
-   */
-  static EventProgram program(String name, String launcher, int nodes, boolean usesCallPerAppend)
-      throws IOException {
-    String path = ProgramVersion.launcher(launcher);
-    String version = ProgramVersion.firstLine(List.of(path, "--version"));
-    return new EventProgram(
-        name, version + ", nodes: " + nodes, () -> start(path, nodes, usesCallPerAppend));
-  }
-
-  private static TrimaranSystem start(String launcher, int nodes, boolean usesCallPerAppend)
-      throws IOException, InterruptedException {
-    var system = new TrimaranSystem(ServerGroup.temporary("bench-events"), usesCallPerAppend);
-    try {
-      system.launch(
-          new Program("trimaran", List.of(launcher, "server"), Map.of(), Program.Flags.EVENTS),
-          nodes);
-      return system;
-    } catch (InterruptedException | RuntimeException e) {
-      system.close();
-      throw e;
-    }
-  }
-
-  private void launch(Program program, int nodes) throws InterruptedException {
+  @Override
+  public void start() throws InterruptedException {
     var layout = new ClusterLayout(group, nodes, Set.of(Role.EVENTS));
     layout.founders().forEach(node -> layout.server(node).start(layout.founder(node, program)));
     group.await("the event store has a leader", START_TIMEOUT, () -> findLeader(layout));
@@ -98,26 +75,21 @@ final class TrimaranSystem implements EventSystem {
               .timeout(PROBE_TIMEOUT)
               .build();
       HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-      return answer.statusCode() == 200 && answer.body().toLowerCase().contains("leader");
+      return answer.statusCode() == 200
+          && answer.body().toLowerCase(Locale.ROOT).contains("leader");
     } catch (IOException e) {
       return false;
     }
   }
 
   @Override
-  public boolean supports(EventRow row) {
-    return true;
-  }
-
-  @Override
-  public void fill(EventsPlan newPlan) throws IOException, InterruptedException {
-    this.plan = newPlan;
+  public void fill() throws IOException, InterruptedException {
     LoadResult filled =
         generator.runCalls(
-            new Fill(newPlan.dataBytes()),
-            shape(Math.min(MAX_CONNECTIONS, newPlan.filledStreams())),
-            newPlan.filledStreams(),
-            FILL_TIMEOUT);
+            new Fill(data.dataBytes()),
+            shape(Math.min(MAX_CONNECTIONS, data.filledStreams())),
+            data.filledStreams(),
+            Duration.ofSeconds(60 + data.logEvents() / 5_000));
     if (filled.errors() > 0) {
       throw new IOException("an append was rejected: " + filled.firstError());
     }
@@ -143,28 +115,15 @@ final class TrimaranSystem implements EventSystem {
     return switch (row.kind()) {
       case APPEND ->
           usesCallPerAppend
-              ? new AppendCalls("run" + runs, row.clients(), row.events(), plan.dataBytes())
-              : new BatchAppends("run" + runs, row.clients(), row.events(), plan.dataBytes());
-      case READ -> new Reads(plan.filledStreams(), row.events(), plan.dataBytes(), row.clients());
-      case CATCH_UP -> new Reads(0, row.events(), plan.dataBytes(), row.clients());
+              ? new AppendCalls("run" + runs, row.clients(), row.events(), data.dataBytes())
+              : new BatchAppends("run" + runs, row.clients(), row.events(), data.dataBytes());
+      case READ -> new Reads(data.filledStreams(), row.events(), data.dataBytes(), row.clients());
+      case CATCH_UP -> new Reads(0, row.events(), data.dataBytes(), row.clients());
     };
   }
 
   @Override
-  public List<Long> pids() {
-    return group.pids();
-  }
-
-  @Override
-  public Path keepFiles() {
-    return group.keepFiles();
-  }
-
-  @Override
   public void close() {
-    try (group) {
-      generator.close();
-      group.shutDown();
-    }
+    generator.close();
   }
 }

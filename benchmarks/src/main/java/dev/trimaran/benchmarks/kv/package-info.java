@@ -1,4 +1,4 @@
-/** Measures puts and linearizable reads on Trimaran and etcd in turn. */
+/** Compares the key-value store with etcd: puts, linearizable reads, memory and restart time. */
 @NullMarked
 package dev.trimaran.benchmarks.kv;
 

@@ -3,9 +3,9 @@ package dev.trimaran.benchmarks.machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Measures the CPU time of the whole machine and of the benchmark's processes through {@code
@@ -21,36 +21,40 @@ public final class CpuMeter {
   /** The number of clock ticks per second in /proc. It is 100 on all known Linux systems. */
   private static final double TICKS_PER_SECOND = 100;
 
-  private final List<Long> servers;
-  private long nanos;
-  private double busy;
-  private double clientTime;
-  private double serverTime;
+  private final Supplier<List<Long>> servers;
+  private final long nanos;
+  private final double busy;
+  private final double clientTime;
+  private final double serverTime;
 
-  public CpuMeter(List<Long> serverPids) {
-    this.servers = List.copyOf(serverPids);
-  }
-
-  /** Starts an interval. */
-  public void start() {
+  /**
+   * Starts measuring.
+   *
+   * @param servers returns the current process IDs of the servers
+   */
+  public CpuMeter(Supplier<List<Long>> servers) {
+    this.servers = servers;
+    // Listing the processes can be slow, so it must not come between the readings.
+    List<Long> pids = servers.get();
     busy = machineCpuSeconds();
     clientTime = ownCpuSeconds();
-    serverTime = serverTotal();
+    serverTime = total(pids);
     nanos = System.nanoTime();
   }
 
-  /** Returns the CPU time used since {@link #start}. */
+  /** Returns the CPU time used since this meter was created. */
   public CpuReading read() {
+    List<Long> pids = servers.get();
     double wall = (System.nanoTime() - nanos) / 1e9;
     double client = ownCpuSeconds() - clientTime;
-    double ours = serverTotal() - serverTime;
+    double ours = total(pids) - serverTime;
     double all = machineCpuSeconds() - busy;
     return new CpuReading(wall, client, ours, Math.max(0, all - client - ours));
   }
 
-  private double serverTotal() {
+  private static double total(List<Long> pids) {
     double sum = 0;
-    for (long pid : servers) {
+    for (long pid : pids) {
       sum += processCpuSeconds(pid);
     }
     return sum;
@@ -82,10 +86,8 @@ public final class CpuMeter {
     String stat;
     try {
       stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-    } catch (NoSuchFileException e) {
+    } catch (IOException _) {
       return 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     String[] words = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     return ticks(words, 11) + ticks(words, 12) + ticks(words, 13) + ticks(words, 14);

@@ -57,7 +57,7 @@ final class Balances {
     Projector projector = Projector.of(log, EVENTS, database, options, InstantSource.system());
     long startNanos = System.nanoTime();
     try (RunningProjection running = projector.async(PROJECTION, workers)) {
-      if (!running.await(events - 1, Duration.ofHours(1))) {
+      if (!running.await(events - 1, Duration.ofSeconds(60 + events / 500))) {
         throw new IOException("the projection timed out at position " + running.position());
       }
       return System.nanoTime() - startNanos;

@@ -1,16 +1,21 @@
 package dev.trimaran.benchmarks.projections;
 
-import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.benchmarks.harness.Contender;
+import dev.trimaran.benchmarks.harness.SuiteCommand;
+import dev.trimaran.benchmarks.harness.Turn;
+import dev.trimaran.benchmarks.report.Metric;
+import dev.trimaran.benchmarks.report.Phase;
+import dev.trimaran.benchmarks.report.Row;
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code trimaran bench projections}. */
 @Command(
@@ -18,18 +23,17 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Measures the throughput of projections.",
-      "The projection maintains a table of account balances from generated events. It is compared"
-          + " with a simple loop that commits each event separately."
+      "The projection maintains a table of account balances from generated events. Programs:"
+          + " trimaran, loop (a simple loop that commits each event separately)."
     },
     footer = {"", "Example:", "  trimaran bench projections --events 1000000 --workers 1,4"})
-public final class ProjectionsCommand implements Callable<Integer> {
+public final class ProjectionsCommand extends SuiteCommand {
 
-  @Spec private CommandSpec spec = CommandSpec.create();
+  private static final String LOOP = "loop";
 
   @Option(
       names = "--db",
       paramLabel = "URL",
-      defaultValue = "",
       description =
           "JDBC URL of the database (default: a temporary SQLite file). Existing tables named"
               + " balances, naive and naive_checkpoint are replaced.")
@@ -38,69 +42,123 @@ public final class ProjectionsCommand implements Callable<Integer> {
   @Option(
       names = "--events",
       paramLabel = "N",
-      defaultValue = "5000000",
-      description = "Number of events for the projection (default: 5000000).")
-  private long events;
+      description =
+          "Number of events for the projection (default: 5000000, or 200000 with --quick).")
+  private @Nullable Long events;
 
   @Option(
       names = "--loop-events",
       paramLabel = "N",
-      defaultValue = "5000",
       description = "Number of events for the baseline loop (default: 5000).")
-  private long loopEvents;
+  private long loopEvents = 5_000;
 
   @Option(
       names = "--accounts",
       paramLabel = "N",
-      defaultValue = "100000",
       description =
           "Number of accounts, which is the number of rows in the read model (default: 100000).")
-  private int accounts;
+  private int accounts = 100_000;
 
   @Option(
       names = "--workers",
       paramLabel = "N",
       split = ",",
-      defaultValue = "1",
-      description =
-          "Comma-separated list of worker counts. The projection runs once for each count (default:"
-              + " 1).")
-  private List<Integer> workers = List.of();
+      description = "Comma-separated list of worker counts (default: 1).")
+  private List<Integer> workers = List.of(1);
 
   @Option(
       names = "--batch",
       paramLabel = "N",
-      defaultValue = "4096",
       description = "Maximum number of events per transaction (default: 4096).")
-  private int batch;
+  private int batch = 4_096;
 
   @Option(names = "--rebuild", description = "Also measure a rebuild of the read model.")
-  private boolean rebuild;
+  private boolean rebuilds;
 
-  @Override
-  public Integer call() throws Exception {
-    try (ServerGroup scratch = ServerGroup.temporary("bench-projections")) {
-      String file = "jdbc:sqlite:" + scratch.directory().resolve("balances.db");
-      measure(url.isEmpty() ? file : url);
-    }
-    return 0;
+  private long events() {
+    return Objects.requireNonNullElse(events, isQuick() ? 200_000L : 5_000_000L);
   }
 
-  private void measure(String database) throws Exception {
-    PrintWriter out = spec.commandLine().getOut();
-    double loop =
-        loopEvents
-            * 1e9
-            / new Balances(
-                    database, new GeneratedLog(loopEvents, Math.max(1, (int) loopEvents / 50)))
-                .runBaseline(loopEvents);
-    out.printf(Locale.ROOT, "%-28s %,12.0f events/s%n", "a commit for each event", loop);
-    long expected = LongStream.range(accounts, events).map(position -> position % 1000).sum();
-    for (int each : workers) {
-      var balances = new Balances(database, new GeneratedLog(events, accounts));
-      print(out, "projection, workers: " + each, balances.project(events, each, batch), loop);
-      if (rebuild) {
-        print(out, "rebuild, workers: " + each, balances.rebuild(each), loop);
+  private static Row row(String kind, int workers) {
+    return Row.of(kind + ", " + Row.count(workers, "worker"), Metric.PER_SECOND);
+  }
+
+  @Override
+  public List<String> programs() {
+    return List.of(TRIMARAN, LOOP);
+  }
+
+  @Override
+  protected List<String> competitors() {
+    return List.of(LOOP);
+  }
+
+  /** A round takes minutes. */
+  @Override
+  protected int defaultRounds() {
+    return 1;
+  }
+
+  @Override
+  protected List<Row> rows() {
+    requireRange(
+        "--events, --loop-events and --accounts",
+        List.of(events(), loopEvents, accounts),
+        1,
+        Long.MAX_VALUE);
+    List<String> kinds = rebuilds ? List.of("projection", "rebuild") : List.of("projection");
+    return workers.stream().flatMap(count -> kinds.stream().map(kind -> row(kind, count))).toList();
+  }
+
+  @Override
+  protected String method() {
+    return String.format(
+        Locale.ROOT,
+        "%,d generated events update %,d rows in %s, in batches of %,d.",
+        events(),
+        accounts,
+        url.isEmpty() ? "SQLite" : "the database of --db",
+        batch);
+  }
+
+  @Override
+  protected Contender contender(String name) {
+    boolean isLoop = name.equals(LOOP);
+    String version =
+        isLoop
+            ? "a commit for each of " + Row.count(loopEvents, "event")
+            : "the toolkit in the benchmark's own JVM, whatever --trimaran is";
+    return new Contender(
+        version,
+        true,
+        turn -> {
+          String file = "jdbc:sqlite:" + turn.newGroup().directory().resolve("balances.db");
+          try {
+            if (isLoop) {
+              loop(url.isEmpty() ? file : url, turn);
+            } else {
+              project(url.isEmpty() ? file : url, turn);
+            }
+          } catch (SQLException e) {
+            throw new IOException(e.getMessage(), e);
+          }
+        });
+  }
+
+  private void loop(String database, Turn turn) throws SQLException {
+    var log = new GeneratedLog(loopEvents, Math.max(1, (int) loopEvents / 50));
+    long nanos = new Balances(database, log).runBaseline(loopEvents);
+    rows().forEach(row -> record(turn, row, loopEvents, nanos));
+  }
+
+  private void project(String database, Turn turn)
+      throws IOException, InterruptedException, SQLException {
+    long expected = LongStream.range(accounts, events()).map(position -> position % 1000).sum();
+    for (int count : workers) {
+      var balances = new Balances(database, new GeneratedLog(events(), accounts));
+      record(turn, row("projection", count), events(), balances.project(events(), count, batch));
+      if (rebuilds) {
+        record(turn, row("rebuild", count), events(), balances.rebuild(count));
       }
       if (balances.sum() != expected) {
         throw new IOException("the balances sum up to " + balances.sum() + ", not " + expected);
@@ -108,9 +166,7 @@ public final class ProjectionsCommand implements Callable<Integer> {
     }
   }
 
-  private void print(PrintWriter out, String label, long nanos, double loop) {
-    double rate = events * 1e9 / nanos;
-    out.printf(Locale.ROOT, "%-28s %,12.0f events/s  %.1f times%n", label, rate, rate / loop);
-    out.flush();
+  private static void record(Turn turn, Row row, long count, long nanos) {
+    turn.record(row, Phase.WARM, Map.of(Metric.PER_SECOND, count * 1e9 / nanos));
   }
 }

@@ -1,4 +1,4 @@
-/** Summarizes the measurements of several rounds for a result table. */
+/** The result model of all benchmarks, and its presentation as tables, JSON and a chart. */
 @NullMarked
 package dev.trimaran.benchmarks.report;
 

@@ -2,14 +2,13 @@ package dev.trimaran.benchmarks.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SpreadTest {
 
   @Test
   void theMiddleOfAnOddNumberIsOneOfThem() {
-    assertThat(Spread.of(3, 1, 20)).isEqualTo(new Spread(3, 1, 20));
+    assertThat(Spread.of(3, 1, 20)).isEqualTo(new Spread(3, 1, 20, 3));
   }
 
   @Test
@@ -24,13 +23,11 @@ class SpreadTest {
 
   @Test
   void theRangeHasTheFormOfItsNumbers() {
-    assertThat(Spread.of(1000, 2000).range("%,.0f")).isEqualTo("(1,000 .. 2,000)");
+    assertThat(Spread.of(1000, 2000).text()).isEqualTo("1,500 (1,000 to 2,000)");
   }
 
   @Test
-  void fewValuesAreListedOfManyTheMiddleHalf() {
-    assertThat(Spread.formatAll(3, 1, 2)).isEqualTo("3.00 1.00 2.00");
-    assertThat(Spread.formatAll(IntStream.rangeClosed(1, 12).asDoubleStream().toArray()))
-        .isEqualTo("middle half of 12 from 4.00 to 9.00");
+  void aSingleValueHasNoRangeAndASmallRatioKeepsItsDigits() {
+    assertThat(Spread.of(1.0 / 300).text()).isEqualTo("0.0033");
   }
 }

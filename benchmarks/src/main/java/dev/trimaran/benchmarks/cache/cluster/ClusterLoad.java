@@ -2,8 +2,9 @@ package dev.trimaran.benchmarks.cache.cluster;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.trimaran.benchmarks.cache.throughput.ThroughputCell;
+import dev.trimaran.benchmarks.cache.throughput.Shape;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
+import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,14 +34,6 @@ final class ClusterLoad {
   private static final byte[] WAIT = request("WAIT", "1", "0");
   private static final int TIMEOUT_MILLIS = 30_000;
 
-  /**
-   * The result of a run.
-   *
-   * @param micros the latency of each pipeline in microseconds, from sending its first byte to
-   *     receiving its last reply
-   */
-  record Result(long requests, double perSecond, Histogram micros) {}
-
   /** The address of a primary and the encoded requests to send to it, one per key. */
   private record Target(InetSocketAddress address, List<byte[]> requests) {}
 
@@ -58,8 +52,7 @@ final class ClusterLoad {
    * @param sendsWait whether a pipeline of writes ends with {@code WAIT 1 0}, which waits for one
    *     replica to acknowledge the writes
    */
-  ClusterLoad(
-      Map<InetSocketAddress, List<String>> keys, ThroughputCell.Shape shape, boolean sendsWait) {
+  ClusterLoad(Map<InetSocketAddress, List<String>> keys, Shape shape, boolean sendsWait) {
     boolean writes = shape.row() == ThroughputRow.SET;
     String value = "v".repeat(shape.valueBytes());
     Function<String, byte[]> request =
@@ -99,8 +92,11 @@ final class ClusterLoad {
     }
   }
 
-  /** Runs for the given time and then waits for the outstanding replies. */
-  Result run(int connections, double seconds) throws IOException {
+  /**
+   * Runs for the given time and then waits for the outstanding replies. The result counts whole
+   * pipelines.
+   */
+  LoadResult run(int connections, Duration duration) throws IOException {
     var micros = new Histogram(3);
     List<SocketChannel> channels = new ArrayList<>();
     try (Selector selector = Selector.open()) {
@@ -112,7 +108,7 @@ final class ClusterLoad {
         channel.register(selector, SelectionKey.OP_WRITE, new Connection(channel, target));
       }
       long startNanos = System.nanoTime();
-      long end = startNanos + (long) (seconds * 1e9);
+      long end = startNanos + duration.toNanos();
       for (int active = connections; active > 0; selector.selectedKeys().clear()) {
         if (selector.select(TIMEOUT_MILLIS) == 0) {
           throw new IOException("no reply for " + TIMEOUT_MILLIS / 1_000 + " s");
@@ -121,8 +117,7 @@ final class ClusterLoad {
           active -= ((Connection) key.attachment()).step(key, end, micros) ? 0 : 1;
         }
       }
-      long requests = micros.getTotalCount() * pipeline;
-      return new Result(requests, requests * 1e9 / (System.nanoTime() - startNanos), micros);
+      return new LoadResult(System.nanoTime() - startNanos, micros.getTotalCount(), 0, "", micros);
     } finally {
       for (SocketChannel channel : channels) {
         channel.close();

@@ -3,7 +3,6 @@ package dev.trimaran.benchmarks.cache.cluster;
 import static java.net.InetAddress.getLoopbackAddress;
 
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
-import dev.trimaran.benchmarks.machine.Memory;
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.Program;
@@ -24,9 +23,9 @@ import java.util.Set;
 
 /**
  * A cache cluster with three primaries. Its nodes listen on the loopback interface and have
- * persistence disabled. Closing the cluster stops the nodes and deletes their files.
+ * persistence disabled.
  */
-final class RunningCluster implements AutoCloseable {
+final class RunningCluster {
 
   static final int SLOTS = 16_384;
   private static final int PRIMARIES = 3;
@@ -37,29 +36,20 @@ final class RunningCluster implements AutoCloseable {
   private final ServerGroup group;
   private final ClusterLayout layout;
 
-  private RunningCluster(CacheProgram program, int replicationFactor) throws IOException {
+  private RunningCluster(CacheProgram program, ServerGroup group, int replicationFactor) {
     this.program = program;
     this.replicationFactor = replicationFactor;
-    this.group = ServerGroup.temporary("bench-" + program.name());
+    this.group = group;
     int count = program.isRedis() ? PRIMARIES * replicationFactor : PRIMARIES;
     this.layout = new ClusterLayout(group, count, Set.of(Role.CACHE));
   }
 
   /** Starts the nodes and waits until every slot is fully replicated. */
-  static RunningCluster start(CacheProgram program, int replicationFactor)
+  static RunningCluster start(CacheProgram program, ServerGroup group, int replicationFactor)
       throws IOException, InterruptedException {
-    var cluster = new RunningCluster(program, replicationFactor);
-    try {
-      cluster.form();
-      return cluster;
-    } catch (IOException e) {
-      IOException failure = cluster.keepLogsAndWrap(e);
-      cluster.close();
-      throw failure;
-    } catch (InterruptedException | RuntimeException e) {
-      cluster.close();
-      throw e;
-    }
+    var cluster = new RunningCluster(program, group, replicationFactor);
+    cluster.form();
+    return cluster;
   }
 
   private void form() throws IOException, InterruptedException {
@@ -78,8 +68,7 @@ final class RunningCluster implements AutoCloseable {
 
   private Program command(int node, Path data) {
     int port = layout.port(node, program.isRedis() ? Port.CACHE_CLUSTER : Port.CACHE);
-    Program standalone =
-        new Program(name(), program.commandLine(port, data), Map.of(), Program.Flags.EVENTS);
+    Program standalone = program.at(port, data);
     if (program.isRedis()) {
       return standalone
           .with("--cluster-enabled", "yes", "--repl-diskless-sync-delay", "0")
@@ -124,7 +113,7 @@ final class RunningCluster implements AutoCloseable {
   }
 
   private void await(int node, String command, String... lines) throws InterruptedException {
-    String goal = name() + " n" + node + " reports " + List.of(lines);
+    String goal = "n" + node + " reports " + List.of(lines);
     group.await(goal, START_TIMEOUT, () -> reports(node, command, List.of(lines)));
   }
 
@@ -134,10 +123,6 @@ final class RunningCluster implements AutoCloseable {
     } catch (IOException _) {
       return false;
     }
-  }
-
-  String name() {
-    return program.name();
   }
 
   /**
@@ -180,30 +165,5 @@ final class RunningCluster implements AutoCloseable {
 
   private static int number(Object word) {
     return Integer.parseInt((String) word);
-  }
-
-  List<Long> pids() {
-    return group.pids();
-  }
-
-  /** Returns the total resident memory of all nodes, in bytes. */
-  long residentBytes() throws IOException {
-    long sum = 0;
-    for (long pid : pids()) {
-      sum += Memory.resident(pid);
-    }
-    return sum;
-  }
-
-  /** Preserves the log files and returns an exception whose message gives their location. */
-  IOException keepLogsAndWrap(IOException cause) {
-    return new IOException(
-        name() + ": " + cause.getMessage() + "; its logs are kept in " + group.keepFiles(), cause);
-  }
-
-  @Override
-  public void close() {
-    // Kill the nodes, because a graceful shutdown would first try to hand over their keys.
-    group.close();
   }
 }

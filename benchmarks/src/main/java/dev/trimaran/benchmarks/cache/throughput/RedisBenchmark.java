@@ -1,98 +1,123 @@
 package dev.trimaran.benchmarks.cache.throughput;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.trimaran.benchmarks.process.ProgramVersion;
+import dev.trimaran.benchmarks.harness.Reading;
+import dev.trimaran.benchmarks.load.LoadGenerator;
+import dev.trimaran.benchmarks.process.Executables;
+import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Runs redis-benchmark, so that every server receives the same load from the same generator. */
-public final class RedisBenchmark {
+final class RedisBenchmark {
 
   private static final int COLUMN_COUNT = 8;
   private static final int P50_COLUMN = 4;
   private static final int P99_COLUMN = 6;
+  private static final double FIRST_GUESS_PER_SECOND = 20_000;
+
+  /** A measurement ends once it has filled this share of its duration. */
+  private static final double MIN_SHARE = 0.8;
 
   private final String binary;
-  private final String version;
+  private final int port;
+  private final int clients;
+  private final int keys;
 
-  /**
-   * Locates the program and reads its version.
-   *
-   * @param binary the path or name of the executable
-   */
-  public RedisBenchmark(String binary) throws IOException {
+  /** The latest throughput of each shape. */
+  private final Map<Shape, Double> estimates = new HashMap<>();
+
+  RedisBenchmark(String binary, int port, int clients, int keys) {
     this.binary = binary;
-    try {
-      this.version = ProgramVersion.firstLine(List.of(binary, "--version"));
-    } catch (IOException e) {
-      throw new IOException(
-          binary
-              + " was not found, but is needed to generate the load; install it (Debian: apt-get"
-              + " install redis-tools), or specify --redis-benchmark PATH",
-          e);
-    }
+    this.port = port;
+    this.clients = clients;
+    this.keys = keys;
   }
 
-  public String version() {
-    return version;
+  static String version(String binary) throws IOException {
+    return Executables.version(
+        binary,
+        "install it (Debian: apt-get install redis-tools), or specify --redis-benchmark PATH");
   }
 
-  /**
-   * The result reported by redis-benchmark.
-   *
-   * @param perSecond the throughput in requests per second
-   * @param p50Ms the median latency in milliseconds
-   * @param p99Ms the 99th percentile latency in milliseconds
-   */
-  record Result(double perSecond, double p50Ms, double p99Ms) {
-
-    /** Parses the output of {@code --csv}, whose last line holds the result. */
-    static Result parse(String csv) throws IOException {
-      String last = csv.lines().filter(line -> line.startsWith("\"")).reduce("", (a, b) -> b);
-      String[] words = last.replace("\"", "").split(",");
-      if (words.length != COLUMN_COUNT || words[1].equals("rps")) {
-        throw new IOException("redis-benchmark printed no result; its output was: " + csv.strip());
-      }
-      return new Result(
-          Double.parseDouble(words[1]),
-          Double.parseDouble(words[P50_COLUMN]),
-          number(words[P99_COLUMN]));
+  /** Parses the output of {@code --csv}, whose last line holds the result. */
+  static Reading parse(String csv) throws IOException {
+    String last = csv.lines().filter(line -> line.startsWith("\"")).reduce("", (_, b) -> b);
+    String[] words = last.replace("\"", "").split(",");
+    if (words.length != COLUMN_COUNT || !words[1].matches("[0-9.]+")) {
+      throw new IOException("redis-benchmark printed no result; its output was: " + csv.strip());
     }
-
-    private static double number(String word) {
-      return Double.parseDouble(word);
-    }
+    return new Reading(
+        Double.parseDouble(words[1]),
+        Double.parseDouble(words[P50_COLUMN]),
+        Double.parseDouble(words[P99_COLUMN]),
+        0,
+        "");
   }
 
   /**
-   * Runs redis-benchmark once.
-   *
-   * @param limitSeconds the time after which redis-benchmark is killed. The limit is needed because
-   *     redis-benchmark retries forever if the server has exited
+   * Measures a shape. redis-benchmark takes a request count rather than a duration, so the count is
+   * estimated from the previous run, and further runs fill the rest of the window. The latencies
+   * are those of the longest run.
    */
-  Result run(
-      int port, ThroughputCell.Shape shape, ThroughputPlan plan, long requests, long limitSeconds)
+  Reading run(Shape shape, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws IOException, InterruptedException {
+    List<String> line = commandLine(shape);
+    runOnce(line, shape, requests(shape, ramp.toNanos() / 1e9));
+    double target = window.toNanos() / 1e9;
+    double seconds = 0;
+    long total = 0;
+    long longest = 0;
+    Reading latencies = new Reading(0, Double.NaN, Double.NaN, 0, "");
+    probe.opened();
+    while (seconds < MIN_SHARE * target) {
+      long requests = requests(shape, target - seconds);
+      Reading reading = runOnce(line, shape, requests);
+      seconds += requests / reading.perSecond();
+      total += requests;
+      latencies = requests > longest ? reading : latencies;
+      longest = Math.max(longest, requests);
+    }
+    probe.closed();
+    return new Reading(total / seconds, latencies.p50Ms(), latencies.p99Ms(), 0, "");
+  }
+
+  /**
+   * Returns at least enough requests for a run that redis-benchmark's millisecond clock can time.
+   */
+  private long requests(Shape shape, double seconds) {
+    long minimum = Math.max(2_000, 10L * clients * shape.pipeline());
+    return Math.max(
+        minimum, (long) (seconds * estimates.getOrDefault(shape, FIRST_GUESS_PER_SECOND)));
+  }
+
+  /** The timeout is needed because redis-benchmark retries forever if the server has exited. */
+  private Reading runOnce(List<String> line, Shape shape, long requests)
+      throws IOException, InterruptedException {
+    double expectedSeconds = requests / estimates.getOrDefault(shape, FIRST_GUESS_PER_SECOND);
+    long timeoutSeconds = 30 + (long) (10 * expectedSeconds);
+    List<String> command = new ArrayList<>(List.of(binary, "-n", Long.toString(requests)));
+    command.addAll(line);
     Path out = Files.createTempFile("trimaran-bench-load-", ".csv");
     try {
       Process process =
-          new ProcessBuilder(commandLine(port, shape, plan, requests))
+          new ProcessBuilder(command)
               .redirectErrorStream(true)
               .redirectOutput(out.toFile())
               .start();
       try {
-        if (!process.waitFor(limitSeconds, TimeUnit.SECONDS)) {
+        if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
           throw new IOException(
-              "redis-benchmark was still busy after " + limitSeconds + " s and was stopped");
+              "redis-benchmark was still busy after " + timeoutSeconds + " s and was stopped");
         }
       } finally {
         process.destroyForcibly().waitFor();
@@ -101,38 +126,30 @@ public final class RedisBenchmark {
       if (process.exitValue() != 0 || text.contains("Error from server")) {
         throw new IOException("redis-benchmark failed: " + text.strip());
       }
-      return Result.parse(text);
+      Reading reading = parse(text);
+      estimates.put(shape, reading.perSecond());
+      return reading;
     } finally {
       Files.delete(out);
     }
   }
 
-  private List<String> commandLine(
-      int port, ThroughputCell.Shape shape, ThroughputPlan plan, long requests) {
-    List<String> line = new ArrayList<>(List.of(binary, "-h", "127.0.0.1"));
-    line.addAll(List.of("-p", Integer.toString(port)));
-    line.addAll(List.of("-c", Integer.toString(plan.connections())));
-    line.addAll(List.of("-P", Integer.toString(shape.pipeline())));
-    line.addAll(List.of("-r", Integer.toString(plan.keys())));
-    line.addAll(List.of("-n", Long.toString(requests), "--csv"));
+  /** Returns the arguments except for the request count, and loads the script if one is needed. */
+  private List<String> commandLine(Shape shape) throws IOException {
+    List<String> line = new ArrayList<>(List.of("-h", "127.0.0.1", "-p", "" + port, "--csv"));
+    line.addAll(List.of("-c", "" + clients, "-P", "" + shape.pipeline(), "-r", "" + keys));
     if (shape.valueBytes() > 0) {
-      line.addAll(List.of("-d", Integer.toString(shape.valueBytes())));
+      line.addAll(List.of("-d", "" + shape.valueBytes()));
     }
     if (shape.row() == ThroughputRow.SCRIPT) {
-      line.addAll(
-          List.of("evalsha", sha1(ThroughputRow.LIMITER), "1", "limit:__rand_int__", "100", "10"));
+      try (var client =
+          new RespClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+        String digest = client.call("SCRIPT", "LOAD", ThroughputRow.LIMITER);
+        line.addAll(List.of("evalsha", digest, "1", "limit:__rand_int__", "100", "10"));
+      }
     } else {
       line.addAll(List.of("-t", shape.row().name().toLowerCase(Locale.ROOT)));
     }
     return line;
-  }
-
-  private static String sha1(String script) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK does not support SHA-1", e);
-    }
   }
 }

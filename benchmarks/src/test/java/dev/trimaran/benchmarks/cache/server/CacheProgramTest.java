@@ -3,28 +3,27 @@ package dev.trimaran.benchmarks.cache.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CacheProgramTest {
 
   private static final CacheProgram PROGRAM =
       new CacheProgram(
-          "one",
           "one 1.0",
           Protocol.RESP,
-          List.of("one", "--listen", "h:PORT", "--dir", "DIR", ""));
+          Program.of("one", List.of("one", "--listen", "h:PORT", "--dir", "DIR", "")));
 
   @Test
   void portAndDirectoryAreFilledIn() {
-    assertThat(PROGRAM.commandLine(17, Path.of("/a")))
+    assertThat(PROGRAM.at(17, Path.of("/a")).command())
         .containsExactly("one", "--listen", "h:17", "--dir", "/a", "");
   }
 
@@ -35,8 +34,8 @@ class CacheProgramTest {
 
   @Test
   void theAnswererAnswersEachRequest() throws Exception {
-    try (RunningCache server = RunningCache.start(CacheProgram.answerer());
-        var client = new RespClient(server.address())) {
+    try (var group = ServerGroup.temporary("test");
+        var client = new RespClient(RunningCache.start(CacheProgram.answerer(), group).address())) {
       client.send("SET", "key", "value");
       client.send("LPUSH", "list", "value");
       assertThat(client.reply()).containsExactly("PONG");
@@ -45,34 +44,25 @@ class CacheProgramTest {
   }
 
   @Test
-  void aMissingRivalIsNamedWithItsRemedy() {
+  void aMissingCompetitorIsNamedWithItsRemedy() {
     assertThatThrownBy(() -> CacheProgram.memcached("/no/such/memcached"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("apt-get install memcached")
-        .hasMessageContaining("--memcached PATH")
-        .hasMessageContaining("--rivals");
+        .hasMessageContaining("--memcached PATH");
   }
 
   @Test
-  void aServerThatEndsAtOnceIsAnErrorWithItsOutput() {
+  void aServerThatExitsAtOnceIsAnErrorWithItsOutput(@TempDir Path directory) throws IOException {
     var program =
         new CacheProgram(
-            "broken", "0", Protocol.RESP, List.of("sh", "-c", "echo no such flag; exit 3"));
-
-    assertThatThrownBy(() -> RunningCache.start(program).close())
-        .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("exited unexpectedly before broken has started")
-        .hasMessageContaining("no such flag")
-        .satisfies(failure -> deleteKept(String.valueOf(failure.getMessage())));
-  }
-
-  /** Deletes the files that are kept after a server has failed. */
-  private static void deleteKept(String message) throws IOException {
-    Matcher log = Pattern.compile("the logs are in (\\S+)").matcher(message);
-    assertThat(log.find()).isTrue();
-    Path file = Path.of(log.group(1), "server.log");
-    Files.delete(file);
-    Files.delete(file.resolveSibling("data"));
-    Files.delete(file.getParent());
+            "0",
+            Protocol.RESP,
+            Program.of("broken", List.of("sh", "-c", "echo no such flag; exit 3")));
+    try (var group = ServerGroup.in(directory, "test")) {
+      assertThatThrownBy(() -> RunningCache.start(program, group))
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("exited unexpectedly before the server has started")
+          .hasMessageContaining("no such flag");
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.trimaran.benchmarks.cache.throughput;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.benchmarks.harness.Reading;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -19,20 +20,19 @@ class RedisBenchmarkTest {
             + "\"MSET (10 keys)\",\"43763.68\",\"17.753\",\"3.248\",\"17.295\",\"31.839\","
             + "\"33.055\",\"38.879\"\n";
 
-    assertThat(RedisBenchmark.Result.parse(csv))
-        .isEqualTo(new RedisBenchmark.Result(43763.68, 17.295, 33.055));
+    assertThat(RedisBenchmark.parse(csv)).isEqualTo(new Reading(43763.68, 17.295, 33.055, 0, ""));
   }
 
   @Test
   void saysWhatItPrintedInPlaceOfAResult() {
-    assertThatThrownBy(() -> RedisBenchmark.Result.parse(HEAD + "Connection refused"))
+    assertThatThrownBy(() -> RedisBenchmark.parse(HEAD + "Connection refused"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("Connection refused");
   }
 
   @Test
   void aMissingProgramIsNamedWithItsRemedy() {
-    assertThatThrownBy(() -> new RedisBenchmark("/no/such/redis-benchmark"))
+    assertThatThrownBy(() -> RedisBenchmark.version("/no/such/redis-benchmark"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("apt-get install redis-tools")
         .hasMessageContaining("--redis-benchmark");

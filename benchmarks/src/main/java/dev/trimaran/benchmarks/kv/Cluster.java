@@ -1,0 +1,126 @@
+package dev.trimaran.benchmarks.kv;
+
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.benchmarks.machine.Memory;
+import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.Role;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A running key-value cluster on free loopback ports. Nodes are numbered from 0. */
+final class Cluster {
+
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+
+  /** The wait for a restart is measured, so it polls often. */
+  private static final Duration RESTART_POLL_INTERVAL = Duration.ofMillis(20);
+
+  private final ServerGroup group;
+  private final ClusterLayout layout;
+  private final @Nullable ClusterTls tls;
+  private final List<Program> commands = new ArrayList<>();
+  private int leader;
+
+  private Cluster(Program program, ServerGroup group, int nodes, @Nullable ClusterTls tls) {
+    this.group = group;
+    this.layout = new ClusterLayout(group, nodes, Set.of(Role.KV));
+    this.tls = tls;
+    for (int number : layout.founders()) {
+      commands.add(
+          layout
+              .etcdMember(number, program, tls == null ? "http" : "https")
+              .with(tls == null ? List.of() : tls.flags()));
+    }
+  }
+
+  /** Starts the nodes and waits until each one responds and knows the leader. */
+  static Cluster start(Program program, ServerGroup group, int nodes, boolean usesTls)
+      throws IOException, InterruptedException {
+    var cluster =
+        new Cluster(program, group, nodes, usesTls ? ClusterTls.create(group.directory()) : null);
+    for (int i = 0; i < nodes; i++) {
+      cluster.launch(i);
+    }
+    for (int i = 0; i < nodes; i++) {
+      try (var status = new StatusClient(cluster.endpoint(i), cluster.clientTls())) {
+        group.await("the cluster has started", START_TIMEOUT, () -> status.leader() != 0);
+      }
+    }
+    return cluster;
+  }
+
+  private void launch(int node) {
+    layout.server(node + 1).start(commands.get(node));
+  }
+
+  /** Returns the client address of a node as {@code 127.0.0.1:port}. */
+  String endpoint(int node) {
+    return layout.address(node + 1, Port.CLIENT);
+  }
+
+  /** Returns the TLS configuration for clients, or null if the cluster uses clear text. */
+  @Nullable Tls clientTls() {
+    return tls == null ? null : tls.client();
+  }
+
+  List<String> endpoints() {
+    return IntStream.range(0, commands.size()).mapToObj(this::endpoint).toList();
+  }
+
+  /** Waits until a node is the leader, and returns its number. */
+  int leader() throws InterruptedException {
+    group.await(
+        "the cluster has a leader",
+        START_TIMEOUT,
+        () -> {
+          try (var status = new StatusClient(endpoint(leader), clientTls())) {
+            boolean isLeader = status.isLeader();
+            leader = isLeader ? leader : (leader + 1) % commands.size();
+            return isLeader;
+          }
+        });
+    return leader;
+  }
+
+  long residentBytes(int node) throws IOException {
+    return Memory.resident(layout.server(node + 1).pid());
+  }
+
+  /** Returns the size of a node's data directory in bytes. */
+  long diskBytes(int node) {
+    return size(layout.dataDirectory(node + 1).toFile());
+  }
+
+  /** Unlike {@link Files#walk}, this method tolerates files that the running node deletes. */
+  private static long size(File file) {
+    File[] children = file.listFiles();
+    return children == null ? file.length() : Stream.of(children).mapToLong(Cluster::size).sum();
+  }
+
+  /**
+   * Stops a node with SIGTERM, restarts it, and waits until it serves a linearizable read.
+   *
+   * @return the nanoseconds from the start of the process to the response
+   */
+  long restart(int node) throws InterruptedException {
+    layout.server(node + 1).shutDown();
+    long from = System.nanoTime();
+    launch(node);
+    try (var status = new StatusClient(endpoint(node), clientTls())) {
+      group.await(
+          "the node has restarted", START_TIMEOUT, RESTART_POLL_INTERVAL, status::servesReads);
+    }
+    return System.nanoTime() - from;
+  }
+}

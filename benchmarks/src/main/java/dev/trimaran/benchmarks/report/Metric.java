@@ -1,0 +1,59 @@
+package dev.trimaran.benchmarks.report;
+
+/** A measured quantity. {@link #toString} returns the name of its JSON field. */
+public enum Metric {
+  PER_SECOND("perSecond", "throughput", "/s"),
+  P50("p50Ms", "p50", "ms"),
+  P99("p99Ms", "p99", "ms"),
+  MAX("maxMs", "maximum", "ms"),
+  /** The CPU time of all servers, per request or event. */
+  SERVER_CPU("serverMicros", "server CPU", "us"),
+  /** The CPU time of the load generator, per request or event. */
+  CLIENT_CPU("clientMicros", "client CPU", "us"),
+  SERVER_PERCENT("serverPercent", "server CPU", "%"),
+  /** The CPU use of all unrelated processes, in percent of one core. */
+  FOREIGN("foreignPercent", "foreign CPU", "%"),
+  ERRORS("errors", "errors", ""),
+  ARRIVED("arrived", "notifications", ""),
+  LOAD_PER_SECOND("loadPerSecond", "loading", "/s"),
+  START_SECONDS("startSeconds", "time until ready", "s"),
+  NODE_CPU_SECONDS("nodeCpuSeconds", "CPU per node", "s"),
+  RESTART_SECONDS("restartSeconds", "restart", "s"),
+  RESIDENT("resident", "memory", "MiB"),
+  RESIDENT_EMPTY("residentEmpty", "memory when empty", "MiB"),
+  RESIDENT_LOADED("residentLoaded", "memory after loading", "MiB"),
+  RESIDENT_AT_REST("residentAtRest", "memory at rest", "MiB"),
+  RESIDENT_RESTARTED("residentRestarted", "memory after restart", "MiB"),
+  BYTES_PER_ENTRY("bytesPerEntry", "memory per entry", "B"),
+  DISK("diskBytes", "disk", "MiB");
+
+  private final String field;
+  private final String label;
+  private final String unit;
+
+  Metric(String field, String label, String unit) {
+    this.field = field;
+    this.label = label;
+    this.unit = unit;
+  }
+
+  String label() {
+    return label;
+  }
+
+  /** Returns how many times better the first value is than the second. */
+  double advantage(double first, double second) {
+    return unit.equals("/s") ? first / second : second / first;
+  }
+
+  /** Formats a value with its unit. Sizes are measured in bytes and printed in MiB. */
+  String format(double value) {
+    String number = Spread.format(unit.equals("MiB") ? value / (1 << 20) : value);
+    return (number + (unit.equals("/s") ? "" : " ") + unit).strip();
+  }
+
+  @Override
+  public String toString() {
+    return field;
+  }
+}

@@ -1,0 +1,101 @@
+package dev.trimaran.benchmarks.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The result of one suite. The runner appends to the last three lists while the suite runs.
+ *
+ * @param method a description of the workloads and their settings
+ * @param firstSeconds the length of the start-up period, or 0 if the suite has no phases
+ * @param programs the version and settings of each program. The first program is the subject of the
+ *     comparison
+ * @param notes remarks for the reader, such as a competitor that is not installed
+ * @param failures the errors that occurred
+ */
+public record SuiteResult(
+    String name,
+    String method,
+    double firstSeconds,
+    Map<String, String> programs,
+    List<Row> rows,
+    List<Sample> samples,
+    List<String> notes,
+    List<String> failures) {
+
+  /** The name of the program that is an earlier release of Trimaran. */
+  public static final String RELEASED = "released";
+
+  /**
+   * Compares the subject with each competitor, then the earlier release with each competitor, and
+   * then the subject with the earlier release.
+   */
+  public List<Comparison> comparisons() {
+    String subject = subject();
+    List<String> others = programs.keySet().stream().skip(1).toList();
+    List<String> competitors = others.stream().filter(other -> !other.equals(RELEASED)).toList();
+    List<Comparison> all = new ArrayList<>();
+    competitors.forEach(competitor -> compare(subject, competitor, all));
+    if (others.contains(RELEASED)) {
+      competitors.forEach(competitor -> compare(RELEASED, competitor, all));
+      compare(subject, RELEASED, all);
+    }
+    return all;
+  }
+
+  String subject() {
+    return programs.keySet().iterator().next();
+  }
+
+  private void compare(String program, String baseline, List<Comparison> all) {
+    for (Row row : rows) {
+      for (Metric metric : row.compared()) {
+        compare(row.name(), metric, program, baseline).ifPresent(all::add);
+      }
+    }
+  }
+
+  private Optional<Comparison> compare(String row, Metric metric, String program, String baseline) {
+    var ratios = new TreeMap<Phase, Spread>();
+    for (Phase phase : Phase.values()) {
+      Map<Integer, Double> theirs = byRound(row, phase, baseline, metric);
+      double[] pairs =
+          byRound(row, phase, program, metric).entrySet().stream()
+              .mapToDouble(ours ->
+                  metric.advantage(ours.getValue(), theirs.getOrDefault(ours.getKey(), Double.NaN)))
+              .filter(ratio -> Double.isFinite(ratio) && ratio >= 0)
+              .toArray();
+      if (pairs.length > 0) {
+        ratios.put(phase, Spread.of(pairs));
+      }
+    }
+    if (ratios.isEmpty()) {
+      return Optional.empty();
+    }
+    double ours = spread(row, ratios.lastKey(), program, metric).median();
+    double theirs = spread(row, ratios.lastKey(), baseline, metric).median();
+    return Optional.of(new Comparison(row, metric, program, baseline, ours, theirs, ratios));
+  }
+
+  Spread spread(String row, Phase phase, String program, Metric metric) {
+    return Spread.of(
+        byRound(row, phase, program, metric).values().stream().mapToDouble(v -> v).toArray());
+  }
+
+  private Map<Integer, Double> byRound(String row, Phase phase, String program, Metric metric) {
+    Map<Integer, Double> values = new TreeMap<>();
+    for (Sample sample : samples) {
+      Double value = sample.values().get(metric);
+      if (value != null
+          && sample.phase() == phase
+          && sample.row().equals(row)
+          && sample.program().equals(program)) {
+        values.put(sample.round(), value);
+      }
+    }
+    return values;
+  }
+}
