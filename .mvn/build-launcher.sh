@@ -85,7 +85,8 @@ build() {
     fail "the build failed; the full output is in $out/build.log"
   fi
   collect
-  train
+  . "$root/.mvn/train.sh"
+  train || true # Everything also runs without the AOT caches.
   printf '%s\n' "$generation" >"$out/current.$$"
   mv -f "$out/current.$$" "$out/current"
   tidy
@@ -111,84 +112,6 @@ collect() {
   done >"$new/jars"
   # Client subcommands do not log, and they start faster without the logging libraries.
   grep -v -e /logback- -e /slf4j- "$new/jars" >"$new/cli.jars"
-}
-
-# Creates a single jar for the client subcommands. If that fails, they run from the jar list.
-join() {
-  picocli=$out/$(grep /picocli- "$new/cli.jars") || true
-  others=$(sed -e '/picocli-/d' -e "s#^$generation/##" -e 's#^lib/#../lib/#' "$new/cli.jars")
-  choose kv
-  "$jdk/bin/java" -cp "$classpath" dev.trimaran.cli.CommandJar "$picocli" "$others" "$new/draft.jar" \
-    >>"$log" 2>&1 </dev/null || rm -f "$new/draft.jar"
-  [ ! -s "$new/draft.jar" ] || mv "$new/draft.jar" "$new/cli.jar"
-}
-
-# Runs one node and a few subcommands, and saves the classes that they load as class data archives. The archives
-# reduce the startup work of a node to half, and that of a subcommand to a fifth. They are optional: if
-# this step fails, everything runs without them.
-train() {
-  log=$new/training.log
-  : >"$log"
-  join
-  port=$((20000 + $$ % 1600 * 6))
-  choose server
-  # shellcheck disable=SC2086 # flags are words
-  "$jdk/bin/java" $flags "-XX:ArchiveClassesAtExit=$new/server.draft" -cp "$classpath" "$main" \
-    server --name n1 --data-dir "$new/training" --roles kv,events,cache \
-    --listen-client "127.0.0.1:$port" --listen-peer "127.0.0.1:$((port + 1))" \
-    --events-listen "127.0.0.1:$((port + 2))" --cache-listen "127.0.0.1:$((port + 3))" \
-    --cache-vnodes 1 --cache-cluster-listen "127.0.0.1:$((port + 4))" \
-    --cache-bus-listen "127.0.0.1:$((port + 5))" \
-    >>"$log" 2>&1 </dev/null &
-  trained=$!
-  # Another server may own the port, so write only after this node has reported that it is ready.
-  tries=0
-  until [ "$(grep -c '^ready: n1' "$log")" = 3 ]; do
-    tries=$((tries + 1))
-    [ $tries -lt 300 ] && kill -0 "$trained" 2>/dev/null || break
-    sleep 0.2
-  done
-  if [ $tries -lt 300 ] && kill -0 "$trained" 2>/dev/null; then
-    learn kv <<'EOF'
-kv put hello world
-kv get hello
-kv get --prefix h -o json
-kv txn --if mod(hello)>0
-kv del hello --prev-kv
-kv get hello
-kv lease grant 60
-kv lease revoke 1
-cache set hello world
-cache get hello
-ring show
-member list
-status
-help
-version
-EOF
-    learn stream <<'EOF'
-stream append hello Greeted {}
-stream read hello
-stream list -o json
-EOF
-    kill "$trained" 2>/dev/null || true
-  fi
-  wait "$trained" || true
-  trained=
-  for kind in server.jsa cli.aot grpc.aot; do
-    [ ! -s "$new/${kind%.*}.draft" ] || mv "$new/${kind%.*}.draft" "$new/$kind"
-  done
-  rm -rf "$new/training" "$new"/*.draft
-}
-
-# learn SUBCOMMAND: runs the commands on standard input and saves the class data archive that SUBCOMMAND uses.
-learn() {
-  choose "$1"
-  # shellcheck disable=SC2086 # flags are words
-  TRIMARAN_ENDPOINTS=127.0.0.1:$port TRIMARAN_EVENTS_ENDPOINTS=127.0.0.1:$((port + 2)) \
-    TRIMARAN_CACHE_ENDPOINT=127.0.0.1:$((port + 3)) \
-    "$jdk/bin/java" $flags "-XX:AOTCacheOutput=$loads.draft" -cp "$classpath" \
-    dev.trimaran.cli.Training >>"$log" 2>&1 || true
 }
 
 # Keeps the last three generations, and the jars that they name.

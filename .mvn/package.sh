@@ -6,11 +6,12 @@ modules=$modules,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.net,jdk.unsu
 
 package_usage() {
   cat <<'END'
-Usage: trimaran package [--runtime | --image] [DIRECTORY]
+Usage: trimaran package [--runtime | --image] [--no-aot] [DIRECTORY]
 Creates a distribution archive, which needs only Java 25, and its SHA-256 checksum.
       [DIRECTORY]   Output directory (default: target).
       --runtime     Include a Java runtime for this machine's operating system and architecture.
       --image       Create an OCI image for Docker, Podman or containerd instead. Requires Linux.
+      --no-aot      Omit the AOT caches. The result is smaller and reproducible, but starts more slowly.
 
 Example:
   trimaran package --runtime dist
@@ -20,11 +21,13 @@ END
 package() {
   form=
   target=
+  aot=yes
   for word; do
     case $word in
       -h | --help) package_usage && return ;;
       --runtime) [ -n "$form" ] || form=runtime ;;
       --image) form=image ;;
+      --no-aot) aot= ;;
       -*) package_usage >&2 && exit 2 ;;
       *)
         [ -z "$target" ] || { package_usage >&2 && exit 2; }
@@ -45,6 +48,7 @@ package() {
   mkdir -p "$stage/$name/bin" "$stage/$name/lib"
   fill "$stage/$name"
   [ -z "$form" ] || add_runtime "$stage/$name"
+  [ -z "$aot" ] || add_caches "$stage/$name"
   if [ "$form" = image ]; then
     . "$root/.mvn/image.sh"
     file=$name-$platform.oci.tar
@@ -61,7 +65,7 @@ package() {
 
 fill() {
   cp "$root/trimaran" "$1/bin/"
-  cp "$root/.mvn/find-jdk.sh" "$1/lib/"
+  cp "$root/.mvn/find-jdk.sh" "$root/.mvn/train.sh" "$1/lib/"
   cp "$root/LICENSE" "$1/"
   cp -r "$root/cli/src/licenses" "$1/licenses"
   cp -r "$root/server/src/operating" "$1/share"
@@ -96,8 +100,22 @@ add_runtime() {
   chmod -R u+w "$1/runtime"
 }
 
+# An AOT cache is valid only for jars with the timestamps that they had during the training.
+add_caches() {
+  set_timestamps "$1"
+  trainer=$jdk
+  [ -z "$form" ] || trainer=$1/runtime
+  TRIMARAN_JAVA_HOME=$trainer "$1/bin/trimaran" train >/dev/null ||
+    { tail -n 20 "$1/lib/training.log" >&2; fail "use --no-aot to package without the AOT caches"; }
+  rm "$1/lib/training.log"
+}
+
+set_timestamps() {
+  find "$@" -exec env TZ=UTC touch -h -t 202611010000 {} +
+}
+
 # pack DIRECTORY OWNER -cf|-rf ARCHIVE NAME...
-# The archive is reproducible: names are sorted, and all files have the same timestamp and owner.
+# Equal files give an equal archive: names are sorted, and all files have the same timestamp and owner.
 pack() (
   case $(tar --version) in
     *GNU*) owner="--owner=$2 --group=0" ;;
@@ -107,7 +125,7 @@ pack() (
   archive=$4
   cd "$1"
   shift 4
-  find "$@" -exec env TZ=UTC touch -h -t 202611010000 {} +
+  set_timestamps "$@"
   find "$@" | LC_ALL=C sort >"$stage/files"
   # shellcheck disable=SC2086 # flags are words
   tar --format=ustar --numeric-owner $owner --no-recursion "$how" "$archive" -T "$stage/files"

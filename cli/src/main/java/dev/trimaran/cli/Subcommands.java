@@ -19,7 +19,7 @@ final class Subcommands {
 
   /** The subcommands that the {@code trimaran} launcher script runs as separate programs. */
   static final List<String> LAUNCHER_COMMANDS =
-      List.of("server", "etcd", "trace", "learn", "bench", "chaos", "package");
+      List.of("server", "etcd", "trace", "learn", "bench", "chaos", "package", "train");
 
   /** Each line lists a subcommand, followed by its synonyms in other tools and in the manual. */
   private static final String SYNONYMS =

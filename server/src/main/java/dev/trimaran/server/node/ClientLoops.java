@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event loops that serve client connections.
  *
- * @param acceptor the event loop that accepts connections. Netty's epoll transport accepts one
- *     connection per iteration, so on a busy loop a burst of new clients would wait for seconds.
+ * @param acceptor the event loop that accepts connections. On a busy loop, a burst of new clients
+ *     would wait too long to be accepted.
  * @param loopThreads the threads of the event loops
  * @param type the type of the listening sockets
  */

@@ -1,0 +1,135 @@
+# shellcheck shell=sh disable=SC2154,SC2086 # The launcher sets the variables, and $flags is a list of words.
+# Sourced by the launcher: creates the JVM's ahead-of-time (AOT) caches in $out/$generation. A cache holds the
+# loaded and linked classes and the JIT profiles of a training run. The JVM ignores a cache that was created
+# by another JDK or from other jars.
+
+train_command() {
+  if [ $# != 0 ]; then
+    cat <<'END'
+Usage: trimaran train
+Recreates the AOT caches that shorten startup. Run it after changing the JDK. It runs a temporary
+cluster on loopback for about a minute, and needs write access to the installation.
+
+Example:
+  trimaran train
+END
+    case $1 in
+      -h | --help) return ;;
+      *) exit 2 ;;
+    esac
+  fi
+  [ -w "$out/$generation" ] || fail "can't write to $out/$generation; run this as the installation's owner"
+  trained=
+  trap 'kill -9 $trained 2>/dev/null; rm -rf "$new/training" "$new"/*.draft*; exit 130' INT TERM HUP
+  train || fail "the training failed; see $log"
+  echo "created the AOT caches in $out/$generation"
+}
+
+# Runs three nodes in one JVM, with a short load and some subcommands. Fails unless every cache was created.
+train() {
+  new=$out/$generation
+  log=$new/training.log
+  : >"$log"
+  rm -rf "$new/training" "$new"/*.draft*
+  [ -f "$new/cli.jar" ] || join
+  port=$((10000 + $$ % 300 * 30))
+  choose server
+  record dev.trimaran.server.Training "$new/training" $port </dev/null &
+  trained=$!
+  # Another server may own the ports, so write only after all nine roles have reported that they are ready.
+  tries=0
+  until [ "$(grep -c '^ready: ' "$log")" = 9 ]; do
+    tries=$((tries + 1))
+    if [ $tries -gt 300 ] || ! kill -0 $trained 2>/dev/null; then
+      break
+    fi
+    sleep 0.2
+  done
+  if [ "$(grep -c '^ready: ' "$log")" = 9 ]; then
+    exercise
+  else
+    kill -9 $trained 2>/dev/null || true
+  fi
+  wait $trained || true
+  trained=
+  missing=0
+  for kind in server cli grpc; do
+    if [ -s "$new/$kind.draft" ] && chmod 644 "$new/$kind.draft"; then
+      mv -f "$new/$kind.draft" "$new/$kind.aot"
+    else
+      missing=1
+    fi
+  done
+  rm -rf "$new/training" "$new"/*.draft*
+  return $missing
+}
+
+# record CLASS ARGUMENT...: replaces this shell with a JVM that writes the chosen AOT cache when it exits.
+# Cached adapters are machine code for this processor, so they would crash an archive on an older one.
+record() {
+  exec "$jdk/bin/java" $flags -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
+    "-XX:AOTCacheOutput=$loads.draft" "-Dtrimaran.launcher=$new/training/no-server" \
+    -cp "$classpath" "$@" >>"$log" 2>&1
+}
+
+exercise() {
+  # The port layout is described in dev.trimaran.server.Training.
+  stores=127.0.0.1:$port,127.0.0.1:$((port + 10)),127.0.0.1:$((port + 20))
+  events=127.0.0.1:$((port + 2)),127.0.0.1:$((port + 12)),127.0.0.1:$((port + 22))
+  choose bench
+  "$jdk/bin/java" $flags -XX:TieredStopAtLevel=1 -cp "$classpath" dev.trimaran.benchmarks.events.TrainingLoad \
+    "$stores" "$events" >>"$log" 2>&1 </dev/null || true
+  # This launcher makes `up` run its own code without starting a node.
+  printf '#!/bin/sh\nexec sleep 1\n' >"$new/training/no-server"
+  chmod +x "$new/training/no-server"
+  learn stream <<'END' &
+stream append hello Greeted {}
+stream read hello
+stream list -o json
+END
+  learning=$!
+  learn kv <<END
+kv put hello world
+kv get hello
+kv get --prefix h -o json
+kv txn --if mod(hello)>0
+kv del hello --prev-kv
+kv get hello
+kv lease grant 60
+kv lease revoke 1
+cache set hello world
+cache get hello
+ring show
+member list
+status
+help
+version
+up --dir local --port-base $((port + 7)) --cache-port $((port + 9000)) --no-events
+END
+  kill $trained 2>/dev/null || true
+  wait $learning
+}
+
+# learn SUBCOMMAND: runs the commands on standard input and creates the AOT cache that SUBCOMMAND uses.
+learn() {
+  (
+    choose "$1"
+    cd "$new/training" || exit
+    export TRIMARAN_ENDPOINTS="$stores" TRIMARAN_EVENTS_ENDPOINTS="$events"
+    export TRIMARAN_CACHE_ENDPOINT="127.0.0.1:$((port + 3))"
+    record dev.trimaran.cli.Training
+  ) || true
+}
+
+# Creates a single jar for the client subcommands. If that fails, they run from the jar list.
+join() {
+  picocli=$out/$(grep /picocli- "$new/cli.jars") || true
+  others=$(sed -e '/picocli-/d' -e "s#^$generation/##" -e 's#^lib/#../lib/#' "$new/cli.jars")
+  choose kv
+  "$jdk/bin/java" -cp "$classpath" dev.trimaran.cli.CommandJar "$picocli" "$others" "$new/draft.jar" \
+    >>"$log" 2>&1 </dev/null || rm -f "$new/draft.jar"
+  if [ -s "$new/draft.jar" ]; then
+    touch -r "$new/cli.jars" "$new/draft.jar" # In an archive, all files have the same timestamp.
+    mv "$new/draft.jar" "$new/cli.jar"
+  fi
+}
