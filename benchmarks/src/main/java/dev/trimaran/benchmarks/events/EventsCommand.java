@@ -88,14 +88,16 @@ public final class EventsCommand extends SuiteCommand {
       names = "--log",
       paramLabel = "N",
       description =
-          "Number of events written to the log before reads are measured (default: 200000, or 20000 with --quick).")
+          "Number of events written to the log before reads are measured (default: 200000, or"
+              + " 20000 with --quick).")
   private @Nullable Integer logEvents;
 
   @Option(
       names = "--postgres",
       paramLabel = "DIR",
       description =
-          "Directory of the PostgreSQL executables (default: the newest version on the PATH or in /usr/lib/postgresql).")
+          "Directory of the PostgreSQL executables (default: the newest version on the PATH or"
+              + " in /usr/lib/postgresql).")
   private String postgres = "";
 
   @Option(

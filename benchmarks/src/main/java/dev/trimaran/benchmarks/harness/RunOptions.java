@@ -45,7 +45,8 @@ public final class RunOptions {
       names = "--rounds",
       paramLabel = "N",
       description =
-          "Number of times each program is started and measured (default: 3; 1 for restart, for projections and with --quick).")
+          "Number of times each program is started and measured (default: 3; 1 for restart, for"
+              + " projections and with --quick).")
   @Nullable Integer rounds;
 
   @Option(names = "--quick", description = "Run fewer and shorter measurements.")
@@ -55,7 +56,8 @@ public final class RunOptions {
       names = "--save",
       paramLabel = "FILE",
       description =
-          "Save the results as JSON whenever a program finishes a round. 'trimaran bench report' reads the file.")
+          "Save the results as JSON whenever a program finishes a round. 'trimaran bench"
+              + " report' reads the file.")
   private @Nullable Path file;
 
   @Option(

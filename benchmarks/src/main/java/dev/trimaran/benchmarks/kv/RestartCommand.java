@@ -69,7 +69,8 @@ public final class RestartCommand extends KvSuiteCommand {
     return String.format(
         Locale.ROOT,
         "%s, loaded by %,d clients with single puts of %d bytes. Memory is the resident memory of"
-            + " one node, directly after the load. A restart lasts until the node serves a linearizable read.",
+            + " one node, directly after the load. A restart lasts until the node serves a"
+            + " linearizable read.",
         Row.count(nodes, "node"),
         CLIENTS,
         valueBytes);

@@ -100,7 +100,8 @@ abstract class LibraryCommand extends SuiteCommand {
             Executables.jarVersion(
                 jars,
                 library.jar() + "-",
-                "build it with ./build -q -f benchmarks/competitors/pom.xml package, or specify --libraries DIR");
+                "build it with ./build -q -f benchmarks/competitors/pom.xml package, or specify"
+                    + " --libraries DIR");
         String adapter = "dev.trimaran.benchmarks.competitors." + library.adapter();
         return new Contender(
             version, true, turn -> measure(jars.resolve("*").toString(), adapter, turn));

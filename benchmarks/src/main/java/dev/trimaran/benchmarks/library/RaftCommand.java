@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
     name = "raft",
     mixinStandardHelpOptions = true,
     description =
-        "Compares the Raft library with SOFAJRaft and Apache Ratis. Programs: trimaran, released, sofajraft, ratis.",
+        "Compares the Raft library with SOFAJRaft and Apache Ratis. Programs: trimaran,"
+            + " released, sofajraft, ratis.",
     footer = {"", "Example:", "  trimaran bench raft --against sofajraft --in-flight 64"})
 public final class RaftCommand extends LibraryCommand {
 

@@ -53,7 +53,8 @@ public final class ExpiryCommand extends CacheSuiteCommand {
       paramLabel = "N",
       split = ",",
       description =
-          "Comma-separated list of background key counts (default: 0,10000,100000,1000000; with --quick: 0,100000).")
+          "Comma-separated list of background key counts (default: 0,10000,100000,1000000; with"
+              + " --quick: 0,100000).")
   private List<Long> others = List.of();
 
   @Option(

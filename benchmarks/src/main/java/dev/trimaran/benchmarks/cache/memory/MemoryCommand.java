@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
     name = "memory",
     mixinStandardHelpOptions = true,
     description =
-        "Measures the process memory used per cache entry. Programs: trimaran, released, valkey, redis, memcached.",
+        "Measures the process memory used per cache entry. Programs: trimaran, released,"
+            + " valkey, redis, memcached.",
     footer = {"", "Example:", "  trimaran bench cache memory --entries 1000000"})
 public final class MemoryCommand extends CacheSuiteCommand {
 

@@ -45,7 +45,8 @@ public abstract class CacheSuiteCommand extends SuiteCommand {
       names = "--redis-benchmark",
       paramLabel = "PATH",
       description =
-          "Path or name of the load generator for the throughput benchmark (default: redis-benchmark, or else valkey-benchmark).")
+          "Path or name of the load generator for the throughput benchmark (default:"
+              + " redis-benchmark, or else valkey-benchmark).")
   private String loadGenerator = "";
 
   /** Starts the program and measures the suite's rows. */

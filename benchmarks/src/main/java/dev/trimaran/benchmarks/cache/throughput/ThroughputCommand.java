@@ -81,7 +81,8 @@ public final class ThroughputCommand extends CacheSuiteCommand {
       paramLabel = "BYTES",
       split = ",",
       description =
-          "Comma-separated list of the value sizes to measure, in bytes (default: 64,1024; with --quick: 64).")
+          "Comma-separated list of the value sizes to measure, in bytes (default: 64,1024; with"
+              + " --quick: 64).")
   private List<Integer> sizes = List.of();
 
   @Option(
