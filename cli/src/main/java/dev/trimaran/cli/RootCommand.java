@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
       "  bench       Runs benchmarks of Trimaran and comparable systems.",
       "  chaos       Injects faults into a cluster and checks the clients' results.",
       "  package     Builds a self-contained archive from a source checkout.",
-      "  train       Recreates the AOT caches that shorten startup, after a change of JDK.",
+      "  train       Recreates the AOT caches, which shorten startup.",
       "",
       "Exit codes: 0 success, 1 failure, 2 usage error, 3 cannot connect, 4 not found or wrong"
           + " state, 5 outcome unknown, 6 permission denied, 130 interrupted.",

@@ -29,12 +29,12 @@ final class TrainingLoad {
     var keys = new KeySpace(KEYS);
     try (var generator = new LoadGenerator()) {
       run(generator, args[0], Puts.inOrder(keys, VALUE_BYTES), KEYS);
-      run(generator, args[0], Puts.random(keys, VALUE_BYTES), 8000);
-      run(generator, args[0], new Ranges(keys, VALUE_BYTES), 8000);
+      run(generator, args[0], Puts.random(keys, VALUE_BYTES), 4000);
+      run(generator, args[0], new Ranges(keys, VALUE_BYTES), 4000);
       run(generator, args[1], new Fill(VALUE_BYTES), STREAMS);
-      run(generator, args[1], new AppendCalls("training", CLIENTS, 1, VALUE_BYTES), 2000);
+      run(generator, args[1], new AppendCalls("training", CLIENTS, 1, VALUE_BYTES), 1000);
       var reads = new Reads(STREAMS, EventData.STREAM_EVENTS, VALUE_BYTES, CLIENTS);
-      run(generator, args[1], reads, 1000);
+      run(generator, args[1], reads, 500);
     }
   }
 

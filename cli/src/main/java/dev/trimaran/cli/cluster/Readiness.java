@@ -17,6 +17,10 @@ import dev.trimaran.cli.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URL;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -74,12 +78,14 @@ final class Readiness {
    */
   Leader await(Duration limit) throws InterruptedException, IOException {
     long deadline = System.nanoTime() + limit.toNanos();
-    if (store.usesTls()) {
-      // Polling over one connection leaves the processors to the starting nodes, whereas each
-      // attempt of a probe would cost two handshakes.
-      for (Member member : layout.raftMembers()) {
+    // A probe of a starting node would take processor time from it: each attempt costs two TLS
+    // handshakes, or loads gRPC because the JSON gateway does not answer yet.
+    for (Member member : layout.raftMembers()) {
+      if (store.usesTls()) {
         var http = new EventHttpClient(member.client(), store, TLS_ATTEMPT_TIMEOUT);
         await(member, http, "/version", deadline);
+      } else {
+        pollInClearText(member, member.client() + "/version", deadline);
       }
     }
     List<Probe> probes =
@@ -89,18 +95,14 @@ final class Readiness {
     }
     for (Member member : layout.members()) {
       if (member.eventsPort() != 0) {
-        await(
-            member,
-            new EventHttpClient(member.events(), events, attemptTimeout(events)),
-            READY_PATH,
-            deadline);
+        await(member, member.events(), events, READY_PATH, deadline);
       }
     }
     for (Member member : layout.members()) {
       if (layout.hasRing() && !cluster.isLeaving(member)) {
         // The probe is on the store's port, so it needs no credentials of the cache.
-        var http = new EventHttpClient(member.client(), store, attemptTimeout(store));
-        await(member, http, member.isAdded() ? "/readyz" : "/readyz/cache", deadline);
+        String path = member.isAdded() ? "/readyz" : "/readyz/cache";
+        await(member, member.client(), store, path, deadline);
       }
     }
     return awaitLeader(probes, deadline);
@@ -150,6 +152,47 @@ final class Readiness {
         }
         checkAndSleep(probe.member(), e.text(), deadline);
       }
+    }
+  }
+
+  private void await(
+      Member member, String endpoint, Credentials credentials, String path, long deadline)
+      throws InterruptedException, IOException {
+    if (credentials.usesTls() || !pollInClearText(member, endpoint + path, deadline)) {
+      var http = new EventHttpClient(endpoint, credentials, attemptTimeout(credentials));
+      await(member, http, path, deadline);
+    }
+  }
+
+  /**
+   * Polls a URL while the node is unavailable, and returns whether it finally answered with 200.
+   * This avoids {@link EventHttpClient}, which explains failures but takes a second to initialize.
+   */
+  private boolean pollInClearText(Member member, String location, long deadline)
+      throws InterruptedException, IOException {
+    while (!cluster.isRemoved(member) && System.nanoTime() < deadline) {
+      int status = httpStatus(location);
+      if (status != HttpURLConnection.HTTP_UNAVAILABLE) {
+        return status == HttpURLConnection.HTTP_OK;
+      }
+      requireRunning();
+      Thread.sleep(PAUSE_MILLIS);
+    }
+    return false;
+  }
+
+  /** Returns the status of a GET request, or 503 if there was no response. */
+  private static int httpStatus(String location) throws IOException {
+    URL url = URI.create("http://" + location).toURL();
+    var http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+    http.setConnectTimeout((int) ATTEMPT_TIMEOUT.toMillis());
+    http.setReadTimeout((int) ATTEMPT_TIMEOUT.toMillis());
+    try {
+      return http.getResponseCode();
+    } catch (IOException _) {
+      return HttpURLConnection.HTTP_UNAVAILABLE;
+    } finally {
+      http.disconnect();
     }
   }
 
@@ -207,14 +250,18 @@ final class Readiness {
     }
   }
 
-  private void checkAndSleep(Member member, String reason, long deadline)
-      throws InterruptedException, IOException {
+  private void requireRunning() throws IOException {
     for (Map.Entry<Member, Process> entry : started.entrySet()) {
       Member node = entry.getKey();
       if (!entry.getValue().isAlive() && !cluster.isLeaving(node) && !cluster.isRemoved(node)) {
         throw nodeExitedError(cluster, node, entry.getValue());
       }
     }
+  }
+
+  private void checkAndSleep(Member member, String reason, long deadline)
+      throws InterruptedException, IOException {
+    requireRunning();
     if (System.nanoTime() >= deadline) {
       throw new CliError(
           ExitCode.FAILED,

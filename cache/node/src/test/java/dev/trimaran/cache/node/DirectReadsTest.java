@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -218,7 +219,7 @@ final class DirectReadsTest {
   @Test
   void aWriteIsInvisibleUntilItIsDurableAndAClosedCacheHasNoHits(@TempDir Path directory)
       throws Exception {
-    AtomicReference<CompletableFuture<Runnable>> held = new AtomicReference<>();
+    AtomicReference<@Nullable CompletableFuture<Runnable>> held = new AtomicReference<>();
     try (FileDisk files = FileDisk.open(directory, "cache")) {
       Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
       Cache<String, String> durable =
@@ -244,7 +245,7 @@ final class DirectReadsTest {
 
   /** Wraps a disk or file. If {@code held} is set, the next sync is passed to it instead of run. */
   private static <T> T holdingSync(
-      Class<T> type, T target, AtomicReference<CompletableFuture<Runnable>> held) {
+      Class<T> type, T target, AtomicReference<@Nullable CompletableFuture<Runnable>> held) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),
