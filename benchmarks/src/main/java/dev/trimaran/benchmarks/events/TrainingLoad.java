@@ -31,7 +31,9 @@ final class TrainingLoad {
       run(generator, args[0], Puts.inOrder(keys, VALUE_BYTES), KEYS);
       run(generator, args[0], Puts.random(keys, VALUE_BYTES), 4000);
       run(generator, args[0], new Ranges(keys, VALUE_BYTES), 4000);
-      run(generator, args[1], new Fill(VALUE_BYTES), STREAMS);
+      // Ten such appends in flight would exceed a connection's flow-control window.
+      var oneClient = new LoadShape(List.of(args[1].split(",")[0]), 1, 1);
+      check(generator.runCalls(new Fill(VALUE_BYTES), oneClient, STREAMS, TIMEOUT));
       run(generator, args[1], new AppendCalls("training", CLIENTS, 1, VALUE_BYTES), 1000);
       var reads = new Reads(STREAMS, EventData.STREAM_EVENTS, VALUE_BYTES, CLIENTS);
       run(generator, args[1], reads, 500);
@@ -42,9 +44,12 @@ final class TrainingLoad {
       throws InterruptedException {
     List<String> addresses = List.of(endpoints.split(","));
     var shape = new LoadShape(addresses, addresses.size(), CLIENTS);
-    LoadResult result = generator.runCalls(workload, shape, calls, TIMEOUT);
+    check(generator.runCalls(workload, shape, calls, TIMEOUT));
+  }
+
+  private static void check(LoadResult result) {
     if (result.errors() > 0) {
-      throw new IllegalStateException(workload.path() + " failed: " + result.firstError());
+      throw new IllegalStateException("a request failed: " + result.firstError());
     }
   }
 }

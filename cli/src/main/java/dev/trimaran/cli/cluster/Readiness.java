@@ -48,7 +48,7 @@ final class Readiness {
   /** The first TLS handshake of two new JVMs can take seconds on a busy machine. */
   private static final Duration TLS_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final long PAUSE_MILLIS = 20;
+  private static final long PAUSE_MILLIS = 50;
 
   /** The name and term of the node that reports itself as leader. */
   record Leader(String name, long term) {}
@@ -165,7 +165,7 @@ final class Readiness {
   }
 
   /**
-   * Polls a URL while the node is unavailable, and returns whether it finally answered with 200.
+   * Polls a URL while the node is unavailable, and returns whether it finally reported success.
    * This avoids {@link EventHttpClient}, which explains failures but takes a second to initialize.
    */
   private boolean pollInClearText(Member member, String location, long deadline)
@@ -173,7 +173,7 @@ final class Readiness {
     while (!cluster.isRemoved(member) && System.nanoTime() < deadline) {
       int status = httpStatus(location);
       if (status != HttpURLConnection.HTTP_UNAVAILABLE) {
-        return status == HttpURLConnection.HTTP_OK;
+        return status / 100 == 2;
       }
       requireRunning();
       Thread.sleep(PAUSE_MILLIS);
