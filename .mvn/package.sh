@@ -100,7 +100,7 @@ add_runtime() {
   chmod -R u+w "$1/runtime"
 }
 
-# An AOT cache is valid only for jars with the timestamps that they had during the training.
+# The JVM may reject an AOT cache if the jars had other timestamps during the training.
 add_caches() {
   set_timestamps "$1"
   trainer=$jdk

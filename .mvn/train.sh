@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154,SC2086 # The launcher sets the variables, and $flags is a list of words.
 # Sourced by the launcher: creates the JVM's ahead-of-time (AOT) caches in $out/$generation. A cache holds the
 # loaded and linked classes and the JIT profiles of a training run. The JVM ignores a cache that was created
-# by another JDK or from other jars.
+# by another JDK, and the launcher ignores a cache that is older than a jar.
 
 train_command() {
   if [ $# != 0 ]; then
