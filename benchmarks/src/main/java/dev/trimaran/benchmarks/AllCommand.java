@@ -68,21 +68,21 @@ final class AllCommand implements Callable<Integer> {
   private static final List<Preset> MAIN =
       List.of(
           new Preset("up", UpCommand::new, "", "", ""),
-          new Preset("kv", KvCommand::new, "", "--seconds=1.2", ""),
+          new Preset("kv", KvCommand::new, "", "", ""),
           new Preset(
               "events",
               EventsCommand::new,
               "--rows=read,append 1;--writers=1,64",
-              "--seconds=1",
+              "--seconds=1.5",
               ""),
           new Preset(
               "cache",
               ThroughputCommand::new,
               "--rows=SET,GET,ZADD,SCRIPT;--pipeline=1,16;--pipelined=SET,GET;--value=64",
-              "--first=15;--seconds=0.8",
+              "--first=15;--seconds=1",
               ""),
           new Preset("embedded", EmbeddedCommand::new, "", "--first=1.5;--seconds=0.5", ""),
-          new Preset("raft", RaftCommand::new, "", "--first=6;--seconds=0.8", ""),
+          new Preset("raft", RaftCommand::new, "", "--first=6;--seconds=1.5", ""),
           new Preset("restart", RestartCommand::new, "--nodes=1", "", ""));
 
   private static final List<Preset> ADDITIONAL =
@@ -126,7 +126,7 @@ final class AllCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       paramLabel = "SECONDS",
-      description = "Duration of each measurement of the warm state (default: about 1).")
+      description = "Duration of each measurement of the warm state (default: 0.5 to 2).")
   String seconds = "";
 
   // The suites define and read the following options. The fields only make them valid here.

@@ -3,6 +3,7 @@ package dev.trimaran.benchmarks.events;
 import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.harness.Contender;
 import dev.trimaran.benchmarks.harness.Durations;
+import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
@@ -170,9 +171,24 @@ public final class EventsCommand extends SuiteCommand {
   }
 
   @Override
-  protected Object json(Map<String, Object> document, List<Map<String, Object>> cells) {
+  protected Object json(JsonOutput output) {
+    List<Map<String, Object>> cells = output.cells();
     cells.forEach(cell -> cell.put("eventsPerSecond", cell.getOrDefault("perSecond", 0)));
-    return super.json(document, cells);
+    List<String> programs =
+        output.programs().stream()
+            .map(each -> each.get("name") + ": " + each.get("version"))
+            .toList();
+    return output
+        .plan("seconds", schedule().window())
+        .plan("settleSeconds", schedule().first() / workloads().size())
+        .plan("warmUpSeconds", ramp)
+        .plan("only", only)
+        .plan("writers", writers)
+        .plan("dataBytes", dataBytes)
+        .plan("logEvents", data().logEvents())
+        .put("rivals", programs)
+        .put("cells", cells)
+        .document();
   }
 
   @Override

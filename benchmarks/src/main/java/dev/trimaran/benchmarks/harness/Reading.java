@@ -3,13 +3,18 @@ package dev.trimaran.benchmarks.harness;
 import dev.trimaran.benchmarks.load.LoadResult;
 
 /**
- * The result of running a load for one measurement. A latency is NaN if it was not measured.
+ * The result of running a load for one measurement. A value is NaN if it was not measured.
  *
  * @param perSecond the successful requests or events per second
  * @param firstError the first error, or empty if there was none
+ * @param requests the number of successful requests or events
  */
 public record Reading(
-    double perSecond, double p50Ms, double p99Ms, long errors, String firstError) {
+    double perSecond, double p50Ms, double p99Ms, long errors, String firstError, double requests) {
+
+  public Reading(double perSecond, double p50Ms, double p99Ms, long errors, String firstError) {
+    this(perSecond, p50Ms, p99Ms, errors, firstError, Double.NaN);
+  }
 
   /** Converts a result in which each call handled {@code unitsPerCall} requests or events. */
   public static Reading of(LoadResult load, int unitsPerCall) {
@@ -18,7 +23,8 @@ public record Reading(
         millis(load, 50),
         millis(load, 99),
         load.errors(),
-        load.firstError());
+        load.firstError(),
+        (double) load.good() * unitsPerCall);
   }
 
   private static double millis(LoadResult load, double percentile) {

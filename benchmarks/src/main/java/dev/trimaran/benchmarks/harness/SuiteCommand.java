@@ -2,10 +2,7 @@ package dev.trimaran.benchmarks.harness;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.process.Launcher;
-import dev.trimaran.benchmarks.report.Metric;
-import dev.trimaran.benchmarks.report.Phase;
 import dev.trimaran.benchmarks.report.Row;
-import dev.trimaran.benchmarks.report.Sample;
 import dev.trimaran.benchmarks.report.SuiteResult;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -72,14 +68,9 @@ public abstract class SuiteCommand implements Callable<Integer> {
     return Schedule.NONE;
   }
 
-  /**
-   * Returns the JSON output, which keeps the list of measurements that version 0.2 printed.
-   *
-   * @param cells the samples of the warm state, in the format of that version
-   */
-  protected Object json(Map<String, Object> document, List<Map<String, Object>> cells) {
-    document.put("cells", cells);
-    return document;
+  /** Returns the value that {@code -o json} prints. */
+  protected Object json(JsonOutput output) {
+    return output.put("cells", output.cells()).document();
   }
 
   protected final boolean isQuick() {
@@ -161,35 +152,8 @@ public abstract class SuiteCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
+    Suite suite = suite(spec.name());
     return options.run(
-        List.of(suite(spec.name())),
-        spec.commandLine(),
-        results -> json(results.document(), cells(results.suites().getFirst())));
-  }
-
-  /** Flattens the warm samples, and adds the names that the suites of version 0.2 used. */
-  private static List<Map<String, Object>> cells(SuiteResult result) {
-    Map<String, Row> rows = result.rows().stream().collect(Collectors.toMap(Row::name, row -> row));
-    List<Map<String, Object>> cells = new ArrayList<>();
-    for (Sample sample : result.samples()) {
-      Row row = rows.get(sample.row());
-      if (sample.phase() == Phase.WARM && row != null && !row.parameters().isEmpty()) {
-        Map<String, Object> cell = new LinkedHashMap<>(row.parameters());
-        cell.put("rival", sample.program());
-        cell.put("server", sample.program());
-        cell.put("round", sample.round());
-        sample
-            .values()
-            .forEach((metric, value) -> {
-              Object number = value == Math.rint(value) ? (Object) value.longValue() : value;
-              cell.put(metric.toString(), number);
-              if (metric == Metric.SERVER_CPU) {
-                cell.put("cpuSecondsPerMillion", number);
-              }
-            });
-        cells.add(cell);
-      }
-    }
-    return cells;
+        List.of(suite), spec.commandLine(), results -> json(new JsonOutput(suite, results)));
   }
 }

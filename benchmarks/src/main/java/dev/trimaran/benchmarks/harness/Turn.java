@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class Turn implements AutoCloseable {
 
   /**
-   * The shortest measurement in the start-up period, which applies if the rows are running late.
+   * The shortest measurement in the start-up period, as a share of that period. It applies if the
+   * rows are running late, and must be long enough for slow requests to complete.
    */
-  private static final double MIN_WINDOW_SECONDS = 0.1;
+  private static final double MIN_WINDOW_SHARE = 0.02;
 
   /** Runs one row's load, and calls the probe at the start and at the end of the measurement. */
   @FunctionalInterface
@@ -94,10 +95,8 @@ public final class Turn implements AutoCloseable {
         double ramp = Math.min(schedule.ramp(), share / 4);
         T workload = workloads.get(i);
         Row measured = row.apply(workload);
-        record(
-            measured,
-            phase,
-            run(measured, workload, load, ramp, Math.max(MIN_WINDOW_SECONDS, share - ramp)));
+        double window = Math.max(MIN_WINDOW_SHARE * schedule.first(), share - ramp);
+        record(measured, phase, run(measured, workload, load, ramp, window));
       }
     }
     for (T workload : workloads) {
@@ -138,6 +137,8 @@ public final class Turn implements AutoCloseable {
         cpu.client() / millions,
         Metric.FOREIGN,
         cpu.foreignPercent(),
+        Metric.REQUESTS,
+        reading.requests(),
         Metric.ERRORS,
         (double) reading.errors(),
         Metric.RESIDENT,

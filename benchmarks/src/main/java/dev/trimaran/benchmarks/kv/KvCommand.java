@@ -2,6 +2,7 @@ package dev.trimaran.benchmarks.kv;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.harness.Durations;
+import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
@@ -13,10 +14,12 @@ import dev.trimaran.benchmarks.load.Puts;
 import dev.trimaran.benchmarks.load.Ranges;
 import dev.trimaran.benchmarks.load.Workload;
 import dev.trimaran.benchmarks.report.Metric;
+import dev.trimaran.benchmarks.report.Phase;
 import dev.trimaran.benchmarks.report.Row;
 import dev.trimaran.chaos.process.cluster.Program;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,13 +77,17 @@ public final class KvCommand extends KvSuiteCommand {
   private boolean usesTls;
 
   private record Requests(boolean isPut, int clients) {
+    String operation() {
+      return isPut ? "put" : "range";
+    }
+
     Row row() {
       String count = Row.count(clients, "client");
       Row row =
           isPut
               ? Row.of("put, " + count, Metric.PER_SECOND, Metric.P99)
               : Row.of("linearizable read, " + count, Metric.PER_SECOND);
-      return row.with(Map.of("operation", isPut ? "put" : "range", "clients", clients));
+      return row.with(Map.of("operation", operation(), "clients", clients));
     }
   }
 
@@ -115,6 +122,23 @@ public final class KvCommand extends KvSuiteCommand {
         valueBytes,
         target.equals("all") ? "all nodes" : "the leader",
         usesTls ? ", mutual TLS" : "");
+  }
+
+  @Override
+  protected Object json(JsonOutput output) {
+    Map<String, double[]> ratios = new LinkedHashMap<>();
+    requests()
+        .forEach(
+            each -> ratios.put(each.operation() + "/" + each.clients(), output.ratios(each.row())));
+    output
+        .plan("seconds", schedule().window())
+        .plan("warmUpSeconds", Phase.COLD.end(schedule().first()))
+        .plan("clients", clients)
+        .plan("nodes", nodes)
+        .plan("keys", keys)
+        .plan("valueBytes", valueBytes)
+        .plan("target", target.toUpperCase(Locale.ROOT));
+    return super.json(output.put("rivals", output.programs()).put("ratios", ratios));
   }
 
   @Override

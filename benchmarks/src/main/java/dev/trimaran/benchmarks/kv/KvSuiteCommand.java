@@ -14,6 +14,7 @@ import dev.trimaran.chaos.process.cluster.Program;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The programs and options that the key-value suites share. */
@@ -60,10 +61,18 @@ abstract class KvSuiteCommand extends SuiteCommand {
       String version =
           Executables.version(
               etcd, "install it (Debian: apt-get install etcd-server), or specify --etcd PATH");
-      return new Contender(version, false, turn -> measure(Program.of(ETCD, List.of(etcd)), turn));
+      return contender(version, Program.of(ETCD, List.of(etcd)));
     }
     Launcher launcher = launcher(name);
-    return new Contender(launcher.version(), true, turn -> measure(launcher.command(ETCD), turn));
+    return contender(launcher.version(), launcher.command(ETCD));
+  }
+
+  private Contender contender(String version, Program program) {
+    return new Contender(
+        version,
+        !isEtcd(program),
+        turn -> measure(program, turn),
+        Map.of("command", program.command()));
   }
 
   static boolean isEtcd(Program program) {

@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.kv;
 
+import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.load.KeySpace;
 import dev.trimaran.benchmarks.load.LoadGenerator;
@@ -78,8 +79,8 @@ public final class RestartCommand extends KvSuiteCommand {
 
   /** The released output of this command is a list, so only {@code --save} writes the document. */
   @Override
-  protected Object json(Map<String, Object> document, List<Map<String, Object>> cells) {
-    return cells;
+  protected Object json(JsonOutput output) {
+    return output.cells();
   }
 
   @Override

@@ -13,6 +13,7 @@ public enum Metric {
   SERVER_PERCENT("serverPercent", "server CPU", "%"),
   /** The CPU use of all unrelated processes, in percent of one core. */
   FOREIGN("foreignPercent", "foreign CPU", "%"),
+  REQUESTS("requests", "requests", ""),
   ERRORS("errors", "errors", ""),
   ARRIVED("arrived", "notifications", ""),
   LOAD_PER_SECOND("loadPerSecond", "loading", "/s"),

@@ -61,13 +61,7 @@ public record SuiteResult(
   private Optional<Comparison> compare(String row, Metric metric, String program, String baseline) {
     var ratios = new TreeMap<Phase, Spread>();
     for (Phase phase : Phase.values()) {
-      Map<Integer, Double> theirs = byRound(row, phase, baseline, metric);
-      double[] pairs =
-          byRound(row, phase, program, metric).entrySet().stream()
-              .mapToDouble(ours ->
-                  metric.advantage(ours.getValue(), theirs.getOrDefault(ours.getKey(), Double.NaN)))
-              .filter(ratio -> Double.isFinite(ratio) && ratio >= 0)
-              .toArray();
+      double[] pairs = ratios(row, phase, metric, program, baseline);
       if (pairs.length > 0) {
         ratios.put(phase, Spread.of(pairs));
       }
@@ -78,6 +72,16 @@ public record SuiteResult(
     double ours = spread(row, ratios.lastKey(), program, metric).median();
     double theirs = spread(row, ratios.lastKey(), baseline, metric).median();
     return Optional.of(new Comparison(row, metric, program, baseline, ours, theirs, ratios));
+  }
+
+  /** Returns how many times better {@code program} was, in each round that measured both. */
+  public double[] ratios(String row, Phase phase, Metric metric, String program, String baseline) {
+    Map<Integer, Double> theirs = byRound(row, phase, baseline, metric);
+    return byRound(row, phase, program, metric).entrySet().stream()
+        .mapToDouble(ours ->
+            metric.advantage(ours.getValue(), theirs.getOrDefault(ours.getKey(), Double.NaN)))
+        .filter(ratio -> Double.isFinite(ratio) && ratio >= 0)
+        .toArray();
   }
 
   Spread spread(String row, Phase phase, String program, Metric metric) {

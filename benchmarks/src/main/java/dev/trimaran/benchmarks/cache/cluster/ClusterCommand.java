@@ -6,6 +6,7 @@ import dev.trimaran.benchmarks.cache.server.CacheSuiteCommand;
 import dev.trimaran.benchmarks.cache.throughput.Shape;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
 import dev.trimaran.benchmarks.harness.Durations;
+import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
@@ -117,10 +118,15 @@ public final class ClusterCommand extends CacheSuiteCommand {
   }
 
   @Override
-  protected Object json(Map<String, Object> document, List<Map<String, Object>> cells) {
-    document.put(
-        "copies", cells.stream().collect(Collectors.groupingBy(cell -> "" + cell.get("copies"))));
-    return document;
+  protected Object json(JsonOutput output) {
+    return Shape.plan(output, Shape.all(workloads, sizes, pipelines), schedule())
+        .plan("connections", clients)
+        .plan("keys", KEYS)
+        .put("servers", output.programs())
+        .put(
+            "copies",
+            output.cells().stream().collect(Collectors.groupingBy(cell -> "" + cell.get("copies"))))
+        .document();
   }
 
   @Override

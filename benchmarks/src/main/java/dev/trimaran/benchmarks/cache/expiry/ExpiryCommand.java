@@ -7,6 +7,7 @@ import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.cache.server.CacheSuiteCommand;
 import dev.trimaran.benchmarks.cache.server.RunningCache;
 import dev.trimaran.benchmarks.harness.Durations;
+import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.machine.CpuMeter;
 import dev.trimaran.benchmarks.machine.CpuReading;
@@ -112,9 +113,15 @@ public final class ExpiryCommand extends CacheSuiteCommand {
   }
 
   @Override
-  protected Object json(Map<String, Object> document, List<Map<String, Object>> cells) {
-    document.put("lags", cells);
-    return document;
+  protected Object json(JsonOutput output) {
+    return output
+        .plan("others", counts())
+        .plan("probes", probes)
+        .plan("spreadSeconds", spread)
+        .plan("windowSeconds", window())
+        .put("servers", output.programs())
+        .put("lags", output.cells())
+        .document();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.cache.server.CacheSuiteCommand;
 import dev.trimaran.benchmarks.cache.server.RunningCache;
 import dev.trimaran.benchmarks.harness.Durations;
+import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.machine.CpuMeter;
 import dev.trimaran.benchmarks.machine.CpuReading;
@@ -117,9 +118,15 @@ public final class MemoryCommand extends CacheSuiteCommand {
   }
 
   @Override
-  protected Object json(Map<String, Object> document, List<Map<String, Object>> cells) {
-    document.put("footprints", cells);
-    return document;
+  protected Object json(JsonOutput output) {
+    return output
+        .plan("entries", shapes().stream().map(Entries::count).distinct().toList())
+        .plan("timeToLive", ttls)
+        .plan("valueBytes", valueBytes)
+        .plan("restSeconds", restSeconds)
+        .put("servers", output.programs())
+        .put("footprints", output.cells())
+        .document();
   }
 
   @Override
