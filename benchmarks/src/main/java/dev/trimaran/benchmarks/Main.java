@@ -38,11 +38,15 @@ public final class Main {
     // The client libraries of the systems being compared log so much that the benchmark's progress
     // messages would be hard to see.
     System.setProperty("trimaran.log.level", "warn");
+    System.exit(commandLine().execute(args));
+  }
+
+  static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
     line.setExecutionExceptionHandler((failure, command, parsed) -> {
       command.getErr().println("trimaran bench: " + failure.getMessage());
       return 1;
     });
-    System.exit(line.execute(args));
+    return line;
   }
 }
