@@ -11,8 +11,10 @@ import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.rdb.BadPayloadException;
 import dev.trimaran.cache.core.store.rdb.CompactEncodings;
+import dev.trimaran.cache.core.store.rdb.ListpackReader;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
+import dev.trimaran.cache.core.store.rdb.RdbVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,6 +43,9 @@ final class Deserializer {
       case RdbType.SET_LISTPACK -> set(pack(in, CompactEncodings::listpack));
       case RdbType.HASH -> hash(strings(in, 2 * in.length()));
       case RdbType.HASH_WITH_TTLS -> hashWithTtls(in);
+      case RdbType.HASH_LISTPACK_WITH_TTLS -> listpackWithTtls(in);
+      case RdbType.VALKEY_HASH_WITH_TTLS -> valkeyHash(in);
+      case RdbType.HASH_ZIPMAP -> hash(pack(in, CompactEncodings::zipmap));
       case RdbType.HASH_ZIPLIST -> hash(pack(in, CompactEncodings::ziplist));
       case RdbType.HASH_LISTPACK -> hash(pack(in, CompactEncodings::listpack));
       case RdbType.LIST -> list(strings(in, in.length()));
@@ -51,7 +56,11 @@ final class Deserializer {
       case RdbType.SORTED_SET_TEXT -> sortedSet(in, true);
       case RdbType.SORTED_SET_ZIPLIST -> sortedSet(pack(in, CompactEncodings::ziplist));
       case RdbType.SORTED_SET_LISTPACK -> sortedSet(pack(in, CompactEncodings::listpack));
-      case RdbType.STREAM, RdbType.STREAM_WITH_COUNTS, RdbType.STREAM_WITH_ACTIVE_TIMES ->
+      case RdbType.STREAM,
+          RdbType.STREAM_WITH_COUNTS,
+          RdbType.STREAM_WITH_ACTIVE_TIMES,
+          RdbType.STREAM_WITH_PRODUCERS,
+          RdbType.STREAM_WITH_RELEASED ->
           StreamPayload.read(type, in);
       default -> throw new BadPayloadException("unknown value type");
     };
@@ -161,6 +170,41 @@ final class Deserializer {
       }
     }
     return hash;
+  }
+
+  /** Reads the earliest expiry time, and then triples of field, value and expiry time or 0. */
+  private HashValue listpackWithTtls(RdbInput in) {
+    in.time();
+    HashValue hash = new HashValue(seed);
+    View field = new View();
+    View value = new View();
+    for (ListpackReader pack = ListpackReader.of(in.string()); pack.hasNext(); ) {
+      checkUnique(hash.put(pack.string(field), pack.string(value), limits));
+      expire(hash, field, pack.integer());
+    }
+    return hash;
+  }
+
+  /** Reads triples of field, value and expiry time or -1. */
+  private HashValue valkeyHash(RdbInput in) {
+    if (in.version() != RdbVersion.VALKEY_9) {
+      throw new BadPayloadException("a type that only release candidates of Redis 7.4 wrote");
+    }
+    HashValue hash = new HashValue(seed);
+    View field = new View();
+    View value = new View();
+    for (int fields = in.length(); fields > 0; fields--) {
+      checkUnique(hash.put(field.of(in.string()), value.of(in.string()), limits));
+      expire(hash, field, in.time());
+    }
+    return hash;
+  }
+
+  /** Valkey allows later times than {@code HPEXPIREAT}, with which snapshots restore a field. */
+  private static void expire(HashValue hash, View field, long expiryTime) {
+    if (expiryTime > 0) {
+      hash.expiryTime(field, Math.min(expiryTime, HashValue.LATEST_EXPIRY_MS));
+    }
   }
 
   private static void checkUnique(boolean added) {

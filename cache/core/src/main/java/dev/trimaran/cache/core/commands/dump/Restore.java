@@ -17,6 +17,7 @@ import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.rdb.BadPayloadException;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
+import dev.trimaran.cache.core.store.rdb.RdbVersion;
 
 /** Implements {@code RESTORE}, which creates a key from a value serialized by {@code DUMP}. */
 final class Restore implements Handler {
@@ -76,7 +77,7 @@ final class Restore implements Handler {
         call.keys().restoreAccessStats(handle, options.idleSeconds, options.frequency);
       }
       call.changed(KeyEvent.GENERIC, "restore", 1);
-      journal(call, Math.max(0, expiryTime));
+      journal(call, Math.max(0, expiryTime), value);
     }
     call.reply().ok();
   }
@@ -119,16 +120,30 @@ final class Restore implements Handler {
    * Writes the request to the append-only log with an absolute expiry time, because a relative TTL
    * would restart each time the log is replayed.
    */
-  private static void journal(Call call, long expiryTime) {
+  private static void journal(Call call, long expiryTime, Object value) {
     Arguments args = call.arguments();
     call.journal(
         Arguments.of(
             "RESTORE".getBytes(US_ASCII),
             args.copy(1),
             Long.toString(expiryTime).getBytes(US_ASCII),
-            args.copy(3),
+            journaledPayload(args, value),
             "REPLACE".getBytes(US_ASCII),
             "ABSTTL".getBytes(US_ASCII)));
+  }
+
+  /** Returns a payload that release 0.2.0 can read too, because replicas may run that release. */
+  private static byte[] journaledPayload(Arguments args, Object value) {
+    RdbInput in = new RdbInput(args.array(), args.offset(3), args.length(3));
+    int type = in.type();
+    if (in.version() <= RdbVersion.REDIS_7_0
+        && type <= RdbType.HASH_WITH_TTLS
+        && type != RdbType.HASH_ZIPMAP) {
+      return args.copy(3);
+    }
+    return value instanceof byte[] string
+        ? new Serializer().serialize(string, 0, string.length)
+        : new Serializer().serialize((CollectionValue) value);
   }
 
   private record Options(boolean replace, boolean absolute, long idleSeconds, int frequency) {

@@ -6,6 +6,8 @@ import dev.trimaran.cache.core.commands.set.SetValue;
 import dev.trimaran.cache.core.commands.sortedset.SortedSetValue;
 import dev.trimaran.cache.core.commands.stream.StreamPayload;
 import dev.trimaran.cache.core.commands.stream.StreamValue;
+import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.rdb.RdbOutput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
@@ -20,15 +22,24 @@ public final class Serializer {
 
   /** Returns the {@code DUMP} payload of a value. The serializer can be reused afterward. */
   public byte[] serialize(Keyspace keys, long handle) {
-    switch (keys.type(handle)) {
-      case STRING ->
-          out.type(RdbType.STRING)
-              .string(keys.array(handle), keys.offset(handle), keys.length(handle));
-      case HASH -> hash((HashValue) keys.collection(handle));
-      case SET -> set((SetValue) keys.collection(handle));
-      case LIST -> list((ListValue) keys.collection(handle));
-      case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(handle));
-      case STREAM -> StreamPayload.write((StreamValue) keys.collection(handle), out);
+    if (keys.type(handle) == ValueType.STRING) {
+      return serialize(keys.array(handle), keys.offset(handle), keys.length(handle));
+    }
+    return serialize(keys.collection(handle));
+  }
+
+  byte[] serialize(byte[] string, int offset, int length) {
+    return out.type(RdbType.STRING).string(string, offset, length).finish();
+  }
+
+  byte[] serialize(CollectionValue value) {
+    switch (value.type()) {
+      case STRING -> throw new IllegalArgumentException("a string is not a collection");
+      case HASH -> hash((HashValue) value);
+      case SET -> set((SetValue) value);
+      case LIST -> list((ListValue) value);
+      case SORTED_SET -> sortedSet((SortedSetValue) value);
+      case STREAM -> StreamPayload.write((StreamValue) value, out);
     }
     return out.finish();
   }

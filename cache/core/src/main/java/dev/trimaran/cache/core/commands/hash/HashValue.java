@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HashValue implements CollectionValue, Sampleable {
 
+  /** The latest expiry time of a field. This is Redis's limit: a quarter of the 48-bit range. */
+  public static final long LATEST_EXPIRY_MS = (1L << 46) - 1;
+
   private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 24;
   private static final int MAX_LIST_FIELDS = 64;
   private static final int MAX_LIST_BYTES = 4096;

@@ -4,6 +4,7 @@ import static dev.trimaran.cache.core.commands.spec.Flag.ALLOW_BUSY;
 import static dev.trimaran.cache.core.commands.spec.Flag.DENYOOM;
 import static dev.trimaran.cache.core.commands.spec.Flag.NOSCRIPT;
 import static dev.trimaran.cache.core.commands.spec.Flag.WRITE;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cache.core.commands.scan.Pattern;
@@ -210,7 +211,15 @@ final class FunctionCommands {
                   "ERR Wrong restore policy given, value should be either FLUSH, APPEND or"
                       + " REPLACE.");
         };
-    libraries.add(LibraryPayload.codes(call.arguments().copy(2)), policy, runner::loadTimer);
+    List<byte[]> codes = LibraryPayload.codes(call.arguments().copy(2));
+    libraries.add(codes, policy, runner::loadTimer);
+    // The client's payload may have an RDB version that release 0.2.0 cannot read.
+    RdbOutput payload = new RdbOutput();
+    codes.forEach(payload::library);
+    Arguments args = call.arguments();
+    call.journal(
+        Arguments.of(
+            args.copy(0), args.copy(1), payload.finish(), policy.name().getBytes(US_ASCII)));
     call.dirty(1);
     call.reply().ok();
   }

@@ -18,6 +18,7 @@ import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.rdb.Crc64;
 import dev.trimaran.cache.core.store.rdb.RdbOutput;
+import dev.trimaran.cache.core.store.rdb.RdbVersion;
 
 /**
  * Exports all keys as an RDB file (Redis's snapshot format) for {@code redis-cli --rdb}. That tool
@@ -32,8 +33,8 @@ final class Export {
           "ERR replicas are not supported by this server; use redis-cli --rdb to export the data");
   private static final CommandException TOO_LARGE =
       new CommandException(
-          "ERR the data set is too large for one reply; run BGSAVE and copy the snapshot instead");
-  private static final byte[] FILE_HEADER = "REDIS0010".getBytes(US_ASCII);
+          "ERR the data set is too large for one reply; use trimaran cache export instead");
+
   private static final int SELECT_DB_OPCODE = 0xFE;
   private static final int EXPIRY_OPCODE = 0xFC;
   private static final int EOF_OPCODE = 0xFF;
@@ -55,6 +56,9 @@ final class Export {
   private final Serializer serializer = new Serializer();
   private final RdbOutput out = new RdbOutput();
   private final Reply file;
+
+  /** The lowest RDB version that has all value types written so far. */
+  private int version = RdbVersion.REDIS_7_0;
 
   private Export(Reply file) {
     this.file = file;
@@ -96,7 +100,7 @@ final class Export {
   }
 
   private void write(Databases databases, Libraries libraries) {
-    file.raw(FILE_HEADER);
+    file.raw(RdbVersion.header(version));
     libraries.all().forEach(library -> put(new RdbOutput().library(library.code())));
     for (int number = 0; number < databases.count(); number++) {
       Keyspace keys = databases.database(number);
@@ -109,6 +113,7 @@ final class Export {
       }
     }
     put(out.type(EOF_OPCODE));
+    System.arraycopy(RdbVersion.header(version), 0, file.array(), 0, RdbVersion.HEADER_BYTES);
     long sum = Crc64.update(0, file.array(), 0, file.length());
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
       file.raw(new byte[] {(byte) (sum >>> shift)});
@@ -120,6 +125,7 @@ final class Export {
       put(out.type(EXPIRY_OPCODE).time(keys.expiryTime(handle)));
     }
     byte[] value = serializer.serialize(keys, handle);
+    version = Math.max(version, RdbVersion.requiredBy(value[0]));
     put(
         out.type(value[0])
             .string(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle)));

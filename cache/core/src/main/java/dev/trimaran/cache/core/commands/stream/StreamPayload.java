@@ -9,14 +9,15 @@ import dev.trimaran.cache.core.store.rdb.RdbType;
 
 /**
  * Serializes streams in the format of Redis's snapshots and {@code DUMP}. In the layout below,
- * "..." marks a list, and "7.0:" and "7.2:" mark the fields that were added in those Redis
- * versions.
+ * "..." marks a list, and a label such as "7.0:" marks the fields that were added in that Redis
+ * version.
  *
  * <pre>
  *   stream    chunks: (id, listpack) ... | length | last id
- *             | 7.0: first id, highest deleted id, entries added | groups ...
+ *             | 7.0: first id, highest deleted id, entries added | groups ... | 8.6: producers
  *   group     name | last id | 7.0: entries read | pending: (id, time, deliveries) ...
- *             | consumers: (name, time seen, 7.2: time active, ids ...) ...
+ *             | consumers: (name, time seen, 7.2: time active, ids ...) ... | 8.8: released ids ...
+ *   producers duration | maximum | (name, (key, id) ...) ... | keys added | duplicates
  * </pre>
  *
  * <p>Each list is preceded by its length. The IDs of chunks and of pending entries are stored as 16
@@ -25,6 +26,9 @@ import dev.trimaran.cache.core.store.rdb.RdbType;
 public final class StreamPayload {
 
   private static final int ID_BYTES = 16;
+
+  /** Redis 8.8 reports this name as the consumer of an entry that was released with XNACK. */
+  private static final Name NO_CONSUMER = new Name(new byte[0]);
 
   private StreamPayload() {}
 
@@ -83,7 +87,7 @@ public final class StreamPayload {
   }
 
   /**
-   * Reads a stream written by Redis 5 to 7.2. The type byte must already have been read.
+   * Reads a stream written by Redis 5 to 8.8. The type byte must already have been read.
    *
    * @throws BadPayloadException if the payload is malformed or inconsistent
    */
@@ -112,7 +116,25 @@ public final class StreamPayload {
       group.moveTo(id, type == RdbType.STREAM ? stream.addedUpTo(id) : in.longLength());
       readConsumers(group, readPending(in), type, in);
     }
+    if (type >= RdbType.STREAM_WITH_PRODUCERS) {
+      skipProducers(in);
+    }
     return stream;
+  }
+
+  /** Skips the deduplication state of {@code XADD ... IDMP}, an option that is unsupported. */
+  private static void skipProducers(RdbInput in) {
+    in.longLength();
+    in.longLength();
+    for (int producers = in.length(); producers > 0; producers--) {
+      in.string();
+      for (int keys = in.length(); keys > 0; keys--) {
+        in.string();
+        readId(in);
+      }
+    }
+    in.longLength();
+    in.longLength();
   }
 
   /**
@@ -137,19 +159,35 @@ public final class StreamPayload {
       Name name = new Name(in.string());
       check(group.consumer(name) == null, "duplicate consumer");
       GroupConsumer consumer = group.addConsumer(name, in.time());
-      consumer.markActive(type == RdbType.STREAM_WITH_ACTIVE_TIMES ? in.time() : consumer.seenMs());
-      for (int ids = in.length(); ids > 0; ids--) {
-        StreamId id = readFixed(in);
-        long[] row = unowned.get(id);
-        if (row == null) {
-          throw new BadPayloadException("a consumer has an entry that is not pending in its group");
-        }
-        unowned.remove(id);
-        group.assign(
-            new PendingEntry(id, consumer, row[IdTable.ID_LONGS], row[IdTable.ID_LONGS + 1]));
-      }
+      consumer.markActive(type >= RdbType.STREAM_WITH_ACTIVE_TIMES ? in.time() : consumer.seenMs());
+      assign(group, consumer, in.length(), unowned, in);
+    }
+    int released = type >= RdbType.STREAM_WITH_RELEASED ? in.length() : 0;
+    if (released > 0) {
+      GroupConsumer existing = group.consumer(NO_CONSUMER);
+      assign(
+          group,
+          existing == null ? group.addConsumer(NO_CONSUMER, 0) : existing,
+          released,
+          unowned,
+          in);
     }
     check(unowned.size() == 0, "a pending entry without a consumer");
+  }
+
+  /** Reads the IDs of pending entries, and assigns the entries to a consumer. */
+  private static void assign(
+      ConsumerGroup group, GroupConsumer consumer, int count, IdTable unowned, RdbInput in) {
+    for (int i = 0; i < count; i++) {
+      StreamId id = readFixed(in);
+      long[] row = unowned.get(id);
+      if (row == null) {
+        throw new BadPayloadException("a consumer has an entry that is not pending in its group");
+      }
+      unowned.remove(id);
+      group.assign(
+          new PendingEntry(id, consumer, row[IdTable.ID_LONGS], row[IdTable.ID_LONGS + 1]));
+    }
   }
 
   private static StreamId base(byte[] bytes) {

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /**
  * Decoders for the compact encodings in which Redis stores a small collection as one string:
- * listpack, its predecessor ziplist, and intset.
+ * listpack, its predecessors ziplist and zipmap, and intset.
  */
 public final class CompactEncodings {
 
@@ -40,6 +40,23 @@ public final class CompactEncodings {
       in.number(in.peek() == LONG_PREV_LENGTH_MARKER ? 5 : 1);
       element.accept(in.ziplistElement());
     }
+  }
+
+  /** Passes the fields and values of a zipmap to the consumer, alternately. */
+  public static void zipmap(byte[] pack, Consumer<byte[]> element) {
+    CompactEncodings in = new CompactEncodings(pack, 1);
+    while (in.peek() != END) {
+      element.accept(in.take(in.zipmapLength()));
+      int size = in.zipmapLength();
+      int padding = (int) in.number(1);
+      element.accept(in.take(size));
+      in.take(padding);
+    }
+  }
+
+  private int zipmapLength() {
+    int first = (int) number(1);
+    return first < LONG_PREV_LENGTH_MARKER ? first : (int) number(4);
   }
 
   /** Passes the members of an intset to the consumer. */

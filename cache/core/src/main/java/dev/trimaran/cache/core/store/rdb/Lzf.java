@@ -12,9 +12,13 @@ public final class Lzf {
   private static final int MAX_LITERALS = 1 << 5;
   private static final int LONG_LENGTH = 7;
 
+  /** The longest repetition takes 3 bytes and produces 264. */
+  private static final int MAX_RATIO = 88;
+
   private Lzf() {}
 
   public static byte[] decompress(byte[] array, int offset, int length, int size) {
+    check(size <= (long) MAX_RATIO * length); // A corrupt size must not exhaust the heap.
     byte[] out = new byte[size];
     int end = offset + length;
     int from = offset;

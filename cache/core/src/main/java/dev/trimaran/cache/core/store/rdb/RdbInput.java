@@ -35,9 +35,13 @@ public final class RdbInput {
       return false;
     }
     int footer = offset + length - FOOTER_BYTES;
-    int version = array[footer] & 0xFF | (array[footer + 1] & 0xFF) << 8;
-    return version <= RdbOutput.VERSION
+    return RdbVersion.isReadable((int) littleEndian(array, footer, 2))
         && Crc64.of(array, offset, length - 8) == littleEndian(array, footer + 2, 8);
+  }
+
+  /** Returns the {@link RdbVersion} in the footer. */
+  public int version() {
+    return (int) littleEndian(array, end, 2);
   }
 
   public int type() {

@@ -12,7 +12,6 @@ public final class RdbOutput {
   /** The opcode that precedes the code of a function library. */
   public static final int LIBRARY = 0xF5;
 
-  static final int VERSION = 10;
   private static final int FOOTER_BYTES = 10;
   private static final int SIX_BITS = 1 << 6;
   private static final int FOURTEEN_BITS = 1 << 14;
@@ -95,10 +94,15 @@ public final class RdbOutput {
     return this;
   }
 
-  /** Appends the footer and returns the payload. */
+  /** Appends the footer of Redis 7.0 and returns the payload. */
   public byte[] finish() {
-    writeByte(VERSION);
-    writeByte(VERSION >> 8);
+    return finish(RdbVersion.REDIS_7_0);
+  }
+
+  /** Appends a footer with the given {@link RdbVersion} and returns the payload. */
+  public byte[] finish(int version) {
+    writeByte(version);
+    writeByte(version >> 8);
     writeLittleEndian(Crc64.of(array, 0, length));
     return Arrays.copyOf(array, length);
   }

@@ -1,0 +1,53 @@
+package dev.trimaran.cache.core.store.rdb;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.Locale;
+
+/**
+ * The versions of the RDB format. Redis and Valkey share the versions up to 11. Later Redis
+ * versions continue from 12 and Valkey's from 80, and neither server reads the other's.
+ */
+public final class RdbVersion {
+
+  /** The first version whose files end with a checksum. */
+  public static final int FIRST_WITH_CHECKSUM = 5;
+
+  /** The version that the cache writes, and the highest that release 0.2.0 reads. */
+  public static final int REDIS_7_0 = 10;
+
+  /** The highest version that both Redis and Valkey read. */
+  public static final int REDIS_7_2 = 11;
+
+  /** The first Redis version with hash field TTLs. */
+  public static final int REDIS_7_4 = 12;
+
+  public static final int REDIS_8_8 = 14;
+  public static final int VALKEY_9 = 80;
+
+  /** The length of a file's header, which consists of a name and the version. */
+  public static final int HEADER_BYTES = 9;
+
+  private RdbVersion() {}
+
+  public static boolean isReadable(int version) {
+    return version <= REDIS_8_8 || version == VALKEY_9;
+  }
+
+  /** Returns the first bytes of a file. */
+  public static byte[] header(int version) {
+    return String.format(Locale.ROOT, version >= VALKEY_9 ? "VALKEY%03d" : "REDIS%04d", version)
+        .getBytes(US_ASCII);
+  }
+
+  /** Returns the version in a file's header, or -1 if the bytes are not such a header. */
+  public static int ofHeader(byte[] header) {
+    String text = new String(header, US_ASCII);
+    return text.matches("REDIS\\d{4}|VALKEY\\d{3}") ? Integer.parseInt(text.substring(6)) : -1;
+  }
+
+  /** Returns the lowest version of a Redis file that may contain a value written by the cache. */
+  public static int requiredBy(int type) {
+    return type == RdbType.HASH_WITH_TTLS ? REDIS_7_4 : REDIS_7_0;
+  }
+}
