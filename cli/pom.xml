@@ -29,6 +29,11 @@
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-cache-core</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-event-sourcing-client</artifactId>
       <version>${project.version}</version>
     </dependency>

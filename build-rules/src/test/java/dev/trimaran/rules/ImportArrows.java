@@ -76,6 +76,7 @@ final class ImportArrows {
                   "base",
                   "pki",
                   "raft.client",
+                  "cache.core",
                   "events.client",
                   "events.toolkit",
                   "events.toolkit.remote")),

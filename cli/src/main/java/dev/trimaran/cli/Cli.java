@@ -13,6 +13,7 @@ import dev.trimaran.cli.completion.CompletionCommand;
 import dev.trimaran.cli.demo.DemoCommand;
 import dev.trimaran.cli.kv.KvSubcommands;
 import dev.trimaran.cli.member.MemberSubcommands;
+import dev.trimaran.cli.migration.ImportCommand;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
@@ -58,6 +59,7 @@ final class Cli {
             Subcommand.leaf("fault", () -> new FaultCommand(console)),
             Subcommand.leaf("backup", () -> new ClusterBackupCommand(console)),
             Subcommand.leaf("restore", () -> new RestoreClusterCommand(console)),
+            Subcommand.leaf("import", () -> new ImportCommand(console)),
             KvSubcommands.of(console),
             CacheSubcommands.of(console),
             RingSubcommands.of(console),
@@ -195,7 +197,8 @@ final class Cli {
 
   private static CliError usage(ParameterException failure) {
     CommandLine command = failure.getCommandLine();
-    String message = String.valueOf(failure.getMessage());
+    // The parser quotes unexpected arguments, and a URL among them may contain a password.
+    String message = String.valueOf(failure.getMessage()).replaceFirst("://.*@", "://***@");
     List<String> suggestions = new ArrayList<>();
     if (failure instanceof CommandLine.UnmatchedArgumentException unmatched) {
       suggestions.addAll(unmatched.getSuggestions());

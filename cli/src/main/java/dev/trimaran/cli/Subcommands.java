@@ -76,7 +76,9 @@ final class Subcommands {
       run start
       scavenge compact gc vacuum
       backup dump export snapshot
-      restore import
+      restore recover
+      import migrate migration mirror make-mirror replicate sync copy
+      export dump save bgsave backup
       verify check
       forget erase shred
       """;

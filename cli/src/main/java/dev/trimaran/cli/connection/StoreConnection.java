@@ -51,7 +51,7 @@ public abstract class StoreConnection {
       description = "Timeout for each request, in seconds (default: 5).")
   Duration timeout = Duration.ofSeconds(5);
 
-  @Mixin final TlsOptions tls = new TlsOptions();
+  @Mixin TlsOptions tls = new TlsOptions();
 
   /** Determined on first use, because a password file may be a pipe that can be read only once. */
   private @Nullable Credentials credentials;

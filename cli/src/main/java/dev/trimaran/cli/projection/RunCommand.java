@@ -3,6 +3,7 @@ package dev.trimaran.cli.projection;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ProgressBar;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;

@@ -41,7 +41,8 @@ public enum Service {
     return defaultPort;
   }
 
-  boolean hasScheme(String scheme) {
+  /** Returns whether URLs of this service may have the lowercase scheme. */
+  public boolean hasScheme(String scheme) {
     return scheme.matches(schemes);
   }
 

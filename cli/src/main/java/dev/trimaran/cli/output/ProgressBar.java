@@ -1,19 +1,18 @@
-package dev.trimaran.cli.projection;
+package dev.trimaran.cli.output;
 
-import dev.trimaran.cli.output.Output;
 import dev.trimaran.events.toolkit.projection.Progress;
 import java.time.Duration;
 import java.util.Locale;
 
 /** A progress bar that is redrawn in place on a terminal. */
-final class ProgressBar {
+public final class ProgressBar {
 
   private static final int BAR_LENGTH = 30;
 
   private final Output output;
   private long firstPosition = -1;
 
-  ProgressBar(Output output) {
+  public ProgressBar(Output output) {
     this.output = output;
   }
 
@@ -21,7 +20,7 @@ final class ProgressBar {
    * Redraws the progress bar. The throughput is calculated from the events processed since the
    * first call.
    */
-  void show(long position, long head, Duration elapsed) {
+  public void show(long position, long head, Duration elapsed) {
     if (firstPosition < 0 && position >= 0) {
       firstPosition = position;
     }
@@ -30,11 +29,11 @@ final class ProgressBar {
     show(new Progress(Math.max(0, position), head, rate, Duration.ofMillis(remainingMillis)));
   }
 
-  void show(Progress progress) {
+  public void show(Progress progress) {
     output.updateProgress(line(progress));
   }
 
-  static String line(Progress progress) {
+  public static String line(Progress progress) {
     double fraction = progress.head() == 0 ? 1 : (double) progress.position() / progress.head();
     int full = (int) Math.clamp(Math.round(fraction * BAR_LENGTH), 0, BAR_LENGTH);
     return String.format(
@@ -49,7 +48,7 @@ final class ProgressBar {
         progress.left().toSeconds());
   }
 
-  void clear() {
+  public void clear() {
     output.updateProgress("");
   }
 }

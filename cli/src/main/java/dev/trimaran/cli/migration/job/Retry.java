@@ -1,0 +1,80 @@
+package dev.trimaran.cli.migration.job;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats idempotent work after a transient failure, such as a failover or a restart. The first
+ * request to each side should not be retried, so that a wrong address is reported at once.
+ */
+public final class Retry {
+
+  /** How long consecutive failures are retried. */
+  static final Duration MAX_OUTAGE = Duration.ofMinutes(1);
+
+  private static final long MIN_BACKOFF_MS = 50;
+  private static final long MAX_BACKOFF_MS = 1000;
+
+  /** Work that reports a failed request as a {@link CliError}. */
+  @FunctionalInterface
+  public interface Work<T extends @Nullable Object> {
+    T run() throws IOException, InterruptedException;
+  }
+
+  private final Duration maxOutage;
+  private final Consumer<String> notes;
+
+  Retry(Duration maxOutage, Consumer<String> notes) {
+    this.maxOutage = maxOutage;
+    this.notes = notes;
+  }
+
+  /**
+   * Runs the work until it succeeds, fails with an error that is not {@linkplain #isTransient
+   * transient}, or has failed for {@link #MAX_OUTAGE}. The outage is measured from the first
+   * failure of this call, so the work should be one request or batch.
+   */
+  public <T extends @Nullable Object> T call(Work<T> work)
+      throws IOException, InterruptedException {
+    long deadlineNanos = 0;
+    for (long backoffMs = 0;
+        ;
+        backoffMs = Math.clamp(2 * backoffMs, MIN_BACKOFF_MS, MAX_BACKOFF_MS)) {
+      try {
+        return work.run();
+      } catch (CliError e) {
+        if (!isTransient(e)) {
+          throw e;
+        }
+        if (backoffMs == 0) {
+          deadlineNanos = System.nanoTime() + maxOutage.toNanos();
+          notes.accept("retrying: " + e.message());
+        } else if (System.nanoTime() - deadlineNanos >= 0) {
+          throw new CliError(
+              e.exit(),
+              e.code(),
+              "the import stopped after retrying for "
+                  + maxOutage.toSeconds()
+                  + " s: "
+                  + e.message(),
+              "when both sides are available, run the same command again to resume the import");
+        }
+        Thread.sleep(backoffMs);
+      }
+    }
+  }
+
+  /**
+   * Returns whether the error is a failed connection, a missing response, or has the code {@code
+   * UNAVAILABLE}.
+   */
+  public static boolean isTransient(CliError error) {
+    return error.exit() == ExitCode.UNREACHABLE
+        || error.exit() == ExitCode.INDEFINITE
+        || error.code().equals("UNAVAILABLE");
+  }
+}

@@ -1,0 +1,80 @@
+package dev.trimaran.cli.migration.job;
+
+import dev.trimaran.cli.cache.CacheOptions;
+import dev.trimaran.cli.connection.ConnectionOptions;
+import dev.trimaran.cli.connection.CredentialLookup;
+import dev.trimaran.cli.connection.Login;
+import dev.trimaran.cli.connection.StoreConnection;
+import dev.trimaran.cli.connection.TlsOptions;
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.stream.EventOptions;
+import dev.trimaran.cli.transport.Service;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * The options that select the cluster to import into. An importer asks for its system's options
+ * once and keeps them, because a password file may be a pipe that can be read only once.
+ */
+public final class Target {
+
+  @Option(
+      names = {"--endpoints", "--endpoint"},
+      paramLabel = "HOST:PORT",
+      description =
+          "Addresses of the target, separated by commas (default: the addresses that trimaran kv,"
+              + " trimaran cache or trimaran stream would use).")
+  @Nullable List<String> endpoints;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "D",
+      description = "Directory of the local cluster to import into (default: ./.trimaran).")
+  @Nullable Path directory;
+
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "User to authenticate as at the target.")
+  @Nullable String user;
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "File whose first line is the password of --user (default: the password in"
+              + " $TRIMARAN_KV_PASSWORD, $TRIMARAN_CACHE_PASSWORD or $TRIMARAN_EVENTS_PASSWORD,"
+              + " depending on the system).")
+  @Nullable Path passwordFile;
+
+  @Mixin final TlsOptions tls = new TlsOptions();
+
+  @Option(
+      names = "--timeout",
+      converter = Converters.Timeout.class,
+      paramLabel = "SECONDS",
+      defaultValue = "30",
+      description = "Timeout for each request to either side, in seconds (default: 30).")
+  Duration timeout = Duration.ofSeconds(30);
+
+  public StoreConnection store() {
+    return ConnectionOptions.of(endpoints, directory, tls, Login.of(user, passwordFile), timeout);
+  }
+
+  public CacheOptions cache() {
+    String addresses = endpoints == null ? null : String.join(",", endpoints);
+    return CacheOptions.of(addresses, directory, lookup(Service.CACHE), timeout);
+  }
+
+  public EventOptions events() {
+    return EventOptions.of(endpoints, directory, lookup(Service.EVENTS), timeout);
+  }
+
+  private CredentialLookup lookup(Service service) {
+    return new CredentialLookup(service, tls, Login.of(user, passwordFile));
+  }
+}

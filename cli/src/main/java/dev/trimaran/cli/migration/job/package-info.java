@@ -1,0 +1,17 @@
+/**
+ * The parts of {@code trimaran import} that are the same for all systems. Every importer takes
+ * these steps, with the help of an {@link dev.trimaran.cli.migration.job.ImportJob}:
+ *
+ * <pre>
+ *   identify both sides -&gt; begin -&gt; copy -&gt; follow until the cutover -&gt; compare -&gt; report
+ * </pre>
+ *
+ * <p>The state file is written before the first write to the target, and deleted once both sides
+ * are equal. While the file exists, the data in the target therefore belongs to the import, and a
+ * repeated command may change it. Afterwards the data belongs to the applications, and the same
+ * command is rejected.
+ */
+@NullMarked
+package dev.trimaran.cli.migration.job;
+
+import org.jspecify.annotations.NullMarked;
