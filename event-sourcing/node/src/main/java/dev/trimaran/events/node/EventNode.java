@@ -102,7 +102,7 @@ public final class EventNode implements AutoCloseable {
     IndexRepair.start(raft, index, emptyState);
     raft.healing().include(index.scrubbedFiles());
     VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
-    EventWriter writer = new LogWriter(raft, config.limits(), versions::version);
+    EventWriter writer = new LogWriter(raft, config.limits(), versions::version, versions::require);
     Scavenger scavenger;
     try {
       scavenger =

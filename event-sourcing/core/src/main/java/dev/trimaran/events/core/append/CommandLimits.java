@@ -7,6 +7,8 @@ import dev.trimaran.events.core.codec.MetadataJson;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.model.EventQuery;
+import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.IndexedName;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
@@ -30,12 +32,49 @@ public final class CommandLimits {
   public static void check(EventCommand command, EventLimits limits) {
     switch (command) {
       case EventCommand.Append append -> check(append, limits);
+      case EventCommand.Import imported -> check(imported, limits);
       case EventCommand.Tombstone tombstone -> {
         stream(tombstone.stream(), limits);
         Checks.argument(
             !StreamNames.isMetadata(tombstone.stream()),
             "a metadata stream cannot be deleted on its own; delete the stream that it describes");
       }
+    }
+  }
+
+  private static void check(EventCommand.Import command, EventLimits limits) {
+    int events = command.events().size();
+    Checks.argument(events > 0, "an import must contain at least one event");
+    Checks.argument(
+        events <= limits.appendEvents(),
+        "the import has " + events + " events, but appendEvents allows " + limits.appendEvents());
+    for (ImportedEvent imported : command.events()) {
+      try {
+        check(imported, limits);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            "cannot import "
+                + imported.revision()
+                + "@"
+                + imported.stream()
+                + ": "
+                + e.getMessage(),
+            e);
+      }
+    }
+  }
+
+  private static void check(ImportedEvent imported, EventLimits limits) {
+    stream(imported.stream(), limits);
+    event(imported.event(), limits);
+    long revision = imported.revision();
+    if (revision == ExpectedRevision.TOMBSTONE) {
+      Checks.argument(
+          !StreamNames.isMetadata(imported.stream()), "a metadata stream cannot have a tombstone");
+    } else {
+      Checks.argument(
+          revision >= 0 && revision <= ImportedEvent.MAX_REVISION,
+          "the revision must be between 0 and " + ImportedEvent.MAX_REVISION);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamNames;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the commands in the log. Every command starts with a header, which is
- * followed by the body of an append or a tombstone.
+ * followed by the body of an append, a tombstone or an import ({@link ImportBytes}).
  *
  * <p>In the following layout, a number in parentheses is a size in bytes. Other integers are
  * varints. Strings, byte arrays and lists are prefixed with their length.
@@ -40,6 +41,7 @@ public final class CommandCodec {
 
   static final int APPEND = 1;
   static final int TOMBSTONE = 2;
+  static final int IMPORT = 3;
 
   /** The type of the event that marks a stream as permanently deleted (tombstoned). */
   public static final String TOMBSTONE_TYPE = "$streamDeleted";
@@ -54,10 +56,15 @@ public final class CommandCodec {
   private CommandCodec() {}
 
   /**
-   * Encodes a command in the latest format version. All cluster members must support that version.
+   * Encodes a command in the latest format version for its kind. All cluster members must support
+   * that version.
    */
   public static byte[] encode(EventCommand command) {
-    return encode(command, CommandVersion.LATEST);
+    return encode(
+        command,
+        command instanceof EventCommand.Import
+            ? CommandVersion.IMPORT
+            : CommandVersion.LATEST_FOR_APPENDS);
   }
 
   /**
@@ -81,6 +88,8 @@ public final class CommandCodec {
     out.u8(version);
     switch (command) {
       case EventCommand.Append append -> append(out, append, scavenged);
+      case EventCommand.Import imported ->
+          ImportBytes.encode(out.u8(IMPORT).i64(imported.created()), imported.events(), scavenged);
       case EventCommand.Tombstone tombstone -> {
         out.u8(TOMBSTONE).i64(tombstone.created()).string(tombstone.stream());
         expected(out, tombstone.expected());
@@ -103,6 +112,10 @@ public final class CommandCodec {
           size += 48 + 3L * event.type().length() + event.data().length + event.metadata().length;
         }
       }
+    } else if (command instanceof EventCommand.Import imported) {
+      for (ImportedEvent item : imported.events()) {
+        size += 128L + item.event().data().length + item.event().metadata().length;
+      }
     }
     return (int) Math.min(size, Integer.MAX_VALUE / 2);
   }
@@ -116,8 +129,7 @@ public final class CommandCodec {
       expected(out, write.expected());
       out.varint(write.events().size());
       for (ProposedEvent event : write.events()) {
-        boolean removed = scavenged.test(number++);
-        EventBytes.encode(out, removed ? withoutPayload(write.stream(), event) : event, removed);
+        event(out, write.stream(), event, scavenged.test(number++));
       }
     }
     AppendCondition condition = append.condition();
@@ -130,6 +142,10 @@ public final class CommandCodec {
       texts(out, item.types());
       texts(out, item.tags());
     }
+  }
+
+  static void event(Encoder out, String stream, ProposedEvent event, boolean scavenged) {
+    EventBytes.encode(out, scavenged ? withoutPayload(stream, event) : event, scavenged);
   }
 
   /**
@@ -178,7 +194,12 @@ public final class CommandCodec {
     var in = new Decoder(command);
     int kind = kind(in);
     long created = in.i64();
-    EventCommand decoded = kind == APPEND ? append(in, created, payload) : tombstone(in, created);
+    EventCommand decoded =
+        switch (kind) {
+          case APPEND -> append(in, created, payload);
+          case IMPORT -> ImportBytes.decode(in, created, payload);
+          default -> tombstone(in, created);
+        };
     in.end();
     return decoded;
   }
@@ -192,9 +213,9 @@ public final class CommandCodec {
   static int kind(Decoder in) throws DecodeException {
     int version = in.u8();
     int kind = in.u8();
-    if (version < CommandVersion.FIRST
-        || version > CommandVersion.LATEST
-        || (kind != APPEND && kind != TOMBSTONE)) {
+    boolean known =
+        kind == APPEND || kind == TOMBSTONE || (kind == IMPORT && version >= CommandVersion.IMPORT);
+    if (version < CommandVersion.FIRST || version > CommandVersion.LATEST || !known) {
       throw new DecodeException(
           "the command has version "
               + version

@@ -26,6 +26,9 @@ public final class CommandEvents {
     var in = new Decoder(command);
     int kind = CommandCodec.kind(in);
     long created = in.i64();
+    if (kind == CommandCodec.IMPORT) {
+      return ImportBytes.read(in, first, count, true);
+    }
     List<StoredEvent> events = new ArrayList<>(Math.min(count, 16));
     if (kind == CommandCodec.TOMBSTONE) {
       String stream = in.string();

@@ -35,21 +35,31 @@ public final class ScavengedCommand {
    */
   public static byte @Nullable [] of(ByteBuffer command, ScavengeRule rule) throws DecodeException {
     var in = new Decoder(command.duplicate());
-    if (CommandCodec.kind(in) == CommandCodec.TOMBSTONE) {
+    int kind = CommandCodec.kind(in);
+    if (kind == CommandCodec.TOMBSTONE) {
       return null;
     }
     long created = in.i64();
     var removed = new BitSet();
     boolean changed = false;
     int number = 0;
-    for (int writes = in.count(3); writes > 0; writes--) {
-      String stream = in.string();
-      CommandCodec.expected(in);
-      for (int remaining = in.count(EventBytes.MIN_BYTES); remaining > 0; remaining--) {
-        boolean alreadyRemoved = EventBytes.skip(in);
-        boolean removeNow = !alreadyRemoved && rule.shouldRemove(number, stream, created);
+    if (kind == CommandCodec.IMPORT) {
+      for (StoredEvent event : ImportBytes.read(in, 0, Integer.MAX_VALUE, false)) {
+        boolean removeNow =
+            !event.scavenged() && rule.shouldRemove(number, event.stream(), event.created());
         changed |= removeNow;
-        removed.set(number++, alreadyRemoved || removeNow);
+        removed.set(number++, event.scavenged() || removeNow);
+      }
+    } else {
+      for (int writes = in.count(3); writes > 0; writes--) {
+        String stream = in.string();
+        CommandCodec.expected(in);
+        for (int remaining = in.count(EventBytes.MIN_BYTES); remaining > 0; remaining--) {
+          boolean alreadyRemoved = EventBytes.skip(in);
+          boolean removeNow = !alreadyRemoved && rule.shouldRemove(number, stream, created);
+          changed |= removeNow;
+          removed.set(number++, alreadyRemoved || removeNow);
+        }
       }
     }
     if (!changed) {

@@ -59,7 +59,7 @@ public record IndexTerm(Kind kind, String name) implements Comparable<IndexTerm>
     if (!category.isEmpty() && !system) {
       terms.add(category(category));
     }
-    if (event.revision() == 0 && !StreamNames.isMetadata(stream)) {
+    if (event.startsStream() && !StreamNames.isMetadata(stream)) {
       terms.add(STREAM_START);
     }
     if (!system && !event.type().startsWith("$")) {

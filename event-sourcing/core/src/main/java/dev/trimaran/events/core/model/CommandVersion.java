@@ -19,8 +19,17 @@ public final class CommandVersion {
    */
   public static final int IDS_BEHIND_EXPECTED = 2;
 
+  /** The version that added {@link EventCommand.Import}. Only imports are written in it. */
+  public static final int IMPORT = 3;
+
+  /**
+   * The highest version in which appends and tombstones are written. A cluster that never imports
+   * events therefore stays readable by releases that do not know {@link #IMPORT}.
+   */
+  public static final int LATEST_FOR_APPENDS = IDS_BEHIND_EXPECTED;
+
   /** The highest version that this release reads. */
-  public static final int LATEST = IDS_BEHIND_EXPECTED;
+  public static final int LATEST = IMPORT;
 
   private CommandVersion() {}
 }

@@ -33,4 +33,18 @@ public sealed interface EventCommand {
    */
   record Tombstone(long created, String stream, ExpectedRevision expected, EventId id)
       implements EventCommand {}
+
+  /**
+   * Records events from another event store under their original revisions and creation times. The
+   * command is rejected unless each event's revision exceeds the revision of the previous event in
+   * its stream. Revisions may be skipped, because the source may have been scavenged.
+   *
+   * @param created the time on the clock of the node that proposed the command, in milliseconds
+   *     since 1970
+   */
+  record Import(long created, List<ImportedEvent> events) implements EventCommand {
+    public Import {
+      events = List.copyOf(events);
+    }
+  }
 }

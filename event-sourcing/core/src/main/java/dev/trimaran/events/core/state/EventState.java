@@ -13,12 +13,14 @@ import dev.trimaran.events.core.model.CommandResult.StreamRevisions;
 import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.events.core.stream.FirstRevisions;
 import dev.trimaran.events.core.stream.NameHash;
 import dev.trimaran.events.core.stream.StreamHeads;
 import dev.trimaran.events.core.stream.StreamKey;
@@ -49,6 +51,9 @@ public final class EventState {
   /** The snapshot format that also stores the highest command version applied so far. */
   private static final int VERSION_WITH_COMMANDS = 3;
 
+  /** The snapshot format that also stores the {@link FirstRevisions}, if there are any. */
+  private static final int VERSION_WITH_GAPS = 4;
+
   /**
    * A fixed name whose hash is stored in each snapshot. Stream names are hashed with a secret key.
    * Comparing this hash on restore verifies that the snapshot was written with the same key.
@@ -61,6 +66,7 @@ public final class EventState {
   private final Deduplication recent;
   private final TaggedEvents tagged;
   private final Scavenges scavenges;
+  private final FirstRevisions firstRevisions = new FirstRevisions();
   private final Set<PlantedBug> bugs;
 
   /** Increases by one for each recorded event. Rejected and duplicate commands do not change it. */
@@ -115,13 +121,15 @@ public final class EventState {
 
   /**
    * Returns the retention limits in a stream's metadata. For a metadata stream, returns fixed
-   * limits under which only the last event is visible.
+   * limits under which only the last event is visible. For an imported stream with missing
+   * revisions, {@code $tb} is at least the revision after the last gap.
    */
   public StreamMetadata metadata(String stream) {
     if (StreamNames.isMetadata(stream)) {
       return StreamMetadata.OF_METADATA;
     }
-    return heads.metadata(heads.key(stream));
+    StreamKey key = heads.key(stream);
+    return firstRevisions.applyTo(key, heads.metadata(key));
   }
 
   /**
@@ -166,6 +174,7 @@ public final class EventState {
         switch (command) {
           case EventCommand.Append append -> append(append, version, sink);
           case EventCommand.Tombstone tombstone -> tombstone(tombstone, sink);
+          case EventCommand.Import imported -> importEvents(imported.events(), sink);
         };
     check(before, result);
     return result;
@@ -306,7 +315,7 @@ public final class EventState {
         nextPosition++;
       }
       heads.recordAppend(key, revision);
-      applyMetadata(write, key);
+      applyMetadata(write.stream(), key, write.events().getLast());
       written.add(new StreamRevisions(write.stream(), before + 1, revision));
     }
     return new CommandResult.Written(written, nextPosition - 1, false);
@@ -322,14 +331,14 @@ public final class EventState {
   }
 
   /**
-   * If a write goes to a metadata stream, uses the write's last event as the new metadata of the
-   * corresponding data stream.
+   * If an event was written to a metadata stream, uses it as the new metadata of the corresponding
+   * data stream.
    */
-  private void applyMetadata(StreamAppend write, StreamKey key) {
-    if (StreamNames.isMetadata(write.stream())) {
+  private void applyMetadata(String stream, StreamKey key, ProposedEvent event) {
+    if (StreamNames.isMetadata(stream)) {
       heads.markAsMetadataStream(key);
-      StreamKey described = heads.key(StreamNames.describedStream(write.stream()));
-      heads.described(described, write.events().getLast().data());
+      StreamKey described = heads.key(StreamNames.describedStream(stream));
+      heads.described(described, event.data());
     }
   }
 
@@ -352,6 +361,48 @@ public final class EventState {
     return new CommandResult.Written(List.of(last), nextPosition - 1, false);
   }
 
+  // ---- import
+
+  private CommandResult importEvents(List<ImportedEvent> events, EventSink sink) {
+    List<StreamKey> keys = events.stream().map(event -> heads.key(event.stream())).toList();
+    List<CommandResult.Violation> violations = new ArrayList<>();
+    Map<StreamKey, StreamState> pending = new HashMap<>();
+    for (int i = 0; i < events.size(); i++) {
+      ImportedEvent event = events.get(i);
+      StreamState actual = pending.computeIfAbsent(keys.get(i), heads::state);
+      if (event.revision() > actual.revision()) {
+        pending.put(keys.get(i), new StreamState(StreamState.Kind.LIVE, event.revision()));
+      } else {
+        violations.add(
+            new CommandResult.Violation(i, event.stream(), ExpectedRevision.ANY, actual));
+      }
+    }
+    if (!violations.isEmpty()) {
+      return new CommandResult.Refused(violations);
+    }
+    for (int i = 0; i < events.size(); i++) {
+      importEvent(events.get(i), keys.get(i), i, sink);
+    }
+    return new CommandResult.Written(List.of(), nextPosition - 1, false);
+  }
+
+  private void importEvent(ImportedEvent imported, StreamKey key, int number, EventSink sink) {
+    String stream = imported.stream();
+    long revision = imported.revision();
+    if (revision == ExpectedRevision.TOMBSTONE) {
+      heads.recordTombstone(key);
+    } else {
+      if (revision > heads.state(key).revision() + 1 && !StreamNames.isMetadata(stream)) {
+        firstRevisions.set(key, revision);
+      }
+      recent.add(idScope(key), imported.event().id(), revision, nextPosition);
+      heads.recordAppend(key, revision);
+      applyMetadata(stream, key, imported.event());
+    }
+    tagged.add(stream, imported.event(), nextPosition);
+    sink.recorded(nextPosition++, number, stream, revision, imported.event());
+  }
+
   // ---- checkpoint
 
   /**
@@ -361,11 +412,11 @@ public final class EventState {
    */
   public Iterator<ByteBuffer> checkpoint() {
     StreamKey key = heads.key(PROBE);
-    ByteBuffer head = head(key);
+    Supplier<ByteBuffer> head = head(key);
     boolean omitIds = bugs.contains(PlantedBug.IDS_FORGOTTEN);
     Deduplication ids = omitIds ? new Deduplication(1) : recent;
     List<Supplier<ByteBuffer>> first =
-        List.of(() -> head, ids.checkpoint(), tagged.checkpoint(), scavenges.checkpoint());
+        List.of(head, ids.checkpoint(), tagged.checkpoint(), scavenges.checkpoint());
     Iterator<ByteBuffer> rest = heads.checkpoint(bugs);
     return new Iterator<>() {
       private int next;
@@ -385,12 +436,24 @@ public final class EventState {
     };
   }
 
-  private ByteBuffer head(StreamKey key) {
-    // use a format that the first release can read
-    boolean first = commandVersion == CommandVersion.FIRST;
-    var head = new Encoder(32).u8(first ? VERSION : VERSION_WITH_COMMANDS);
+  private Supplier<ByteBuffer> head(StreamKey key) {
+    // Use the oldest format that can hold the state, so that older releases can read it.
+    int version =
+        commandVersion == CommandVersion.FIRST
+            ? VERSION
+            : firstRevisions.isEmpty() ? VERSION_WITH_COMMANDS : VERSION_WITH_GAPS;
+    var head = new Encoder(32).u8(version);
     head.i64(key.high()).i64(key.low()).varint(nextPosition);
-    return first ? head.toBuffer() : head.varint(commandVersion).toBuffer();
+    if (version != VERSION) {
+      head.varint(commandVersion);
+    }
+    FirstRevisions gaps = firstRevisions.copy();
+    return () -> {
+      if (version == VERSION_WITH_GAPS) {
+        gaps.encode(head);
+      }
+      return head.toBuffer();
+    };
   }
 
   /** Returns the number of pieces in a {@link #checkpoint}. */
@@ -408,7 +471,7 @@ public final class EventState {
       case 0 -> {
         var in = new Decoder(encoded);
         int version = in.u8();
-        if (version != VERSION && version != VERSION_WITH_COMMANDS) {
+        if (version < VERSION || version > VERSION_WITH_GAPS) {
           throw new DecodeException("unknown checkpoint version " + version, 0);
         }
         if (!new StreamKey(in.i64(), in.i64()).equals(heads.key(PROBE))) {
@@ -417,6 +480,9 @@ public final class EventState {
         }
         nextPosition = in.varint();
         commandVersion = version == VERSION ? CommandVersion.FIRST : (int) in.varint();
+        if (version == VERSION_WITH_GAPS) {
+          firstRevisions.restore(in);
+        }
         in.end();
         if (commandVersion > CommandVersion.LATEST) {
           throw new DecodeException(

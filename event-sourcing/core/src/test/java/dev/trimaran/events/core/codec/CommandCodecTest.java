@@ -123,7 +123,7 @@ final class CommandCodecTest {
 
   @Test
   void commandsOfANewerReleaseAreRefused() {
-    for (int[] header : new int[][] {{3, 1}, {0, 1}, {255, 2}, {1, 3}, {2, 0}}) {
+    for (int[] header : new int[][] {{4, 1}, {0, 1}, {255, 2}, {2, 3}, {2, 0}}) {
       byte[] command = CommandCodec.encode(append());
       command[0] = (byte) header[0];
       command[1] = (byte) header[1];

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandVersion;
+import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Each command is judged by the rules of its version, whatever came before it. */
@@ -55,6 +58,24 @@ final class CommandVersionsTest {
     assertThat(story.append(writes)).isInstanceOf(CommandResult.Written.class);
     assertThat(((CommandResult.Written) story.append(writes)).repeated()).isTrue();
     assertThat(story.log).hasSize(5);
+  }
+
+  @Test
+  void checkpointsStoreGapsInAFormatThatOnlyGapsRequire() {
+    importEvent(0);
+    assertThat(story.state.checkpoint().next().get()).isEqualTo((byte) 3);
+    importEvent(7);
+    assertThat(story.state.checkpoint().next().get()).isEqualTo((byte) 4);
+    story.restart();
+    assertThat(story.state.metadata("a").truncateBefore()).isEqualTo(7);
+    assertThat(append(at(6), 7)).isEqualTo("again 7-7");
+    assertThat(append(at(7), 8)).isEqualTo("new 8-8");
+  }
+
+  private void importEvent(long revision) {
+    story.version = CommandVersion.IMPORT;
+    var event = new ImportedEvent("a", revision, 0, StateHarness.event(revision));
+    story.apply(new EventCommand.Import(0, List.of(event)));
   }
 
   /** Logs of the first release: their positions are what clients have kept. */

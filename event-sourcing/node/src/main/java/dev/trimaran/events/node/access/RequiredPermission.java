@@ -5,6 +5,7 @@ import com.google.protobuf.MessageLite;
 import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.DeleteStreamRequest;
 import dev.trimaran.events.client.log.EventLogGrpc;
+import dev.trimaran.events.client.log.ImportEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsRequest;
 import dev.trimaran.events.client.log.ReportProjectionRequest;
 import dev.trimaran.events.client.log.TruncateStreamRequest;
@@ -62,6 +63,7 @@ sealed interface RequiredPermission {
       case AppendRequest append -> List.of(new Write(append.getStream()));
       case AppendRecordsRequest records -> records(records);
       case AppendEventsRequest append -> LogPermissions.of(append);
+      case ImportEventsRequest _ -> List.of(new Administer());
       case ReadEventsRequest read -> List.of(LogPermissions.of(read));
       case ReportProjectionRequest report -> List.of(LogPermissions.of(report));
       case DeleteStreamRequest delete -> List.of(new Delete(delete.getGuard().getStream()));

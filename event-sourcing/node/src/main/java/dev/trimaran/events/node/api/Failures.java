@@ -5,6 +5,7 @@ import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.model.ClusterView;
+import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.raft.node.RaftException;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -316,6 +317,9 @@ public final class Failures {
       case StatusRuntimeException statusError -> statusError;
       case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
       case RaftException raft -> of(raft);
+      case OlderMemberException older ->
+          notReady(
+              older.getMessage() + "; upgrade all members and make sure that they are running");
       case UncheckedIOException unreadable ->
           notReady("a read failed on this node: " + unreadable.getMessage());
       case IllegalArgumentException rejected -> invalid(String.valueOf(rejected.getMessage()));

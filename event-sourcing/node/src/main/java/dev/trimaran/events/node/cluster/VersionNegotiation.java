@@ -6,6 +6,7 @@ import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Poller;
 import dev.trimaran.base.port.World;
 import dev.trimaran.events.core.model.CommandVersion;
+import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftNode;
 import java.time.Duration;
@@ -23,8 +24,9 @@ import org.slf4j.LoggerFactory;
  * responded recently is assumed to read only the first version. A cluster can therefore be upgraded
  * one node at a time, and can be downgraded until the first command of the new version is written.
  *
- * <p>The node polls the members until the log contains a command of the latest version. Polling
- * then stops, because from that point on every member must be able to read that version.
+ * <p>The node polls the members until the log contains a command of the latest version for appends.
+ * Polling then stops, because from that point on every member must be able to read that version.
+ * Higher versions are confirmed on demand, with {@link #require}.
  */
 public final class VersionNegotiation implements Poller {
 
@@ -82,15 +84,46 @@ public final class VersionNegotiation implements Poller {
   }
 
   /**
-   * Returns the version in which commands should currently be written. This method is thread-safe.
+   * Returns the version in which appends should currently be written. This method is thread-safe.
    */
   public int version() {
     int version = logVersion.getAsInt();
-    return version == CommandVersion.LATEST ? version : Math.max(version, highestCommonVersion());
+    return version >= CommandVersion.LATEST_FOR_APPENDS
+        ? CommandVersion.LATEST_FOR_APPENDS
+        : Math.max(version, highestCommonVersion());
+  }
+
+  /**
+   * Confirms that every member reads a version, by asking them unless the log already contains it.
+   * The future fails with {@link OlderMemberException} if a member reads only older versions or
+   * does not respond.
+   */
+  public CompletableFuture<Void> require(int version) {
+    CompletableFuture<Void> confirmed = CompletableFuture.completedFuture(null);
+    if (logVersion.getAsInt() >= version) {
+      return confirmed;
+    }
+    for (NodeId member : others()) {
+      confirmed =
+          CompletableFuture.allOf(
+              confirmed,
+              raft.ask(member, REQUEST, VALIDITY)
+                  .handle((response, failure) -> {
+                    if (failure != null || !isVersion(response) || response[1] < version) {
+                      throw new OlderMemberException(version);
+                    }
+                    return response;
+                  }));
+    }
+    return confirmed;
+  }
+
+  private static boolean isVersion(byte[] response) {
+    return response.length == 2 && response[0] == RESPONSE_MARKER;
   }
 
   private int highestCommonVersion() {
-    int min = CommandVersion.LATEST;
+    int min = CommandVersion.LATEST_FOR_APPENDS;
     for (NodeId member : others()) {
       Response response = responses.get(member);
       if (response == null || clock.nanoTime() - response.nanos >= VALIDITY.toNanos()) {
@@ -110,19 +143,19 @@ public final class VersionNegotiation implements Poller {
 
   @Override
   public long poll(long nowNanos) {
-    if (logVersion.getAsInt() == CommandVersion.LATEST) {
+    if (logVersion.getAsInt() >= CommandVersion.LATEST_FOR_APPENDS) {
       if (!responses.isEmpty()) {
         LOG.info(
             "the event log now contains commands of version {}; a node that is downgraded to an"
                 + " earlier release will stop",
-            CommandVersion.LATEST);
+            logVersion.getAsInt());
       }
       return IDLE;
     }
     for (NodeId member : others()) {
       raft.ask(member, REQUEST, VALIDITY)
           .thenAccept(response -> {
-            if (response.length == 2 && response[0] == RESPONSE_MARKER) {
+            if (isVersion(response)) {
               responses.put(member, new Response(response[1], nowNanos));
             }
           });

@@ -3,11 +3,13 @@ package dev.trimaran.events.node.log;
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.AppendEventsResponse;
+import dev.trimaran.events.client.log.ImportEventsRequest;
 import dev.trimaran.events.client.log.StreamAppend;
 import dev.trimaran.events.core.model.AppendCondition;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ImportedEvent;
 
 /** Converts append requests from protobuf messages to commands, and converts their results back. */
 final class AppendMessages {
@@ -28,6 +30,19 @@ final class AppendMessages {
             : null;
     return new EventCommand.Append(
         created, request.getWritesList().stream().map(AppendMessages::write).toList(), condition);
+  }
+
+  static EventCommand command(ImportEventsRequest request, long created) {
+    return new EventCommand.Import(
+        created,
+        request.getEventsList().stream()
+            .map(event ->
+                new ImportedEvent(
+                    event.getStream(),
+                    event.getRevision(),
+                    event.getCreated(),
+                    EventMessages.proposed(event.getEvent())))
+            .toList());
   }
 
   private static dev.trimaran.events.core.model.StreamAppend write(StreamAppend message) {

@@ -6,6 +6,7 @@ import dev.trimaran.events.client.log.AwaitEventsRequest;
 import dev.trimaran.events.client.log.AwaitEventsResponse;
 import dev.trimaran.events.client.log.DeleteStreamRequest;
 import dev.trimaran.events.client.log.EventLogGrpc;
+import dev.trimaran.events.client.log.ImportEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsResponse;
 import dev.trimaran.events.client.log.ReportProjectionRequest;
@@ -26,8 +27,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Implements Trimaran's own event log service: append, read, wait, delete and truncate. Each call
- * that may block runs on its own virtual thread.
+ * Implements Trimaran's own event log service: append, import, read, wait, delete and truncate.
+ * Each call that may block runs on its own virtual thread.
  */
 public final class EventLogService extends EventLogGrpc.EventLogImplBase {
 
@@ -78,6 +79,19 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
     } catch (RuntimeException e) {
       observer.onError(EventLogFailures.forAppend(e));
     }
+  }
+
+  @Override
+  public void importEvents(
+      ImportEventsRequest request, StreamObserver<AppendEventsResponse> observer) {
+    respondAsync(
+        observer,
+        EventLogFailures::forAppend,
+        () -> {
+          EventCommand command =
+              AppendMessages.command(request, context.clock().currentTimeMillis());
+          return AppendMessages.response(context.writer().write(command).get());
+        });
   }
 
   @Override

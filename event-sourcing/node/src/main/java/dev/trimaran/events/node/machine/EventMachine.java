@@ -7,20 +7,26 @@ import dev.trimaran.events.core.codec.ResultCodec;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.core.state.Scavenge;
 import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.IndexSink;
+import dev.trimaran.events.toolkit.snapshot.Snapshot;
 import dev.trimaran.raft.node.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Adapts the event store to Raft's state machine interface. A single thread applies commands in log
@@ -67,13 +73,21 @@ public final class EventMachine implements StateMachine, Heads {
     try {
       EventCommand decoded = CommandCodec.decodeToDecide(ByteBuffer.wrap(command));
       List<RecordedEvent> events = new ArrayList<>(1);
-      long created = created(decoded);
+
+      Set<String> unstarted = unstartedStreams(decoded);
       CommandResult result =
           state.apply(
               decoded,
               CommandCodec.version(ByteBuffer.wrap(command)),
               (position, number, stream, revision, event) ->
-                  events.add(new RecordedEvent(position, stream, revision, created, event)));
+                  events.add(
+                      new RecordedEvent(
+                          position,
+                          stream,
+                          revision,
+                          created(decoded, number),
+                          event,
+                          !unstarted.isEmpty() && unstarted.remove(stream) || revision == 0)));
       if (!events.isEmpty()) {
         index.recorded(raftIndex, command, events);
       }
@@ -90,8 +104,22 @@ public final class EventMachine implements StateMachine, Heads {
     }
   }
 
-  private static long created(EventCommand command) {
+  /** Returns the streams that an import would create. Their first revision may be above 0. */
+  private Set<String> unstartedStreams(EventCommand command) {
+    if (!(command instanceof EventCommand.Import imported)) {
+      return Set.of();
+    }
+    return imported.events().stream()
+        .filter(event -> event.revision() != ExpectedRevision.TOMBSTONE)
+        .map(ImportedEvent::stream)
+        .filter(stream -> state.state(stream).revision() < 0)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Returns the creation time of one of a command's events. */
+  private static long created(EventCommand command, int number) {
     return switch (command) {
+      case EventCommand.Import imported -> imported.events().get(number).created();
       case EventCommand.Append append -> append.created();
       case EventCommand.Tombstone tombstone -> tombstone.created();
     };

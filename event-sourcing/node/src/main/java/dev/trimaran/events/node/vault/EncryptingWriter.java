@@ -2,6 +2,7 @@ package dev.trimaran.events.node.vault;
 
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.node.model.EventWriter;
@@ -54,16 +55,28 @@ public final class EncryptingWriter implements EventWriter {
 
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command) {
-    if (!(command instanceof EventCommand.Append append)) {
-      return writer.write(command);
-    }
     try {
-      return writer.write(encrypt(append));
+      return writer.write(
+          switch (command) {
+            case EventCommand.Append append -> encrypt(append);
+            case EventCommand.Import imported -> encrypt(imported);
+            case EventCommand.Tombstone _ -> command;
+          });
     } catch (CompletionException e) {
       return CompletableFuture.failedFuture(e.getCause() == null ? e : e.getCause());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  private EventCommand.Import encrypt(EventCommand.Import command) throws IOException {
+    Map<String, DataKey> keys = new HashMap<>();
+    List<ImportedEvent> events = new ArrayList<>(command.events().size());
+    for (ImportedEvent imported : command.events()) {
+      boolean system = imported.stream().startsWith("$");
+      events.add(system ? imported : imported.with(encrypt(imported.event(), keys)));
+    }
+    return new EventCommand.Import(command.created(), events);
   }
 
   private EventCommand.Append encrypt(EventCommand.Append append) throws IOException {
@@ -87,15 +100,10 @@ public final class EncryptingWriter implements EventWriter {
     List<ProposedEvent> events = null;
     for (int i = 0; i < append.events().size(); i++) {
       ProposedEvent event = append.events().get(i);
-      String subject = SubjectDocument.subject(event.metadata());
-      if (subject != null) {
+      ProposedEvent encrypted = encrypt(event, keys);
+      if (encrypted != event) {
         events = events == null ? new ArrayList<>(append.events()) : events;
-        DataKey key = keys.get(subject);
-        if (key == null) {
-          key = key(subject);
-          keys.put(subject, key);
-        }
-        events.set(i, encrypt(event, subject, key));
+        events.set(i, encrypted);
       }
     }
     return events == null ? append : new StreamAppend(append.stream(), append.expected(), events);
@@ -111,7 +119,17 @@ public final class EncryptingWriter implements EventWriter {
     return keys.keyFor(subject);
   }
 
-  private static ProposedEvent encrypt(ProposedEvent event, String subject, DataKey key) {
+  /** Returns the encrypted event, or the same instance if the event names no subject. */
+  private ProposedEvent encrypt(ProposedEvent event, Map<String, DataKey> keys) throws IOException {
+    String subject = SubjectDocument.subject(event.metadata());
+    if (subject == null) {
+      return event;
+    }
+    DataKey key = keys.get(subject);
+    if (key == null) {
+      key = key(subject);
+      keys.put(subject, key);
+    }
     byte[] data = Envelope.seal(key, subject, event.id(), event.data());
     return new ProposedEvent(
         event.id(), event.type(), event.contentType(), data, event.metadata(), event.tags());

@@ -12,6 +12,7 @@ import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.raft.node.RaftNode;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 
 /** Proposes commands to the Raft group of the event store. */
@@ -20,14 +21,21 @@ public final class LogWriter implements EventWriter {
   private final RaftNode node;
   private final EventLimits limits;
   private final IntSupplier version;
+  private final IntFunction<CompletableFuture<Void>> require;
 
   /**
    * Creates a writer.
    *
    * @param version supplies the {@link dev.trimaran.events.core.model.CommandVersion} in which
-   *     commands should currently be written
+   *     appends should currently be written
+   * @param require confirms that every member reads a version
    */
-  public LogWriter(RaftNode node, EventLimits limits, IntSupplier version) {
+  public LogWriter(
+      RaftNode node,
+      EventLimits limits,
+      IntSupplier version,
+      IntFunction<CompletableFuture<Void>> require) {
+    this.require = require;
     this.node = node;
     this.limits = limits;
     this.version = version;
@@ -41,10 +49,18 @@ public final class LogWriter implements EventWriter {
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command, int minVersion) {
     CommandLimits.check(command, limits);
+    if (command instanceof EventCommand.Import) {
+      byte[] bytes = encode(command, CommandVersion.IMPORT);
+      return require.apply(CommandVersion.IMPORT).thenCompose(_ -> propose(bytes));
+    }
     int agreed = version.getAsInt();
     if (agreed < minVersion) {
       throw new OlderMemberException(minVersion);
     }
+    return propose(encode(command, agreed));
+  }
+
+  private byte[] encode(EventCommand command, int agreed) {
     byte[] bytes = CommandCodec.encode(command, agreed);
     Checks.argument(
         bytes.length <= limits.appendBytes(),
@@ -52,6 +68,10 @@ public final class LogWriter implements EventWriter {
             + bytes.length
             + " bytes, but appendBytes allows "
             + limits.appendBytes());
+    return bytes;
+  }
+
+  private CompletableFuture<CommandResult> propose(byte[] bytes) {
     return node.propose(bytes).thenApply(result -> ((EventResult) result).result());
   }
 }

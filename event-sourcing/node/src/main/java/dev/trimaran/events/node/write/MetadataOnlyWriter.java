@@ -47,7 +47,8 @@ public final class MetadataOnlyWriter implements EventWriter {
           append(append, MAX_ATTEMPTS);
       case EventCommand.Tombstone tombstone when expectsExistence(tombstone.expected()) ->
           tombstone(tombstone);
-      case EventCommand.Append _, EventCommand.Tombstone _ -> writer.write(command);
+      case EventCommand.Append _, EventCommand.Tombstone _, EventCommand.Import _ ->
+          writer.write(command);
     };
   }
 

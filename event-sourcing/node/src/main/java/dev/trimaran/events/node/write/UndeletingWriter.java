@@ -2,6 +2,7 @@ package dev.trimaran.events.node.write;
 
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
@@ -72,6 +73,8 @@ public final class UndeletingWriter implements EventWriter {
       case EventCommand.Append append ->
           append.writes().stream().map(StreamAppend::stream).collect(Collectors.toSet());
       case EventCommand.Tombstone tombstone -> Set.of(tombstone.stream());
+      case EventCommand.Import imported ->
+          imported.events().stream().map(ImportedEvent::stream).collect(Collectors.toSet());
     };
   }
 

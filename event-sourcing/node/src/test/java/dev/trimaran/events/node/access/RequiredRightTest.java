@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.protobuf.MessageLite;
 import dev.trimaran.events.client.log.AppendEventsRequest;
+import dev.trimaran.events.client.log.EventLogGrpc;
+import dev.trimaran.events.client.log.ImportEventsRequest;
 import dev.trimaran.events.client.log.StreamAppend;
 import dev.trimaran.events.client.records.AppendRecord;
 import dev.trimaran.events.client.records.AppendRecordsRequest;
@@ -49,6 +51,14 @@ final class RequiredRightTest {
             new RequiredPermission.Write("a"),
             new RequiredPermission.Write("b"),
             new RequiredPermission.Read("c"));
+  }
+
+  @Test
+  void importsRequireAnAdministrator() {
+    assertThat(
+            RequiredPermission.of(
+                EventLogGrpc.SERVICE_NAME, ImportEventsRequest.getDefaultInstance()))
+        .containsExactly(new RequiredPermission.Administer());
   }
 
   @Test

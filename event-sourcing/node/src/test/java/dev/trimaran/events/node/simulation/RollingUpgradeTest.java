@@ -47,12 +47,14 @@ class RollingUpgradeTest {
     story.cluster.crash(LAST);
     assertThat(written(FIRST)).as("while it is away").isEqualTo(CommandVersion.FIRST);
     story.cluster.start(LAST);
-    assertThat(written(FIRST)).isEqualTo(CommandVersion.LATEST);
+    assertThat(written(FIRST)).isEqualTo(CommandVersion.LATEST_FOR_APPENDS);
     story.cluster.crash(LAST);
-    assertThat(written(FIRST)).as("there is no way back").isEqualTo(CommandVersion.LATEST);
+    assertThat(written(FIRST))
+        .as("there is no way back")
+        .isEqualTo(CommandVersion.LATEST_FOR_APPENDS);
     EventCluster.IDS.forEach(story.cluster::crash);
     EventCluster.IDS.subList(0, 2).forEach(story.cluster::start);
-    assertThat(written(FIRST)).as("after a restart").isEqualTo(CommandVersion.LATEST);
+    assertThat(written(FIRST)).as("after a restart").isEqualTo(CommandVersion.LATEST_FOR_APPENDS);
   }
 
   @Test
@@ -61,12 +63,12 @@ class RollingUpgradeTest {
     assertThat(written(FIRST)).isEqualTo(CommandVersion.FIRST);
     EventWriter writer = story.node(FIRST).writer();
     EventCommand command = ClusterStory.event("s", ++ids);
-    assertThatThrownBy(() -> writer.write(command, CommandVersion.LATEST))
+    assertThatThrownBy(() -> writer.write(command, CommandVersion.LATEST_FOR_APPENDS))
         .isInstanceOf(OlderMemberException.class);
     story.cluster.crash(LAST);
     story.cluster.start(LAST);
     story.simulation.run(Duration.ofSeconds(5));
-    assertThat(story.get(writer.write(command, CommandVersion.LATEST)))
+    assertThat(story.get(writer.write(command, CommandVersion.LATEST_FOR_APPENDS)))
         .isInstanceOf(CommandResult.Written.class);
   }
 

@@ -7,6 +7,7 @@ import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import java.util.ArrayList;
@@ -53,5 +54,11 @@ class EncryptingWriterTest {
         .flatExtracting(StreamAppend::events)
         .hasSize(20)
         .allMatch(event -> Envelope.isSealed(event.data()));
+
+    var imported = new ImportedEvent("a", 7, 8, event(1));
+    assertThat(sealing.write(new EventCommand.Import(0, List.of(imported)))).isNotDone();
+    assertThat(((EventCommand.Import) written.getLast()).events())
+        .singleElement()
+        .matches(item -> item.revision() == 7 && Envelope.isSealed(item.event().data()));
   }
 }
