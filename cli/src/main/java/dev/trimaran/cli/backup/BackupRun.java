@@ -1,6 +1,8 @@
 package dev.trimaran.cli.backup;
 
+import dev.trimaran.cli.cache.CacheDownload;
 import dev.trimaran.cli.cache.CacheOptions;
+import dev.trimaran.cli.cache.RdbFormat;
 import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
@@ -86,9 +88,11 @@ final class BackupRun {
 
   private Optional<Long> copyCache(ClusterBackupWriter writer) throws IOException {
     CacheOptions cache = sources.cache().orElse(null);
-    return cache == null
-        ? Optional.empty()
-        : Optional.of(new CacheDownload(cache, progress).saveTo(writer.cacheFile()));
+    if (cache == null) {
+      return Optional.empty();
+    }
+    var download = new CacheDownload(cache, keys -> progress.update(() -> keys + " keys"));
+    return Optional.of(download.saveTo(writer.cacheFile(), RdbFormat.redis));
   }
 
   private Optional<Store> copyStore(ClusterBackupWriter writer)

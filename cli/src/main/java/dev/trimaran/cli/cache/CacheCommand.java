@@ -7,8 +7,8 @@ import picocli.CommandLine.Command;
     name = "cache",
     description = {
       "Reads, writes and inspects the cache.",
-      "These subcommands use the Redis protocol. All of them except hotkeys and bigkeys also work"
-          + " with a Redis server."
+      "These subcommands use the Redis protocol. All of them except hotkeys, bigkeys and export"
+          + " also work with a Redis server."
     },
     footer = {
       "",

@@ -23,6 +23,7 @@ public final class CacheSubcommands {
             Subcommand.leaf("info", () -> new CacheSubcommand.Info(console)),
             Subcommand.leaf("hotkeys", () -> new TopKeysCommand.Hot(console)),
             Subcommand.leaf("bigkeys", () -> new TopKeysCommand.Big(console)),
+            Subcommand.leaf("export", () -> new ExportCommand(console)),
             Subcommand.leaf("do", () -> new CacheSubcommand.Do(console))));
   }
 }

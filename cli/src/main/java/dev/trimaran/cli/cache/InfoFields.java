@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Parses the fields of an {@code INFO} reply. */
-final class InfoFields {
+public final class InfoFields {
 
   private InfoFields() {}
 
-  static Map<String, String> of(String text) {
+  public static Map<String, String> of(String text) {
     Map<String, String> fields = new LinkedHashMap<>();
     text.lines()
         .filter(line -> !line.startsWith("#") && line.contains(":"))
@@ -17,5 +17,10 @@ final class InfoFields {
           fields.put(line.substring(0, colon), line.substring(colon + 1));
         });
     return fields;
+  }
+
+  /** Returns whether the fields of the section {@code server} are from a Trimaran cache. */
+  public static boolean isTrimaran(Map<String, String> fields) {
+    return "trimaran".equals(fields.get("redis_build_id"));
   }
 }

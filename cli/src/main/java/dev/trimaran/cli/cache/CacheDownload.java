@@ -1,9 +1,7 @@
-package dev.trimaran.cli.backup;
+package dev.trimaran.cli.cache;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.cache.RedisReply;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import java.io.IOException;
@@ -11,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -20,23 +19,24 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * connection. The copy includes every key that exists from its start to its end. Different keys may
  * be from different moments.
  */
-final class CacheDownload {
+public final class CacheDownload {
 
   private static final String KEYS_PER_SCAN = "256";
   private static final String FIRST_CURSOR = "0";
 
   private final CacheOptions options;
-  private final Progress progress;
+  private final LongConsumer progress;
   private long keys;
 
-  CacheDownload(CacheOptions options, Progress progress) {
+  /** Creates a download that reports the number of keys copied so far to {@code progress}. */
+  public CacheDownload(CacheOptions options, LongConsumer progress) {
     this.options = options;
     this.progress = progress;
   }
 
   /** Writes all databases and function libraries to a file, and returns the number of keys. */
-  long saveTo(Path file) throws IOException {
-    try (RdbWriter out = new RdbWriter(file)) {
+  public long saveTo(Path file, RdbFormat format) throws IOException {
+    try (RdbWriter out = new RdbWriter(file, format)) {
       options.execute(connection -> {
         try {
           copy(connection, out);
@@ -59,7 +59,7 @@ final class CacheDownload {
           ExitCode.USAGE,
           "CLUSTER_PORT",
           "this port serves Redis Cluster clients, and shows only the keys of one node",
-          "pass the cache's regular port, normally 6379, to --cache-endpoint");
+          "pass the cache's regular port, normally 6379, as the endpoint");
     }
     connection.sendCommand(Command.FUNCTION, "DUMP");
     out.addFunctions(connection.getBinaryBulkReply());
@@ -70,7 +70,7 @@ final class CacheDownload {
         List<?> reply = (List<?>) connection.getOne();
         cursor = new String((byte[]) reply.get(0), US_ASCII);
         copyKeys(connection, database, (List<?>) reply.get(1), out);
-        progress.update(() -> keys + " keys");
+        progress.accept(keys);
       } while (!cursor.equals(FIRST_CURSOR));
     }
   }

@@ -1,22 +1,25 @@
-package dev.trimaran.cli.backup;
+package dev.trimaran.cli.cache;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import dev.trimaran.cache.core.commands.dump.Payloads;
+import dev.trimaran.cache.core.store.rdb.BadPayloadException;
+import dev.trimaran.cache.core.store.rdb.Crc64;
+import dev.trimaran.cache.core.store.rdb.RdbVersion;
 import dev.trimaran.events.client.archive.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 
 /**
  * Assembles a Redis snapshot (an RDB file) from {@code DUMP} payloads. A payload already has the
- * file's encoding: a type, the value, and a trailer with a version and a checksum. No value is
- * therefore decoded.
+ * file's encoding: a type, the value, and a trailer with a version and a checksum. The header has
+ * the lowest version that the values need, so that as many releases as possible can load the file.
  */
 final class RdbWriter implements Closeable {
 
@@ -28,24 +31,21 @@ final class RdbWriter implements Closeable {
   private static final int TRAILER_BYTES = 10;
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** The version of Redis 7.0, the first that has function libraries. */
-  private static final int MIN_VERSION = 10;
-
+  private final Path path;
+  private final RdbFormat format;
   private final FileChannel file;
   private final DataOutputStream out;
-  private int version = MIN_VERSION;
+  private int version = RdbVersion.REDIS_7_0;
   private int selected = -1;
 
-  RdbWriter(Path path) throws IOException {
+  RdbWriter(Path path, RdbFormat format) throws IOException {
+    this.path = path;
+    this.format = format;
     file = PrivateFiles.create(path);
     out =
         new DataOutputStream(
             new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES));
-    out.write(header());
-  }
-
-  private byte[] header() {
-    return String.format(Locale.ROOT, "REDIS%04d", version).getBytes(US_ASCII);
+    out.write(RdbVersion.header(version));
   }
 
   /** Adds the reply of {@code FUNCTION DUMP}. */
@@ -57,9 +57,16 @@ final class RdbWriter implements Closeable {
    * Adds a key.
    *
    * @param expiryTimeMs the reply of {@code PEXPIRETIME}, which is negative without a TTL
-   * @param payload the reply of {@code DUMP}
+   * @param dumped the reply of {@code DUMP}
    */
-  void addKey(int database, byte[] key, long expiryTimeMs, byte[] payload) throws IOException {
+  void addKey(int database, byte[] key, long expiryTimeMs, byte[] dumped) throws IOException {
+    byte[] payload;
+    try {
+      payload = format == RdbFormat.valkey ? Payloads.forValkey(dumped) : dumped;
+      version = Math.max(version, Payloads.fileVersion(payload));
+    } catch (BadPayloadException e) {
+      throw new IOException("the cache sent a malformed DUMP payload", e);
+    }
     if (database != selected) {
       selected = database;
       out.write(DATABASE);
@@ -98,12 +105,25 @@ final class RdbWriter implements Closeable {
   /** Completes the file and syncs it. */
   void finish() throws IOException {
     out.write(END);
-    out.writeLong(0); // Zero disables the file's own checksum; the manifest has a stronger one.
     out.flush();
-    file.position(0);
-    out.write(header());
+    file.write(ByteBuffer.wrap(RdbVersion.header(version)), 0);
+    out.writeLong(Long.reverseBytes(checksum()));
     out.flush();
     file.force(true);
+  }
+
+  /**
+   * Reads the file back, because the checksum covers the header, which is known only at the end.
+   */
+  private long checksum() throws IOException {
+    long checksum = 0;
+    byte[] buffer = new byte[BUFFER_BYTES];
+    try (InputStream in = Files.newInputStream(path)) {
+      for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        checksum = Crc64.update(checksum, buffer, 0, length);
+      }
+    }
+    return checksum;
   }
 
   @Override

@@ -1,0 +1,189 @@
+package dev.trimaran.cli.cache;
+
+import dev.trimaran.cache.core.store.rdb.RdbVersion;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
+import dev.trimaran.cli.output.ByteSize;
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.events.client.archive.PrivateFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trimaran cache export}. */
+@Command(
+    name = "export",
+    description = {
+      "Writes all databases and function libraries to an RDB file for Redis or Valkey.",
+      "The cache keeps serving clients, so different keys may be from different moments. Stop the"
+          + " writers first if you need a consistent file."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran cache export dump.rdb",
+      "  trimaran cache export dump.rdb --format valkey --overwrite"
+    },
+    mixinStandardHelpOptions = true)
+final class ExportCommand implements Runnable {
+
+  private static final long KEYS_PER_PROGRESS_UPDATE = 10_000;
+
+  private final Console console;
+  @Mixin private final CacheOptions connection = new CacheOptions();
+  @Mixin private final OutputOptions output = new OutputOptions();
+
+  @Parameters(paramLabel = "FILE", description = "File to write.")
+  Path file = Path.of("");
+
+  @Option(
+      names = "--format",
+      paramLabel = "SERVER",
+      description =
+          "Server that will load the file: redis or valkey (default: redis). The formats differ"
+              + " only if a hash has fields with a TTL.")
+  RdbFormat format = RdbFormat.redis;
+
+  @Option(names = "--overwrite", description = "Replace the file if it exists.")
+  boolean overwrite;
+
+  private long shownKeys;
+
+  ExportCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public void run() {
+    check();
+    Output printer = output.on(console);
+    try {
+      long keys = export(printer);
+      int version;
+      try (InputStream in = Files.newInputStream(file)) {
+        version = RdbVersion.ofHeader(in.readNBytes(RdbVersion.HEADER_BYTES));
+      }
+      long bytes = Files.size(file);
+      Map<String, Object> result = new LinkedHashMap<>();
+      result.put("file", file.toString());
+      result.put("keys", keys);
+      result.put("bytes", bytes);
+      result.put("rdbVersion", version);
+      printer.result(
+          result,
+          "Exported %s keys to %s (%s). The file requires %s."
+              .formatted(keys, file, ByteSize.text(bytes), readers(version)));
+    } catch (FileAlreadyExistsException _) {
+      throw exists();
+    } catch (IOException e) {
+      throw cannotWrite(Failures.describe(e));
+    }
+  }
+
+  private void check() {
+    if (connection.database != null) {
+      throw new CliError(
+          ExitCode.USAGE, "USAGE", "an export contains all databases", "remove --database");
+    }
+    if (Files.exists(file) && !Files.isRegularFile(file)) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "USAGE",
+          file + " is not a regular file",
+          "pass the name of the file to write, such as dump.rdb");
+    }
+    if (!overwrite && Files.exists(file)) {
+      throw exists();
+    }
+    if (!Files.isDirectory(directory())) {
+      throw cannotWrite("the directory " + directory() + " does not exist");
+    }
+    // The SCAN of Redis can return a key twice, and no server loads a file with a duplicate key.
+    Object server = connection.execute(open -> RedisReply.request(open, "INFO", List.of("server")));
+    if (!InfoFields.isTrimaran(InfoFields.of(String.valueOf(server)))) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "NOT_TRIMARAN",
+          "the server at this endpoint is not a Trimaran cache",
+          "export from Redis or Valkey with: redis-cli --rdb " + file);
+    }
+  }
+
+  /** Writes a temporary file and renames it, so that a failure leaves no partial file. */
+  private long export(Output printer) throws IOException {
+    Path temporary = Files.createTempFile(directory(), "export-", ".tmp");
+    temporary.toFile().deleteOnExit();
+    try {
+      long keys =
+          new CacheDownload(connection, count -> show(printer, count)).saveTo(temporary, format);
+      if (overwrite) {
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      } else {
+        Files.move(temporary, file);
+      }
+      PrivateFiles.syncDirectory(directory());
+      return keys;
+    } catch (CliError e) {
+      if (e.exit() != ExitCode.INDEFINITE) {
+        throw e;
+      }
+      throw new CliError(
+          ExitCode.UNREACHABLE,
+          "UNREACHABLE",
+          "the cache stopped responding during the export, so " + file + " was not written",
+          "check trimaran status and try again; for very large keys, increase --timeout");
+    } finally {
+      printer.updateProgress("");
+      Files.deleteIfExists(temporary);
+    }
+  }
+
+  private void show(Output printer, long keys) {
+    if (keys - shownKeys >= KEYS_PER_PROGRESS_UPDATE) {
+      shownKeys = keys;
+      printer.updateProgress("exporting: " + keys + " keys");
+    }
+  }
+
+  private Path directory() {
+    return Objects.requireNonNull(file.toAbsolutePath().getParent());
+  }
+
+  private static String readers(int version) {
+    return switch (version) {
+      case RdbVersion.VALKEY_9 -> "Valkey 9 or later";
+      case RdbVersion.REDIS_7_4 -> "Redis 7.4 or later; for Valkey, use --format valkey";
+      default -> "Redis 7.0 or later, or any Valkey";
+    };
+  }
+
+  private CliError exists() {
+    return new CliError(
+        ExitCode.FAILED,
+        "FILE_EXISTS",
+        file + " already exists",
+        "choose another file, or add --overwrite");
+  }
+
+  private CliError cannotWrite(String reason) {
+    return new CliError(
+        ExitCode.FAILED,
+        "CANNOT_WRITE",
+        "cannot write " + file + ": " + reason,
+        "check the path, the free space and the permissions");
+  }
+}
