@@ -155,6 +155,16 @@ public final class CacheOptions {
     fallbacks = others;
   }
 
+  /** Returns the configured addresses, without the fallback nodes. */
+  public List<String> addresses() {
+    return endpoints().addresses();
+  }
+
+  /** Returns whether an option or the endpoint's URL selects a database. */
+  public boolean selectsDatabase() {
+    return database != null || endpoints().database().isPresent();
+  }
+
   private Endpoints endpoints() {
     Optional<String> explicitEndpoints = explicitEndpoints();
     if (explicitEndpoints.isPresent()) {

@@ -95,9 +95,12 @@ final class ExportCommand implements Runnable {
   }
 
   private void check() {
-    if (connection.database != null) {
+    if (connection.selectsDatabase()) {
       throw new CliError(
-          ExitCode.USAGE, "USAGE", "an export contains all databases", "remove --database");
+          ExitCode.USAGE,
+          "USAGE",
+          "an export contains all databases",
+          "remove --database, or the database number in the endpoint");
     }
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw new CliError(

@@ -4,6 +4,7 @@ import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportOptions;
 import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.Importer;
+import dev.trimaran.cli.migration.redis.RedisImporter;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
@@ -56,7 +57,7 @@ public final class ImportCommand implements Callable<Integer> {
     return switch (job.source().service()) {
       case KV -> unavailable("etcd");
 
-      case CACHE -> unavailable("Redis");
+      case CACHE -> new RedisImporter(job);
 
       case EVENTS -> unavailable("KurrentDB");
     };

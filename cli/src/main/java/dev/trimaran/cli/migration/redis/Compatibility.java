@@ -1,0 +1,103 @@
+package dev.trimaran.cli.migration.redis;
+
+import dev.trimaran.cli.cache.InfoFields;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The checks that precede the first write to the target. */
+final class Compatibility {
+
+  private static final int MIN_MAJOR_VERSION = 7;
+
+  /** Commands that servers and their administration tools send, but applications do not. */
+  private static final Pattern SERVER_COMMANDS =
+      Pattern.compile(
+          "psync|sync|replconf|failover|migrate|restore-asking|asking|cluster(\\|.*)?"
+              + "|client\\|import-source");
+
+  private Compatibility() {}
+
+  /** Rejects a server that is too old, or that has no data. */
+  static void checkServer(Server server) {
+    Map<String, String> info = server.info("server");
+    String version = info.getOrDefault("redis_version", "0");
+    if ("sentinel".equals(info.getOrDefault("server_mode", info.get("redis_mode")))) {
+      throw new CliError(
+          ExitCode.USAGE,
+          "SENTINEL",
+          server.name() + " is a Sentinel, which has no data",
+          "use the address of the primary; SENTINEL GET-MASTER-ADDR-BY-NAME returns it");
+    }
+    if (Integer.parseInt(version.replaceFirst("\\D.*", "")) < MIN_MAJOR_VERSION) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "TOO_OLD",
+          server.name() + " is Redis " + version + ", but a live import needs 7.0 or later",
+          "import a dump.rdb file instead; see docs/cache/migrating-from-redis.md");
+    }
+  }
+
+  /** Returns whether the source is the target, or another node of the same Trimaran cluster. */
+  static boolean isSameServer(SourceNodes source, Server target) {
+    String runId = target.info("server").get("run_id");
+    for (Server primary : source.primaries()) {
+      Map<String, String> info = primary.info("server");
+      if (Objects.equals(runId, info.get("run_id"))
+          || (InfoFields.isTrimaran(info) && hasClient(primary, target))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Any node of a Trimaran cluster lists the clients of all nodes. */
+  private static boolean hasClient(Server node, Server connection) {
+    String name = "trimaran-import-" + connection.info("server").get("run_id");
+    connection.attempt("CLIENT", "SETNAME", name);
+    return Server.text(node.attempt("CLIENT", "LIST")).contains("name=" + name + " ");
+  }
+
+  /** Returns the commands that the source has executed and the target lacks, with their calls. */
+  static Map<String, Long> unsupportedCommands(SourceNodes source, Server target) {
+    Set<String> supported = new HashSet<>();
+    for (Object name : (List<?>) target.call("COMMAND", "LIST")) {
+      supported.add(Server.text(name).toLowerCase(Locale.ROOT));
+    }
+    Map<String, Long> unsupported = new TreeMap<>();
+    source
+        .commandCalls()
+        .forEach((name, calls) -> {
+          if (calls > 0 && !supported.contains(name) && !SERVER_COMMANDS.matcher(name).matches()) {
+            unsupported.put(name.replace('|', ' ').toUpperCase(Locale.ROOT), calls);
+          }
+        });
+    return unsupported;
+  }
+
+  /** Returns warnings about conditions under which the target can miss data. */
+  static List<String> warnings(SourceNodes source, Server target) {
+    List<String> warnings = new ArrayList<>();
+    for (Server primary : source.primaries()) {
+      if ("slave".equals(primary.info("replication").get("role"))) {
+        warnings.add(
+            primary.name() + " is a replica, so it may lack the latest writes to its primary");
+      }
+      long aheadMs = target.clockOffsetMs() - primary.clockOffsetMs();
+      if (Math.abs(aheadMs) > KeyPass.CLOCK_TOLERANCE.toMillis()) {
+        warnings.add(
+            "the clocks of the target and %s differ by %s ms, so keys will expire too %s"
+                .formatted(primary.name(), Math.abs(aheadMs), aheadMs > 0 ? "early" : "late"));
+      }
+    }
+    return warnings;
+  }
+}

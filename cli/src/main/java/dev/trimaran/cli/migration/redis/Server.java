@@ -1,0 +1,184 @@
+package dev.trimaran.cli.migration.redis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.cli.cache.InfoFields;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.model.Failures;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.util.IOUtils;
+
+/**
+ * A pipelined connection to the target or to one node of the source. A failure becomes a {@link
+ * CliError}, which is transient if a retry can succeed.
+ */
+final class Server implements AutoCloseable {
+
+  private static final Pattern TEMPORARY_ERROR =
+      Pattern.compile(
+          "^(CLUSTERDOWN|TRYAGAIN|MOVED|ASK|LOADING|BUSY|MASTERDOWN|NOREPLICAS) |may or may not last");
+
+  /** An error reply that the caller may handle. */
+  record Rejection(String text) {}
+
+  /** One reply of {@code SCAN}. */
+  record Page(String cursor, List<byte[]> keys) {}
+
+  private final String name;
+  private final Connection connection;
+  private int selected = -1;
+  private @Nullable Long clockOffsetMs;
+
+  /** Takes a name for messages, such as "the target". */
+  Server(String name, Connection connection) {
+    this.name = name;
+    this.connection = connection;
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** Buffers a request. Each argument is a byte array, or is sent as its text. */
+  void send(String command, Object... arguments) {
+    byte[][] words = new byte[arguments.length][];
+    for (int i = 0; i < words.length; i++) {
+      words[i] =
+          arguments[i] instanceof byte[] bytes ? bytes : arguments[i].toString().getBytes(UTF_8);
+    }
+    try {
+      connection.sendCommand(() -> command.getBytes(UTF_8), words);
+    } catch (JedisConnectionException e) {
+      throw lost(e);
+    }
+  }
+
+  /** Returns the next reply, which is a {@link Rejection} if the server rejected the request. */
+  @Nullable Object replyOrRejection() {
+    try {
+      return connection.getOne();
+    } catch (JedisConnectionException e) {
+      throw lost(e);
+    } catch (JedisDataException e) {
+      String text = String.valueOf(e.getMessage());
+      if (TEMPORARY_ERROR.matcher(text).find()) {
+        throw Server.unavailable(name + " replied: " + text);
+      }
+      return new Rejection(text);
+    }
+  }
+
+  @Nullable Object reply(String request) {
+    Object reply = replyOrRejection();
+    if (reply instanceof Rejection rejection) {
+      throw error(request, rejection);
+    }
+    return reply;
+  }
+
+  /** Sends a request that the server is allowed to reject, and returns the reply. */
+  @Nullable Object attempt(String command, Object... arguments) {
+    send(command, arguments);
+    return replyOrRejection();
+  }
+
+  Object call(String command, Object... arguments) {
+    Object reply = attempt(command, arguments);
+    if (reply instanceof Rejection rejection) {
+      throw error(command, rejection);
+    }
+    return Objects.requireNonNull(reply);
+  }
+
+  Map<String, String> info(String section) {
+    return InfoFields.of(text(call("INFO", section)));
+  }
+
+  /** Returns how far the server's clock is ahead of this machine's. No reply may be pending. */
+  long clockOffsetMs() {
+    if (clockOffsetMs == null) {
+      long beforeMs = System.currentTimeMillis();
+      String micros = info("server").get("server_time_usec");
+      clockOffsetMs = micros == null ? 0 : Long.parseLong(micros) / 1000 - beforeMs;
+    }
+    return clockOffsetMs;
+  }
+
+  /** Returns the number of keys in each database that is not empty. */
+  Map<Integer, Long> keyCounts() {
+    Map<Integer, Long> counts = new TreeMap<>();
+    info("keyspace")
+        .forEach((database, fields) -> {
+          if (database.matches("db\\d+")) {
+            long keys = Long.parseLong(fields.replaceFirst("^keys=(\\d+).*", "$1"));
+            counts.put(Integer.parseInt(database.substring("db".length())), keys);
+          }
+        });
+    return counts;
+  }
+
+  /** Selects a database, and returns false if the server has no database with that number. */
+  boolean select(int database) {
+    if (database != selected && attempt("SELECT", database) instanceof Rejection rejection) {
+      if (!rejection.text().matches("ERR .*(out of range|cluster mode).*")) {
+        throw error("SELECT " + database, rejection);
+      }
+      return false;
+    }
+    selected = database;
+    return true;
+  }
+
+  Page scan(Object... arguments) {
+    List<?> reply = (List<?>) call("SCAN", arguments);
+    List<byte[]> keys = ((List<?>) reply.get(1)).stream().map(byte[].class::cast).toList();
+    return new Page(text(reply.get(0)), keys);
+  }
+
+  static String text(@Nullable Object reply) {
+    return reply instanceof byte[] bytes ? new String(bytes, UTF_8) : String.valueOf(reply);
+  }
+
+  CliError error(String request, Rejection rejection) {
+    String text = rejection.text();
+    String message = name + " rejected " + request + ": " + text;
+    if (text.startsWith("NOPERM") || text.startsWith("NOAUTH")) {
+      return new CliError(
+          ExitCode.DENIED,
+          "DENIED",
+          message,
+          "use a user with the permissions listed in docs/cache/migrating-from-redis.md");
+    }
+    if (text.startsWith("OOM")) {
+      return new CliError(
+          ExitCode.FAILED,
+          "TARGET_FULL",
+          name + " is out of memory: " + text,
+          "raise its memory limit (--cache-max-memory) or its heap, then run the import again");
+    }
+    return new CliError(ExitCode.FAILED, "REFUSED", message, "");
+  }
+
+  /** Returns the error for a failure that may be temporary, such as a failover. */
+  static CliError unavailable(String message) {
+    return new CliError(ExitCode.UNREACHABLE, "UNAVAILABLE", message, "run the same command again");
+  }
+
+  private CliError lost(JedisConnectionException failure) {
+    return Server.unavailable("the connection to " + name + " failed: " + Failures.reason(failure));
+  }
+
+  @Override
+  public void close() {
+    IOUtils.closeQuietly(connection);
+  }
+}

@@ -1,0 +1,142 @@
+package dev.trimaran.cli.migration.redis;
+
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.util.JedisClusterCRC16;
+
+/** Connections to the source: one server, or the primaries of a Redis Cluster. */
+final class SourceNodes implements AutoCloseable {
+
+  private static final int SLOTS = 16_384;
+
+  private final Function<HostAndPort, Server> connector;
+  private final Map<HostAndPort, Server> primaries = new LinkedHashMap<>();
+  private final List<HostAndPort> seeds;
+  private HostAndPort seed;
+
+  /** The primary of each slot. Empty unless the source is a Redis Cluster. */
+  private List<HostAndPort> slots = List.of();
+
+  SourceNodes(List<String> addresses, Function<HostAndPort, Server> connector) {
+    seeds = addresses.stream().map(HostAndPort::from).toList();
+    seed = seeds.getFirst();
+    this.connector = connector;
+  }
+
+  void connect() {
+    Server first = connectToSeed();
+    primaries.put(seed, first);
+    if ("1".equals(first.info("cluster").get("cluster_enabled"))) {
+      slots = readSlots(first);
+      close();
+      primaries.clear();
+      slots.forEach(address -> primaries.computeIfAbsent(address, connector));
+    }
+    // The import's reads should not affect eviction. Redis 7.0 rejects this command.
+    primaries().forEach(primary -> primary.attempt("CLIENT", "NO-TOUCH", "ON"));
+  }
+
+  private Server connectToSeed() {
+    for (int i = 0; ; i++) {
+      seed = seeds.get(i);
+      try {
+        return connector.apply(seed);
+      } catch (CliError e) {
+        if (e.exit() != ExitCode.UNREACHABLE || i == seeds.size() - 1) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private List<HostAndPort> readSlots(Server node) {
+    HostAndPort[] owners = new HostAndPort[SLOTS];
+    for (Object element : (List<?>) node.call("CLUSTER", "SLOTS")) {
+      List<?> range = (List<?>) element;
+      List<?> primary = (List<?>) range.get(2);
+      // A node that does not know its own address sends an empty or null host.
+      String host = primary.get(0) == null ? "" : Server.text(primary.get(0));
+      var address = new HostAndPort(host.isEmpty() ? seed.getHost() : host, number(primary.get(1)));
+      Arrays.fill(owners, number(range.get(0)), number(range.get(1)) + 1, address);
+    }
+    int unassigned = Arrays.asList(owners).indexOf(null);
+    if (unassigned >= 0) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "SOURCE_INCOMPLETE",
+          "no node of the source cluster serves slot " + unassigned,
+          "repair the cluster; redis-cli --cluster check " + seed + " shows its state");
+    }
+    return List.of(owners);
+  }
+
+  private static int number(Object reply) {
+    return ((Long) reply).intValue();
+  }
+
+  Collection<Server> primaries() {
+    return primaries.values();
+  }
+
+  /** Opens another connection to each primary, and passes it to a consumer that will close it. */
+  void connectAgain(Consumer<Server> owner) {
+    primaries.keySet().forEach(address -> owner.accept(connector.apply(address)));
+  }
+
+  /** Groups keys by the primary that stores them. */
+  Map<Server, List<byte[]>> route(List<byte[]> keys) {
+    Map<Server, List<byte[]>> groups = new LinkedHashMap<>();
+    for (byte[] key : keys) {
+      HostAndPort owner = slots.isEmpty() ? seed : slots.get(JedisClusterCRC16.getSlot(key));
+      groups.computeIfAbsent(primaries.get(owner), _ -> new ArrayList<>()).add(key);
+    }
+    return groups;
+  }
+
+  /** Fails if a slot has moved, because a scan may then have missed its keys. */
+  void checkSlots() {
+    if (!slots.isEmpty() && !slots.equals(readSlots(primaries().iterator().next()))) {
+      throw Server.unavailable("slots of the source cluster have moved");
+    }
+  }
+
+  /** Returns the number of keys in each database that is not empty. */
+  Map<Integer, Long> keyCounts() {
+    Map<Integer, Long> counts = new TreeMap<>();
+    for (Server primary : primaries()) {
+      primary.keyCounts().forEach((database, keys) -> counts.merge(database, keys, Long::sum));
+    }
+    return counts;
+  }
+
+  /** Returns how often each command has been called. Subcommands have names like "client|list". */
+  Map<String, Long> commandCalls() {
+    Map<String, Long> calls = new TreeMap<>();
+    for (Server primary : primaries()) {
+      primary
+          .info("commandstats")
+          .forEach((field, statistics) ->
+              calls.merge(
+                  field.replaceFirst("^cmdstat_", "").toLowerCase(Locale.ROOT),
+                  Long.parseLong(statistics.replaceFirst("^calls=(\\d+).*", "$1")),
+                  Long::sum));
+    }
+    return calls;
+  }
+
+  @Override
+  public void close() {
+    primaries().forEach(Server::close);
+  }
+}

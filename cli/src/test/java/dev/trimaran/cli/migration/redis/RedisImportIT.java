@@ -1,0 +1,214 @@
+package dev.trimaran.cli.migration.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.cli.RunningCommand;
+import dev.trimaran.cli.migration.redis.OriginalServer.Release;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Moves data from real Redis and Valkey servers into a cache, and back. */
+@Tag("long")
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class RedisImportIT {
+
+  /** The permissions that docs/cache/migrating-from-redis.md lists. */
+  private static final String READ_ONLY_USER =
+      "ACL SETUSER importer on >secret ~* &__redis__:invalidate +@read +@connection -@dangerous"
+          + " +info +subscribe +function|list +cluster|slots";
+
+  @TempDir private Path directory = Path.of("");
+  private final InProcessCache cache = new InProcessCache();
+  private final List<OriginalServer> servers = new ArrayList<>();
+
+  @AfterEach
+  void stop() {
+    servers.forEach(OriginalServer::close);
+    cache.close();
+  }
+
+  private OriginalServer start(Release release, String name, String... flags) throws IOException {
+    servers.add(new OriginalServer(release, directory.resolve(name), flags));
+    return servers.getLast();
+  }
+
+  private String line(String from, String to) {
+    return "import redis://%s --endpoint %s --state %s"
+        .formatted(from, to, directory.resolve("state"));
+  }
+
+  private RunningCommand importFrom(String address, String flags) throws IOException {
+    return new RunningCommand(line(address, cache.address) + flags);
+  }
+
+  /** Writes from before the first pass until well after it. */
+  private static void writeWhileFollowing(RunningCommand command, String address) {
+    Random random = new Random(36);
+    try (Client writer = new Client(address)) {
+      command.await(() -> {
+        IntStream.range(0, 50).forEach(_ -> SampleData.change(writer, random));
+        return command.err().contains("following changes");
+      });
+      IntStream.range(0, 5000).forEach(_ -> SampleData.change(writer, random));
+      // Removes the keys that would expire while the test compares the servers.
+      for (int database : List.of(0, 3, 9)) {
+        writer.run("SELECT " + database);
+        writer.repeat(200, "PEXPIRE string:# 100000000");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyTypeIsImportedUnderWritesExportedAndLoadedByTheOriginal(Release release)
+      throws IOException {
+    OriginalServer source = start(release, "source");
+    SampleData.fill(source.client);
+    source.client.repeat(3000, "SET filler:# #");
+    source.client.run(READ_ONLY_USER);
+    RunningCommand command = importFrom("importer:secret@" + source.address, " --follow");
+    writeWhileFollowing(command, source.address);
+    // The change to the consumer group comes after the stream's last invalidation was handled.
+    source.client.run("SET marker 1");
+    command.await(() -> cache.client.run("GET marker").equals("1"));
+    source.client.run("SET marker 2");
+    command.await(() -> cache.client.run("GET marker").equals("2"));
+    source.client.run("XREADGROUP GROUP workers alice COUNT 2 STREAMS stream >");
+    source.client.run("XACK stream workers 1-10");
+    source.client.call("FUNCTION", "LOAD", SampleData.LIBRARY.replace("greet", "late"));
+    String changes = source.client.info("rdb_changes_since_last_save");
+    command.cutOver().assertSucceeds();
+    assertThat(source.client.info("rdb_changes_since_last_save")).isEqualTo(changes);
+    Map<String, String> expected = Contents.of(source.client);
+    assertThat(Contents.of(cache.client)).isEqualTo(expected);
+
+    Path file = Files.createDirectory(directory.resolve("back")).resolve("dump.rdb");
+    String format = release == Release.VALKEY_9 ? "valkey" : "redis";
+    new RunningCommand(
+            "cache export %s --format %s --endpoint %s".formatted(file, format, cache.address))
+        .assertSucceeds();
+    assertThat(OriginalServer.output(release.program("check-rdb"), file.toString()))
+        .contains("Checksum OK", "RDB looks OK");
+    assertThat(Contents.of(start(release, "back").client)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theWayBackWorksLive(Release release) throws IOException {
+    OriginalServer original = start(release, "target");
+    SampleData.fill(cache.client);
+    if (release == Release.REDIS_7_0) {
+      new RunningCommand(line(cache.address, original.address)).assertFails(1, "key \"ttl:");
+      cache.client.run("DEL ttl:small ttl:large");
+    }
+    RunningCommand command =
+        new RunningCommand(line(cache.address, original.address) + " --follow");
+    writeWhileFollowing(command, cache.address);
+    command.cutOver().assertSucceeds();
+    assertThat(Contents.of(original.client)).isEqualTo(Contents.of(cache.client));
+  }
+
+  @Test
+  void anImportThatIsKilledResumes() throws IOException {
+    OriginalServer source = start(Release.REDIS_7_0, "source");
+    source.client.repeat(40_000, "SET key:# #");
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    String classPath = System.getProperty("java.class.path");
+    command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", classPath)));
+    command.add("dev.trimaran.cli.Main");
+    command.addAll(List.of(line(source.address, cache.address).split(" ")));
+    Process process = new ProcessBuilder(command).start();
+    while ((Long) cache.client.run("DBSIZE") < 10_000) {
+      assertThat(process.isAlive()).isTrue();
+    }
+    process.destroyForcibly().onExit().join();
+    assertThat((Long) cache.client.run("DBSIZE")).isLessThan(40_000);
+    source.client.repeat(2000, "DEL key:1#");
+    source.client.repeat(2000, "APPEND key:2# changed");
+
+    RunningCommand resumed = importFrom(source.address, "");
+    resumed.assertSucceeds();
+    assertThat(resumed.err()).contains("resuming");
+    assertThat(Contents.of(cache.client)).isEqualTo(Contents.of(source.client));
+  }
+
+  @Test
+  void unsupportedCommandsAndDataAreNamed() throws IOException {
+    OriginalServer source = start(Release.REDIS_8_8, "source");
+    source.client.run("SET kept 1", "ARSET array 0 a", "VADD vectors VALUES 2 1 0 a");
+    importFrom(source.address, "")
+        .assertFails(1, "ARSET (1 call)", "cannot import key", "--skip-unsupported");
+    assertThat(importFrom(source.address, " --skip-unsupported").assertSucceeds())
+        .contains(
+            "key \"array\" in database 0: unsupported array",
+            "key \"vectors\" in database 0: unsupported module type vectorset");
+    assertThat(cache.client.list("KEYS", "*")).isEqualTo(List.of("kept"));
+  }
+
+  @Test
+  void swappedDatabasesAreNoticedAtTheCutover() throws IOException {
+    OriginalServer source = start(Release.REDIS_7_0, "source");
+    source.client.run("SET key 1");
+    RunningCommand command = importFrom(source.address, " --follow").awaitNote("following changes");
+    source.client.run("SWAPDB 0 1");
+    command.cutOver().assertSucceeds();
+    assertThat(Contents.of(cache.client)).containsOnlyKeys("db1 key");
+  }
+
+  @Test
+  void aRestartOfTheSourceDoesNotEmptyTheTarget() throws IOException {
+    OriginalServer source = start(Release.REDIS_7_0, "source");
+    source.client.run("SET key 1");
+    RunningCommand command = importFrom(source.address, " --follow").awaitNote("following changes");
+    source.close();
+    servers.add(new OriginalServer(Release.REDIS_7_0, directory, source.port));
+    command.assertFails(1, "has restarted");
+    assertThat(cache.client.run("GET key")).isEqualTo("1");
+  }
+
+  @Test
+  void allPrimariesOfARedisClusterAreFollowed() throws IOException {
+    List<OriginalServer> nodes = new ArrayList<>();
+    for (String slots : List.of("0 8000", "8001 16383")) {
+      String bus = Integer.toString(OriginalServer.freePort());
+      OriginalServer node =
+          start(Release.REDIS_7_0, bus, "--cluster-enabled", "yes", "--cluster-port", bus);
+      node.client.run("CLUSTER ADDSLOTSRANGE " + slots);
+      nodes.forEach(
+          other -> other.client.run("CLUSTER MEET " + node.address.replace(':', ' ') + " " + bus));
+      nodes.add(node);
+    }
+    for (OriginalServer node : nodes) {
+      while (!node.client.run("CLUSTER INFO").toString().contains("cluster_state:ok")) {
+        LockSupport.parkNanos(10_000_000);
+      }
+    }
+    // The hash tags {b} and {a} are in the slots 3300 and 15495.
+    nodes.getFirst().client.repeat(100, "SET {b}# #");
+    nodes.getLast().client.repeat(100, "SET {a}# #");
+    RunningCommand command =
+        importFrom(nodes.getFirst().address, " --follow").awaitNote("following changes");
+    nodes.getFirst().client.repeat(50, "INCR {b}#");
+    nodes.getLast().client.repeat(50, "DEL {a}#");
+    command.cutOver().assertSucceeds();
+    Map<String, String> expected = new TreeMap<>();
+    nodes.forEach(node -> expected.putAll(Contents.of(node.client)));
+    assertThat(Contents.of(cache.client)).hasSize(150).isEqualTo(expected);
+  }
+}

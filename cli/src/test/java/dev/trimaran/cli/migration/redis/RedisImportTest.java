@@ -1,0 +1,147 @@
+package dev.trimaran.cli.migration.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.cli.RunningCommand;
+import dev.trimaran.cli.migration.job.Source;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.Service;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports from one in-process cache into another. {@link RedisImportIT} uses the originals. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class RedisImportTest {
+
+  @TempDir private Path directory = Path.of("");
+  private final InProcessCache source = new InProcessCache();
+  private final InProcessCache target = new InProcessCache();
+
+  @AfterEach
+  void stop() {
+    source.close();
+    target.close();
+  }
+
+  private RunningCommand start(String flags) throws IOException {
+    return start(source.address, target.address, flags);
+  }
+
+  private RunningCommand start(String from, String to, String flags) throws IOException {
+    return new RunningCommand(
+        "import redis://%s --endpoint %s --state %s%s"
+            .formatted(from, to, directory.resolve("state"), flags));
+  }
+
+  private RunningCommand follow() throws IOException {
+    return start(" --follow").awaitNote("following changes");
+  }
+
+  private void assertEqualContents() {
+    assertThat(Contents.of(target.client)).isNotEmpty().isEqualTo(Contents.of(source.client));
+  }
+
+  @Test
+  void overwriteChangesOnlyTheKeysThatDiffer() throws IOException {
+    source.client.run("MSET same 1 value 1 ttl 1 missing 1", "SADD set a b");
+    target.client.run("MSET same 1 value 2 extra 1", "SET ttl 1 EX 9999", "SADD set b a");
+    target.client.call("FUNCTION", "LOAD", SampleData.LIBRARY);
+    start("").assertFails(4, "already has data");
+    assertThat(target.client.run("GET value")).isEqualTo("2");
+
+    assertThat(start(" --overwrite -o json").assertSucceeds())
+        .contains("\"keys_written_or_deleted\":4", "\"keys_compared\":5");
+    assertEqualContents();
+  }
+
+  @Test
+  void followsWritesAFlushAndALostConnection() throws IOException {
+    source.client.run("MSET flushed 1 other 2");
+    RunningCommand command = follow();
+    source.client.run("FLUSHALL", "SELECT 5", "SET late 1");
+    target.client.run("SELECT 5");
+    command.await(() -> target.client.run("GET late").equals("1"));
+    source.client.run("CLIENT KILL TYPE pubsub", "SET unseen 1");
+    command.await(() -> target.client.run("GET unseen").equals("1"));
+    target.client.run("CLIENT KILL TYPE normal");
+    source.client.run("DEL late");
+    command.cutOver().assertSucceeds();
+    assertEqualContents();
+  }
+
+  @Test
+  void theComparisonNamesEachKindOfDifferenceAndARerunRepairsThem() throws IOException {
+    source.client.run("MSET value 1 ttl 1 missing 1");
+    RunningCommand command = follow();
+    target.client.run("MSET value 2 extra 1", "EXPIRE ttl 9999", "DEL missing");
+    assertThat(command.cutOver().assertFails(1, "differ"))
+        .contains(
+            "key \"value\" in database 0: different value",
+            "key \"ttl\" in database 0: different expiry time",
+            "key \"missing\" in database 0: missing in the target",
+            "key \"extra\" in database 0: only in the target");
+    start("").assertSucceeds();
+    assertEqualContents();
+    start("").assertFails(4, "already has data");
+  }
+
+  @Test
+  void aValueLargerThanABatchIsCopied() throws IOException {
+    source.client.run("MSET a 1 b 2", "SETRANGE large " + KeyPass.MAX_BATCH_BYTES + " end");
+    start("").assertSucceeds();
+    assertThat(target.client.run("GETRANGE large -3 -1")).isEqualTo("end");
+  }
+
+  @Test
+  void tooManyChangedKeysAreReplacedByAPass() {
+    var connector =
+        new SourceConnector(
+            new Source(Service.CACHE, List.of(source.address), Credentials.NONE, Optional.empty()),
+            Duration.ofMinutes(1));
+    try (var nodes = new SourceNodes(List.of(source.address), connector::connect);
+        var changes = new ChangedKeys(1000)) {
+      nodes.connect();
+      changes.subscribe(nodes);
+      changes.beginPass();
+      source.client.repeat(20, "SET one #");
+      changes.poll();
+      assertThat(changes.take()).hasSize(1);
+      assertThat(changes.needsPass()).isFalse();
+      source.client.repeat(20, "SET key# #");
+      changes.poll();
+      assertThat(changes.take()).isEmpty();
+      assertThat(changes.needsPass()).isTrue();
+    }
+  }
+
+  @Test
+  void aFullTargetIsReported() throws IOException {
+    source.client.repeat(3000, "SET key# " + "x".repeat(1000));
+    target.client.run("CONFIG SET maxmemory 1mb maxmemory-policy noeviction");
+    start("").assertFails(1, "the target is out of memory");
+    target.client.run("CONFIG SET maxmemory-policy allkeys-lru");
+    start("").assertFails(1, "is evicting keys");
+  }
+
+  @Test
+  void unusableSourcesAndTargetsAreRejectedBeforeTheFirstWrite() throws IOException {
+    source.client.run("SET a 1", "SELECT 9", "SET b 1");
+    start(source.address, source.address, " --overwrite").assertFails(2, "is also the target");
+    start(source.address + "/3", target.address, "").assertFails(2, "all databases");
+    try (var small = new InProcessCache(2)) {
+      start(source.address, small.address, "").assertFails(1, "--cache-databases 10");
+      assertThat(small.client.run("DBSIZE")).isEqualTo(0L);
+    }
+    source.client.run("CONFIG SET requirepass secret");
+    start("").assertFails(6, "requires a password");
+    start(":wrong@" + source.address, target.address, "").assertFails(6, "WRONGPASS");
+    assertThat(directory).isEmptyDirectory();
+  }
+}
