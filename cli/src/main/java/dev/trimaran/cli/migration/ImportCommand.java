@@ -1,5 +1,6 @@
 package dev.trimaran.cli.migration;
 
+import dev.trimaran.cli.migration.events.EventImporter;
 import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportOptions;
 import dev.trimaran.cli.migration.job.ImportReport;
@@ -59,7 +60,7 @@ public final class ImportCommand implements Callable<Integer> {
 
       case CACHE -> new RedisImporter(job);
 
-      case EVENTS -> unavailable("KurrentDB");
+      case EVENTS -> new EventImporter(job);
     };
   }
 

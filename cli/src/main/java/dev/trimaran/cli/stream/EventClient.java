@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that the CLI sends to one node of an event store. */
-final class EventClient {
+public final class EventClient {
 
   private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
@@ -58,7 +58,7 @@ final class EventClient {
   }
 
   /** Creates a channel. No connection is made until the first request. */
-  static ManagedChannel channel(String address, Credentials credentials) {
+  public static ManagedChannel channel(String address, Credentials credentials) {
     return NettyChannelBuilder.forTarget(address, ClientConfigs.grpc(credentials))
         .maxInboundMessageSize(MAX_MESSAGE_BYTES)
         .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
@@ -67,7 +67,7 @@ final class EventClient {
   }
 
   /** Returns the headers of every request. */
-  static Metadata headers(Credentials credentials) {
+  public static Metadata headers(Credentials credentials) {
     var headers = new Metadata();
     headers.put(key("connection-name"), "trimaran-cli");
     if (credentials.hasLogin()) {

@@ -130,6 +130,11 @@ public final class EventOptions {
         : Optional.of(LocalCluster.DEFAULT_DIRECTORY);
   }
 
+  /** Returns the {@code host:port} of each selected node. */
+  public List<String> addresses() {
+    return endpoints().addresses();
+  }
+
   private Endpoints endpoints() {
     if (endpoints != null) {
       return Endpoints.parse(Service.EVENTS, String.join(",", endpoints));
@@ -159,7 +164,8 @@ public final class EventOptions {
         : lookup;
   }
 
-  private Credentials credentials() {
+  /** Returns the TLS settings and the login for the selected event store. */
+  public Credentials credentials() {
     if (credentials == null) {
       Optional<Path> local = local();
       credentials =
@@ -285,7 +291,8 @@ public final class EventOptions {
     }
   }
 
-  private CliError error(CallFailure failure, List<String> addresses) {
+  /** Describes a failed request to the event store at the given addresses. */
+  public CliError error(CallFailure failure, List<String> addresses) {
     Status status = failure.cause().getStatus();
     String kind = CallFailure.kind(failure.cause());
     String text = String.valueOf(status.getDescription());

@@ -67,6 +67,11 @@ public final class ImportJob {
     return options.skipUnsupported;
   }
 
+  /** Returns whether {@code --state} was given. */
+  public boolean hasStateFile() {
+    return options.state != null;
+  }
+
   /** Returns the value of {@code --translate}. */
   public Optional<String> positionToTranslate() {
     return Optional.ofNullable(options.translate);

@@ -1,0 +1,202 @@
+package dev.trimaran.cli.migration.events;
+
+import dev.trimaran.cli.migration.job.ImportJob;
+import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.job.Importer;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.stream.EventOptions;
+import dev.trimaran.cli.transport.Service;
+import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.events.client.failover.CallFailure;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The steps of an import from KurrentDB, and of {@code --translate}. */
+public final class EventImporter implements Importer {
+
+  /** How long {@code --follow} waits between reads once it has caught up. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /** How many of the source's newest events are searched for the target's newest event. */
+  private static final int SAME_STORE_WINDOW = 256;
+
+  private static final Pattern LINK = Pattern.compile("(\\d{1,18})@(.+)");
+
+  private final ImportJob job;
+  private final EventOptions targetOptions;
+  private final ImportReport report = new ImportReport();
+  private final Unsupported unsupported;
+
+  public EventImporter(ImportJob job) {
+    this.job = job;
+    this.targetOptions = job.target().events();
+    this.unsupported = new Unsupported(job.skipsUnsupported(), report);
+    if (job.hasStateFile()) {
+      throw ImportJob.inapplicable(
+          "--state", "its progress is stored in the target's stream " + ProgressMarker.STREAM);
+    }
+  }
+
+  @Override
+  public ImportReport run() throws InterruptedException {
+    List<String> targets = targetOptions.addresses();
+    if (!Collections.disjoint(targets, job.source().addresses())) {
+      throw job.sameServer();
+    }
+    try (var source =
+            new StoreClient(
+                job.source().addresses(), job.source().credentials(), job, this::sourceError);
+        var target =
+            new StoreClient(
+                targets,
+                targetOptions.credentials(),
+                job,
+                failure -> targetOptions.error(failure, targets))) {
+      Optional<String> checkpoint = job.positionToTranslate();
+      if (checkpoint.isPresent()) {
+        translate(checkpoint.get(), new Checkpoints(source, target));
+      } else {
+        checkTarget(source, target);
+        copy(source, target);
+      }
+    }
+    return report;
+  }
+
+  private CliError sourceError(CallFailure failure) {
+    String text = String.valueOf(failure.cause().getStatus().getDescription());
+    if (failure.isDenied()) {
+      return job.source().denied(text);
+    }
+    if (TransportErrors.isOtherProtocol(failure.cause())) {
+      return Service.EVENTS.wrongProtocolError(job.source().toString());
+    }
+    return failure.isPermanent()
+        ? new CliError(
+            ExitCode.FAILED,
+            failure.code().name(),
+            "the source rejected a read: " + text,
+            "check that the URL names the database from which this import started")
+        : job.source().unreachable(failure.cause());
+  }
+
+  private void checkTarget(StoreClient source, StoreClient target) {
+    List<LogEvent> newest = target.newest(1);
+    List<LogEvent> sourceNewest = source.newest(SAME_STORE_WINDOW);
+    if (!Collections.disjoint(newest, sourceNewest)) {
+      throw job.sameServer(); // One store was reached under two addresses.
+    }
+    Optional<ProgressMarker> marker = target.last(ProgressMarker.STREAM).map(ProgressMarker::of);
+    if (marker.isPresent()) {
+      checkSameSource(source, marker.get(), sourceNewest);
+      job.progress()
+          .note(
+              "resuming after "
+                  + marker.get().total()
+                  + " events, at the source's position "
+                  + marker.get().end());
+    } else if (!job.overwrites() && hasData(target)) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "TARGET_NOT_EMPTY",
+          "the target's event store already has data, so nothing was imported",
+          "import into an empty event store, or add --overwrite to add the source's streams to it");
+    }
+  }
+
+  /**
+   * Checks that the source is the store that the markers refer to. The last event that was read
+   * identifies the store. If that event has been scavenged, the addresses must be unchanged.
+   */
+  private void checkSameSource(StoreClient source, ProgressMarker marker, List<LogEvent> newest) {
+    boolean isLongEnough = !newest.isEmpty() && !marker.end().isAfter(newest.getFirst().position());
+    boolean isSame =
+        isLongEnough
+            && source
+                .eventAt(marker.end())
+                .filter(event -> event.position().equals(marker.end()))
+                .map(event -> event.id().equals(marker.endId()))
+                .orElse(marker.source().equals(job.source().toString()));
+    if (!isSame) {
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "OTHER_SOURCE",
+          "the target holds an import from "
+              + marker.source()
+              + ", whose event at "
+              + marker.end()
+              + " is not in the source at "
+              + job.source(),
+          "an event store can be imported from only one database; use an empty event store");
+    }
+  }
+
+  /** A new event store already contains internal events, such as those of the user admin. */
+  private static boolean hasData(StoreClient target) {
+    var cursor = new LogCursor(target, LogPosition.START);
+    for (LogEvent event = cursor.peek(); event != null; event = cursor.peek()) {
+      if (SystemStreams.isCopied(event.stream())) {
+        return true;
+      }
+      cursor.advance();
+    }
+    return !target.groups().isEmpty();
+  }
+
+  private void copy(StoreClient source, StoreClient target) throws InterruptedException {
+    var groups = new GroupCopier(source, target, unsupported);
+    var unused = groups.supportedGroups(); // Reports an unsupported group before the long copy.
+    var events = new EventCopier(source, target, job.source().toString(), unsupported);
+    long before = events.total();
+    // The number of events is unknown, so it is estimated from the fraction of the log that was
+    // read.
+    events.catchUp(fraction ->
+        job.progress()
+            .update("copying", events.total(), (long) (events.total() / Math.max(fraction, 1e-9))));
+    for (boolean isLast = !job.follows(); !isLast; ) {
+      isLast = job.cutover().await(POLL_INTERVAL);
+      events.catchUp(_ -> {});
+      job.progress().status("following: " + events.total() + " events imported");
+    }
+    events.finish();
+    report.count("events_written", events.total() - before);
+    report.count("persistent_subscriptions", groups.copy(report::difference));
+    new EventComparison(source, target, report::difference)
+        .run(done -> job.progress().update("comparing", done, events.total()));
+    report.compared("events", events.total());
+    report.note(
+        "positions in $all and revisions in $ce- and $et- streams have changed; convert stored checkpoints with --translate");
+  }
+
+  private void translate(String checkpoint, Checkpoints checkpoints) {
+    if (job.follows() || job.overwrites() || job.skipsUnsupported()) {
+      String option =
+          job.follows() ? "--follow" : job.overwrites() ? "--overwrite" : "--skip-unsupported";
+      throw ImportJob.inapplicable(option, "--translate does not copy anything");
+    }
+    Optional<LogPosition> position = LogPosition.parse(checkpoint);
+    Matcher link = LINK.matcher(checkpoint);
+    if (position.isPresent()) {
+      report.put("position", checkpoints.position(position.get()));
+    } else if (link.matches() && SystemStreams.isLinkStream(link.group(2))) {
+      long revision = checkpoints.storedRevision(link.group(2), Long.parseLong(link.group(1)));
+      report.put("revision", revision);
+      if (revision < 0) {
+        report.note("the checkpoint precedes every imported event; subscribe from the start");
+      }
+    } else {
+      throw new CliError(
+          ExitCode.USAGE,
+          "USAGE",
+          "cannot translate '"
+              + checkpoint
+              + "': it is not a position in $all or a revision of a $ce- or $et- stream",
+          "specify C:COMMIT/P:PREPARE, a commit position, or REVISION@STREAM as in '7@$ce-order'; the revisions of other streams do not change");
+    }
+  }
+}
