@@ -15,7 +15,6 @@ import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.core.state.Scavenge;
 import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.IndexSink;
-import dev.trimaran.events.toolkit.snapshot.Snapshot;
 import dev.trimaran.raft.node.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,7 +72,6 @@ public final class EventMachine implements StateMachine, Heads {
     try {
       EventCommand decoded = CommandCodec.decodeToDecide(ByteBuffer.wrap(command));
       List<RecordedEvent> events = new ArrayList<>(1);
-
       Set<String> unstarted = unstartedStreams(decoded);
       CommandResult result =
           state.apply(
