@@ -5,6 +5,8 @@ import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Translates checkpoints from the source to the target. A checkpoint identifies the last event that
@@ -12,6 +14,9 @@ import java.util.Optional;
  * event.
  */
 final class Checkpoints {
+
+  /** The name of an event, {@code revision@stream}, which is also the data of a link to it. */
+  static final Pattern LINK = Pattern.compile("(\\d{1,18})@(.+)");
 
   private static final int LINKS_PER_READ = 64;
 
@@ -40,7 +45,14 @@ final class Checkpoints {
             .orElseThrow(() -> notImported(checkpoint, "the target contains no import"));
     LogPosition end = ProgressMarker.of(found).end();
     if (checkpoint.commit() > end.commit()) {
-      throw notImported(checkpoint, "the import has reached only " + end);
+      // KurrentDB hides some records from $all, so a checkpoint may follow the last readable event.
+      throw new CliError(
+          ExitCode.NOT_FOUND,
+          "NOT_IMPORTED",
+          "cannot translate " + checkpoint + ": the import has reached only " + end,
+          "run trimaran import without --translate; if that writes no events, translate "
+              + end
+              + " instead");
     }
     // Find the first batch that ends at or after the checkpoint.
     long low = 0;
@@ -110,6 +122,31 @@ final class Checkpoints {
       }
     }
     return linkRevision(stream, revision);
+  }
+
+  /**
+   * Translates the data of a link. A link to an entry of a link stream needs that entry's revision
+   * in the target. The result is empty if the entry or its event has been deleted from the source.
+   */
+  Optional<String> link(String data) {
+    Matcher name = LINK.matcher(data);
+    if (!name.matches() || !SystemStreams.isLinkStream(name.group(2))) {
+      return Optional.of(data);
+    }
+    String stream = name.group(2);
+    long revision = Long.parseLong(name.group(1));
+    return source.readBackwards(stream, revision, 1).stream()
+        .filter(read -> read.hasEvent() && read.getLink().getStreamRevision() == revision)
+        .findFirst()
+        .flatMap(read -> copyOf(LogEvent.of(read.getEvent())))
+        .map(copy ->
+            target
+                .readForwards(stream, Math.max(0, lastLinkUpTo(stream, copy.position())), 1)
+                .stream()
+                .filter(entry -> entry.position().equals(copy.position()))
+                .findFirst()
+                .orElse(copy)
+                .name());
   }
 
   private Optional<LogEvent> copyOf(LogEvent original) {

@@ -13,15 +13,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventComparison {
 
+  private static final String MISSING = "it is missing from the target";
+
+  private final StoreClient sourceStore;
   private final StoreClient targetStore;
   private final LogCursor source;
   private final LogCursor target;
   private final BiConsumer<String, String> onDifference;
+  private final Unsupported unsupported;
+  private final LogPosition resumedAt;
 
   /** How many more source events of the current batch may be missing because they were skipped. */
   private int skipped;
 
-  EventComparison(StoreClient source, StoreClient target, BiConsumer<String, String> onDifference) {
+  /**
+   * Creates a comparison.
+   *
+   * @param resumedAt the last source position that earlier runs have read. The comparison lists the
+   *     data that those runs skipped, so that the report covers the whole import
+   */
+  EventComparison(
+      StoreClient source,
+      StoreClient target,
+      BiConsumer<String, String> onDifference,
+      Unsupported unsupported,
+      LogPosition resumedAt) {
+    this.unsupported = unsupported;
+    this.resumedAt = resumedAt;
+    this.sourceStore = source;
     this.targetStore = target;
     this.source = new LogCursor(source, LogPosition.START);
     this.target = new LogCursor(target, LogPosition.START);
@@ -71,8 +90,13 @@ final class EventComparison {
     for (LogEvent event = source.peek();
         event != null && !event.position().isAfter(last);
         event = source.peek()) {
-      if (SystemStreams.isCopied(event.stream()) && skipped-- <= 0) {
-        compare(event, null);
+      if (!SystemStreams.isCopied(event.stream())) {
+        SystemStreams.lostDefinition(event)
+            .ifPresent(name -> unsupported.list(name, Unsupported.NOT_AN_EVENT));
+      } else if (skipped-- > 0) {
+        listSkipped(event);
+      } else {
+        onDifference.accept(event.name(), MISSING);
       }
       source.advance();
     }
@@ -91,19 +115,41 @@ final class EventComparison {
     return null;
   }
 
+  private void listSkipped(LogEvent event) {
+    if (!event.position().isAfter(resumedAt)) {
+      unsupported.list(event, "an earlier run skipped it");
+    }
+  }
+
+  /** Compares an imported event. Either side may have scavenged it since it was copied. */
   private void compare(@Nullable LogEvent original, @Nullable LogEvent copy) {
     if (original == null) {
-      if (copy != null) {
-        onDifference.accept(
-            copy.name(), "it is only in the target; the source may have been scavenged");
+      if (copy != null && !isHidden(targetStore, copy)) {
+        onDifference.accept(copy.name(), "it is only in the target");
       }
     } else if (copy == null) {
-      onDifference.accept(original.name(), "it is missing from the target");
+      if (!isHidden(sourceStore, original)) {
+        onDifference.accept(original.name(), MISSING);
+      }
     } else if (!original.content().equals(copy.content())) {
-      onDifference.accept(
-          original.name(),
-          "it differs in its " + differingField(original.content(), copy.content()));
+      if (original.placeholder().content().equals(copy.content())) {
+        listSkipped(original);
+      } else {
+        onDifference.accept(
+            original.name(),
+            "it differs in its " + differingField(original.content(), copy.content()));
+      }
     }
+  }
+
+  /**
+   * Returns whether a deletion or a retention limit hides an event, so that it awaits a scavenge.
+   */
+  private static boolean isHidden(StoreClient store, LogEvent event) {
+    boolean isTombstone = event.revision() == Long.MAX_VALUE;
+    return !isTombstone
+        && store.readForwards(event.stream(), event.revision(), 1).stream()
+            .noneMatch(read -> read.revision() == event.revision());
   }
 
   private static String differingField(RecordedEvent original, RecordedEvent copy) {

@@ -1,8 +1,12 @@
 package dev.trimaran.cli.migration.events;
 
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.EventLogGrpc;
 import dev.trimaran.events.client.log.ImportEventsRequest;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +41,9 @@ final class EventCopier {
   /** The last event that was read after the last marker, or null if there is none. */
   private @Nullable LogEvent lastRead;
 
+  /** Up to this position, each batch has one event, to find the event that the target rejected. */
+  private LogPosition isolateUntil = LogPosition.START;
+
   private long nextMarker;
   private long total;
 
@@ -55,6 +62,11 @@ final class EventCopier {
     nextMarker = stored.map(event -> event.revision() + 1).orElse(0L);
     total = marker.map(ProgressMarker::total).orElse(0L);
     return new LogCursor(source, marker.map(ProgressMarker::end).orElse(LogPosition.START));
+  }
+
+  /** Returns the position of the last source event that has been read. */
+  LogPosition position() {
+    return cursor.position();
   }
 
   /** Returns the number of events that have been imported, including those of earlier runs. */
@@ -101,6 +113,7 @@ final class EventCopier {
   private boolean isFull(LogEvent next) {
     return !batch.isEmpty()
         && (batch.size() == BATCH_EVENTS
+            || !batch.getLast().position().isAfter(isolateUntil)
             || batchBytes + next.content().getSerializedSize() > BATCH_BYTES);
   }
 
@@ -110,9 +123,7 @@ final class EventCopier {
       batchBytes += event.content().getSerializedSize();
     } else {
       SystemStreams.lostDefinition(event)
-          .ifPresent(name ->
-              unsupported.definition(
-                  name, "only events and persistent subscriptions are imported"));
+          .ifPresent(name -> unsupported.definition(name, Unsupported.NOT_AN_EVENT));
     }
     lastRead = event;
     cursor.advance();
@@ -121,32 +132,77 @@ final class EventCopier {
   /** Writes the batch. Returns false if the copier had to go back to the target's last marker. */
   private boolean write() {
     LogEvent end = Objects.requireNonNull(lastRead);
-    int size = batch.size();
-    List<Integer> rejected = send(end, 0);
-    while (!rejected.isEmpty() && rejected.getLast() < batch.size()) {
-      for (int index : rejected) {
-        unsupported.event(
-            "the event " + batch.get(index).name(),
-            "the target's stream already has this revision or a later one");
-      }
-      rejected.reversed().forEach(index -> batch.remove((int) index));
-      rejected = send(end, size - batch.size());
-    }
-    if (rejected.isEmpty()) {
+    boolean isWritten = writeOrSkip(end);
+    if (isWritten) {
       nextMarker++;
       total += batch.size();
-    } else {
-      // The marker exists, so an attempt whose response was lost, or another process, wrote it.
-      cursor = resume();
     }
     batch.clear();
     batchBytes = 0;
     lastRead = null;
-    return rejected.isEmpty();
+    return isWritten;
   }
 
-  /** Sends the batch and its marker, and returns the indexes of the rejected events in order. */
-  private List<Integer> send(LogEvent end, int skipped) {
+  /**
+   * Sends the batch until the target accepts what remains of it, or until it must be read again.
+   */
+  private boolean writeOrSkip(LogEvent end) {
+    int size = batch.size();
+    while (true) {
+      Rejection rejection = send(end, size - batch.size());
+      if (rejection.invalid() != null) {
+        if (batch.size() > 1) {
+          isolateUntil = end.position();
+          cursor = resume();
+          return false;
+        }
+        skipInvalid(rejection.invalid());
+      } else if (rejection.conflicts().isEmpty()) {
+        return true;
+      } else if (rejection.conflicts().getLast() == batch.size()) {
+        resumeAfterExistingMarker();
+        return false;
+      } else {
+        for (int index : rejection.conflicts()) {
+          unsupported.event(
+              batch.get(index), "the target's stream already has this revision or a later one");
+        }
+        rejection.conflicts().reversed().forEach(index -> batch.remove((int) index));
+      }
+    }
+  }
+
+  /** The marker was written by an attempt whose response was lost, or by another process. */
+  private void resumeAfterExistingMarker() {
+    long rejected = nextMarker;
+    cursor = resume();
+    if (nextMarker <= rejected) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "BAD_IMPORT_STATE",
+          "cannot record the progress, because the target's stream "
+              + ProgressMarker.STREAM
+              + " was deleted",
+          "import into an empty event store");
+    }
+  }
+
+  /**
+   * Replaces the batch's only event with a placeholder, because a missing revision would hide the
+   * earlier events of its stream. If the stream itself is invalid, removes the placeholder too.
+   */
+  private void skipInvalid(String reason) {
+    LogEvent event = batch.removeFirst();
+    if (!event.equals(event.placeholder())) {
+      String prefix = "cannot import " + event.name() + ": ";
+      unsupported.event(
+          event, reason.startsWith(prefix) ? reason.substring(prefix.length()) : reason);
+      batch.add(event.placeholder());
+    }
+  }
+
+  /** Sends the batch and its marker. */
+  private Rejection send(LogEvent end, int skipped) {
     var builder = ImportEventsRequest.newBuilder();
     batch.forEach(event -> builder.addEvents(event.content()));
     List<LogPosition> positions = batch.stream().map(LogEvent::position).toList();
@@ -155,11 +211,43 @@ final class EventCopier {
             sourceName, end.position(), end.id(), total + batch.size(), skipped, positions);
     ImportEventsRequest request =
         builder.addEvents(marker.toEvent(nextMarker, System.currentTimeMillis())).build();
-    AppendEventsResponse response =
-        target.call(channel ->
-            target.withTimeout(EventLogGrpc.newBlockingStub(channel)).importEvents(request));
-    return response.getRefused().getViolationsList().stream()
-        .map(AppendEventsResponse.Violation::getWrite)
-        .toList();
+    return target.call(channel -> {
+      try {
+        AppendEventsResponse response =
+            target.withTimeout(EventLogGrpc.newBlockingStub(channel)).importEvents(request);
+        return new Rejection(
+            response.getRefused().getViolationsList().stream()
+                .map(AppendEventsResponse.Violation::getWrite)
+                .toList(),
+            null);
+      } catch (StatusRuntimeException e) {
+        return invalid(e);
+      }
+    });
   }
+
+  /** Returns the rejection if an event of the batch may have caused a failure, or else throws. */
+  private Rejection invalid(StatusRuntimeException failure) {
+    Status.Code code = failure.getStatus().getCode();
+    if (code == Status.Code.UNIMPLEMENTED) {
+      throw new CliError(
+          ExitCode.FAILED,
+          "UNIMPLEMENTED",
+          "the target cannot import events, because it does not run Trimaran 0.3 or later",
+          "upgrade all of its nodes, or select another cluster with --dir or --endpoints");
+    }
+    if (batch.isEmpty()
+        || (code != Status.Code.INVALID_ARGUMENT && code != Status.Code.RESOURCE_EXHAUSTED)) {
+      throw failure;
+    }
+    return new Rejection(List.of(), String.valueOf(failure.getStatus().getDescription()));
+  }
+
+  /**
+   * The target's objections to a batch, of which there are none if it was written.
+   *
+   * @param conflicts the ascending indexes of the events whose revisions the target already has
+   * @param invalid the reason why the target cannot store one of the events, or null
+   */
+  private record Rejection(List<Integer> conflicts, @Nullable String invalid) {}
 }

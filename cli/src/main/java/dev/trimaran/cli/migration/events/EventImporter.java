@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The steps of an import from KurrentDB, and of {@code --translate}. */
 public final class EventImporter implements Importer {
@@ -24,8 +23,6 @@ public final class EventImporter implements Importer {
 
   /** How many of the source's newest events are searched for the target's newest event. */
   private static final int SAME_STORE_WINDOW = 256;
-
-  private static final Pattern LINK = Pattern.compile("(\\d{1,18})@(.+)");
 
   private final ImportJob job;
   private final EventOptions targetOptions;
@@ -75,6 +72,13 @@ public final class EventImporter implements Importer {
     }
     if (TransportErrors.isOtherProtocol(failure.cause())) {
       return Service.EVENTS.wrongProtocolError(job.source().toString());
+    }
+    if (failure.isResponse() && !failure.isPermanent()) {
+      return new CliError(
+          ExitCode.FAILED,
+          "UNAVAILABLE",
+          "the source at " + job.source() + " cannot serve reads at present: " + text,
+          "check that the source has a leader, and list all of its nodes in the URL");
     }
     return failure.isPermanent()
         ? new CliError(
@@ -145,16 +149,18 @@ public final class EventImporter implements Importer {
       }
       cursor.advance();
     }
-    return !target.groups().isEmpty();
+    return !target.groups().orElse(List.of()).isEmpty();
   }
 
   private void copy(StoreClient source, StoreClient target) throws InterruptedException {
+    SystemStreams.lostCategories(source)
+        .ifPresent(reason -> unsupported.definition("the configuration of $by_category", reason));
     var groups = new GroupCopier(source, target, unsupported);
     var unused = groups.supportedGroups(); // Reports an unsupported group before the long copy.
     var events = new EventCopier(source, target, job.source().toString(), unsupported);
     long before = events.total();
-    // The number of events is unknown, so it is estimated from the fraction of the log that was
-    // read.
+    LogPosition resumedAt = events.position();
+    // The number of events is estimated from the fraction of the log that has been read.
     events.catchUp(fraction ->
         job.progress()
             .update("copying", events.total(), (long) (events.total() / Math.max(fraction, 1e-9))));
@@ -166,11 +172,13 @@ public final class EventImporter implements Importer {
     events.finish();
     report.count("events_written", events.total() - before);
     report.count("persistent_subscriptions", groups.copy(report::difference));
-    new EventComparison(source, target, report::difference)
+    new EventComparison(source, target, report::difference, unsupported, resumedAt)
         .run(done -> job.progress().update("comparing", done, events.total()));
     report.compared("events", events.total());
+    target.newest(1).forEach(last -> report.put("target_position", last.position().commit()));
     report.note(
-        "positions in $all and revisions in $ce- and $et- streams have changed; convert stored checkpoints with --translate");
+        "positions in $all and revisions in $ce- and $et- streams have changed; convert stored"
+            + " checkpoints with --translate");
   }
 
   private void translate(String checkpoint, Checkpoints checkpoints) {
@@ -180,7 +188,7 @@ public final class EventImporter implements Importer {
       throw ImportJob.inapplicable(option, "--translate does not copy anything");
     }
     Optional<LogPosition> position = LogPosition.parse(checkpoint);
-    Matcher link = LINK.matcher(checkpoint);
+    Matcher link = Checkpoints.LINK.matcher(checkpoint);
     if (position.isPresent()) {
       report.put("position", checkpoints.position(position.get()));
     } else if (link.matches() && SystemStreams.isLinkStream(link.group(2))) {
@@ -196,7 +204,8 @@ public final class EventImporter implements Importer {
           "cannot translate '"
               + checkpoint
               + "': it is not a position in $all or a revision of a $ce- or $et- stream",
-          "specify C:COMMIT/P:PREPARE, a commit position, or REVISION@STREAM as in '7@$ce-order'; the revisions of other streams do not change");
+          "specify C:COMMIT/P:PREPARE, a commit position, or REVISION@STREAM as in"
+              + " '7@$ce-order'; the revisions of other streams do not change");
     }
   }
 }

@@ -1,14 +1,14 @@
 package dev.trimaran.cli.migration.events;
 
+import static dev.trimaran.cli.migration.events.StoredJson.field;
+import static dev.trimaran.cli.migration.events.StoredJson.text;
+
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
@@ -22,17 +22,10 @@ record GroupConfig(JsonNode entry) {
 
   /** Reads the definitions of all groups. */
   static JsonNode readAll(StoreClient store) {
-    try {
-      return store
-          .last(STREAM)
-          .map(event ->
-              field(
-                  JsonMapper.shared().readTree(event.content().getEvent().getData().toByteArray()),
-                  "entries"))
-          .orElse(MissingNode.getInstance());
-    } catch (JacksonException _) {
-      return MissingNode.getInstance(); // The caller names each group whose definition is missing.
-    }
+    return store
+        .last(STREAM)
+        .map(event -> field(StoredJson.of(event), "entries"))
+        .orElse(MissingNode.getInstance());
   }
 
   static Optional<GroupConfig> find(JsonNode entries, SubscriptionInfo group) {
@@ -83,18 +76,5 @@ record GroupConfig(JsonNode entry) {
     return !expression.getRegex().isEmpty()
         || expression.getPrefixCount() > 0
         || filter.has("prefixes");
-  }
-
-  private static String text(JsonNode object, String name) {
-    JsonNode value = field(object, name);
-    return value.isString() ? value.asString() : "";
-  }
-
-  private static JsonNode field(JsonNode object, String name) {
-    return object.properties().stream()
-        .filter(property -> property.getKey().equalsIgnoreCase(name))
-        .map(Map.Entry::getValue)
-        .findFirst()
-        .orElse(MissingNode.getInstance());
   }
 }

@@ -1,9 +1,11 @@
 package dev.trimaran.cli.migration.events;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.EventLogGrpc;
+import dev.trimaran.events.client.log.ProposedEvent;
 import dev.trimaran.events.client.log.StreamAppend;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.DeleteReq;
@@ -38,7 +40,12 @@ final class GroupCopier {
 
   /** Returns the source's groups that can be imported, and reports the others. */
   List<SourceGroup> supportedGroups() {
-    List<SubscriptionInfo> infos = source.groups();
+    Optional<List<SubscriptionInfo>> listed = source.groups();
+    if (listed.isEmpty()) {
+      unsupported.definition(
+          "the persistent subscriptions", "the source is too old to list them through gRPC");
+    }
+    List<SubscriptionInfo> infos = listed.orElse(List.of());
     JsonNode entries = GroupConfig.readAll(source);
     List<SourceGroup> groups = new ArrayList<>();
     for (SubscriptionInfo info : infos) {
@@ -71,7 +78,7 @@ final class GroupCopier {
       if (previous != null && isInUse(previous, start)) {
         parkedCounts.put(group, group.info().getParkedMessageCount());
       } else if (replace(group, group.options(start))) {
-        parkedCounts.put(group, copyParked(group, group.options(start)));
+        parkedCounts.put(group, copyParked(group, group.options(start), checkpoints));
       }
     }
     Map<String, SubscriptionInfo> copies = targetGroups();
@@ -90,7 +97,7 @@ final class GroupCopier {
 
   private Map<String, SubscriptionInfo> targetGroups() {
     Map<String, SubscriptionInfo> groups = new HashMap<>();
-    target.groups().forEach(info -> groups.put(SourceGroup.id(info), info));
+    target.groups().orElse(List.of()).forEach(info -> groups.put(SourceGroup.id(info), info));
     return groups;
   }
 
@@ -137,19 +144,27 @@ final class GroupCopier {
   }
 
   /** Copies the links to a group's parked messages, and returns their number. */
-  private long copyParked(SourceGroup group, CreateReq.Options options) {
+  private long copyParked(SourceGroup group, CreateReq.Options options, Checkpoints checkpoints) {
     long count = 0;
     List<LogEvent> links = source.readForwards(group.parkedStream(), 0, EventCopier.BATCH_EVENTS);
     while (!links.isEmpty()) {
       var append = StreamAppend.newBuilder().setStream(group.parkedStream());
-      // With the original ids, the target would mistake the links for those of an earlier copy.
-      links.forEach(link ->
-          append.addEvents(link.content().getEvent().toBuilder().setId(LogEvent.randomId())));
+      for (LogEvent link : links) {
+        ProposedEvent event = link.content().getEvent();
+        // With the original ids, the target would mistake the links for those of an earlier copy.
+        checkpoints
+            .link(event.getData().toStringUtf8())
+            .ifPresent(name ->
+                append.addEvents(
+                    event.toBuilder()
+                        .setId(LogEvent.randomId())
+                        .setData(ByteString.copyFromUtf8(name))));
+      }
       var request = AppendEventsRequest.newBuilder().addWrites(append).build();
       var unused =
           target.call(channel ->
               target.withTimeout(EventLogGrpc.newBlockingStub(channel)).appendEvents(request));
-      count += links.size();
+      count += append.getEventsCount();
       links =
           source.readForwards(
               group.parkedStream(), links.getLast().revision() + 1, EventCopier.BATCH_EVENTS);

@@ -39,6 +39,11 @@ final class LogCursor {
     return page.get(index);
   }
 
+  /** Returns the position of the last event that the cursor has moved past. */
+  LogPosition position() {
+    return position;
+  }
+
   /** Moves past the event that {@link #peek} returned. */
   void advance() {
     position = page.get(index++).position();

@@ -51,6 +51,16 @@ record LogEvent(LogPosition position, RecordedEvent content) {
             .flip());
   }
 
+  /** Returns an empty event that keeps this event's id, revision and creation time. */
+  LogEvent placeholder() {
+    var empty =
+        ProposedEvent.newBuilder()
+            .setId(id())
+            .setType("$importSkipped")
+            .setContentType(ContentType.BINARY);
+    return new LogEvent(position, content.toBuilder().setEvent(empty).build());
+  }
+
   String stream() {
     return content.getStream();
   }

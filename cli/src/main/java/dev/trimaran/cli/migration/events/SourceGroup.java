@@ -103,18 +103,22 @@ record SourceGroup(SubscriptionInfo info, GroupConfig config) {
     return options.build();
   }
 
+  /**
+   * Returns a group's settings, within the ranges that the target stores. KurrentDB accepts smaller
+   * values, and may report an unlimited duration as a negative number.
+   */
   static CreateReq.Settings settings(SubscriptionInfo info) {
     return CreateReq.Settings.newBuilder()
         .setResolveLinks(info.getResolveLinkTos())
         .setExtraStatistics(info.getExtraStatistics())
-        .setMessageTimeoutMs(info.getMessageTimeoutMilliseconds())
+        .setMessageTimeoutMs(Math.max(0, info.getMessageTimeoutMilliseconds()))
         .setMaxRetryCount(info.getMaxRetryCount())
-        .setLiveBufferSize(info.getLiveBufferSize())
+        .setLiveBufferSize(Math.max(1, info.getLiveBufferSize()))
         .setHistoryBufferSize(info.getBufferSize())
         .setReadBatchSize(info.getReadBatchSize())
-        .setCheckpointAfterMs(info.getCheckPointAfterMilliseconds())
+        .setCheckpointAfterMs(Math.max(0, info.getCheckPointAfterMilliseconds()))
         .setMinCheckpointCount(info.getMinCheckPointCount())
-        .setMaxCheckpointCount(info.getMaxCheckPointCount())
+        .setMaxCheckpointCount(Math.max(1, info.getMaxCheckPointCount()))
         .setMaxSubscriberCount(info.getMaxSubscriberCount())
         .setConsumerStrategy(info.getNamedConsumerStrategy())
         .build();

@@ -20,12 +20,14 @@ import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import io.grpc.Channel;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -88,6 +90,9 @@ final class StoreClient implements AutoCloseable {
     RetryPolicy policy = RetryPolicy.oneRound(failure -> !failure.isPermanent()).followingLeader();
     CallOutcome<T> outcome = client.call(policy, request);
     if (outcome instanceof CallOutcome.Failed<T> failed) {
+      if (failed.reason() == CallOutcome.Reason.CLOSED) {
+        throw new CancellationException("the import ended during a background read");
+      }
       if (hasConnected && !failed.last().isPermanent()) {
         CliError cause = errors.apply(failed.mostInformative());
         throw new CliError(cause.exit(), "UNAVAILABLE", cause.message(), cause.hint());
@@ -153,20 +158,24 @@ final class StoreClient implements AutoCloseable {
     return read(options(true, count).setResolveLinks(true).setStream(stream(stream, from)));
   }
 
-  /** Lists all persistent subscriptions. */
-  List<SubscriptionInfo> groups() {
+  /** Lists all persistent subscriptions, unless the server does not have that call. */
+  Optional<List<SubscriptionInfo>> groups() {
     var request =
         ListReq.newBuilder()
             .setOptions(ListReq.Options.newBuilder().setListAllSubscriptions(EMPTY))
             .build();
     return call(channel -> {
       try {
-        return withTimeout(PersistentSubscriptionsGrpc.newBlockingStub(channel))
-            .list(request)
-            .getSubscriptionsList();
+        return Optional.of(
+            withTimeout(PersistentSubscriptionsGrpc.newBlockingStub(channel))
+                .list(request)
+                .getSubscriptionsList());
       } catch (StatusRuntimeException e) {
         if (CallFailure.kind(e).equals("persistent-subscription-does-not-exist")) {
-          return List.of();
+          return Optional.of(List.of());
+        }
+        if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+          return Optional.empty();
         }
         throw e;
       }
@@ -202,7 +211,7 @@ final class StoreClient implements AutoCloseable {
 
   @Override
   public void close() {
-    hasConnected = false; // Background reads must fail instead of retrying.
+
     client.close();
   }
 }

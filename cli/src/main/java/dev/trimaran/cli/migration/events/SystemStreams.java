@@ -59,6 +59,17 @@ final class SystemStreams {
     return stream.startsWith("$ce-") || stream.startsWith("$et-") || stream.equals("$streams");
   }
 
+  /** If the source derives categories by another rule than Trimaran's, returns the reason. */
+  static Optional<String> lostCategories(StoreClient source) {
+    return source
+        .last("$projections-$by_category")
+        .map(
+            event -> StoredJson.text(StoredJson.of(event), "query").replaceAll("\\s+", " ").strip())
+        .filter(rule -> !rule.isEmpty() && !rule.equalsIgnoreCase("first -"))
+        .map(rule ->
+            "its rule is '" + rule + "', but Trimaran's categories always end at the first dash");
+  }
+
   /** If an event that is not copied defines something that a user created, returns its name. */
   static Optional<String> lostDefinition(LogEvent event) {
     String stream = event.stream();

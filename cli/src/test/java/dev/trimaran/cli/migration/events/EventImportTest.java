@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;
 import dev.trimaran.events.core.model.Direction;
+import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.group.GroupDefinition;
@@ -156,9 +157,9 @@ class EventImportTest {
             .setLiveBufferSize(500)
             .setBufferSize(500)
             .setReadBatchSize(20)
-            .setCheckPointAfterMilliseconds(2_000)
+            .setCheckPointAfterMilliseconds(Integer.MIN_VALUE)
             .setMinCheckPointCount(10)
-            .setMaxCheckPointCount(1_000)
+            .setMaxCheckPointCount(0)
             .setNamedConsumerStrategy("Pinned")
             .build());
   }
@@ -180,6 +181,13 @@ class EventImportTest {
       source.add("$ce-order", 101 + 2 * i, "$>", i + "@order-scavenged");
     }
     source.add("$persistentsubscription-order-1::mail-parked", 4, "$>", "1@order-1");
+    for (int revision : new int[] {104, 105}) {
+      source.add(
+          "$persistentsubscription-$ce-order::links-parked",
+          revision,
+          "$>",
+          revision + "@$ce-order");
+    }
     source.add(
         "$persistentSubscriptionConfig",
         0,
@@ -207,6 +215,9 @@ class EventImportTest {
     assertThat(start("$ce-order", "links")).isEqualTo(4);
     assertThat(after(start("$all", "all"))).isEqualTo("4@order-1");
     assertThat(after(start("$all", "unstarted"))).isEqualTo("0@order-1");
+    assertThat(read("$persistentsubscription-$ce-order::links-parked"))
+        .extracting(link -> new String(link.event().data(), UTF_8))
+        .containsExactly("2@$ce-order");
     assertThat(translate("105@$ce-order")).isEqualTo(2);
     assertThat(run(" --translate 112@$ce-order").failure()).contains("no such revision");
     GroupDefinition all = imported("$all", "all").definition();
@@ -224,7 +235,8 @@ class EventImportTest {
   @Test
   void whatCannotBeKeptIsNamed() throws IOException {
     source.add("a-1", 0, "Placed", "{}");
-    source.add("$projections-$by_category", 0, "$ProjectionUpdated", "{}");
+    source.add(
+        "$projections-$by_category", 0, "$ProjectionUpdated", "{\"query\":\"first\\r\\n-\"}");
     source.add("$user-anna", 0, "$UserCreated", "{}");
     source.add("$projections-totals", 0, "$ProjectionUpdated", "{}");
     source.add("a-1", 0, "Duplicated", "{}");
@@ -233,6 +245,63 @@ class EventImportTest {
     assertThat(run(" --skip-unsupported").success())
         .contains("skipped (3)", "the projection totals", "the event 0@a-1", EQUAL);
     assertThat(read("a-1")).extracting(RecordedEvent::type).containsExactly("Placed", "Paid");
+    assertThat(run("").success())
+        .as("a later run")
+        .contains("skipped (3)", "the user anna", "the event 0@a-1");
+
+    source.add("$projections-$by_category", 1, "$ProjectionUpdated", "{\"query\":\"last\\r\\n-\"}");
+    assertThat(run("").failure()).contains("$by_category: its rule is 'last -'");
+    source.log.removeLast();
+    source.listsGroups = false;
+    assertThat(run("").failure()).contains("too old to list them");
+  }
+
+  @Tag("long")
+  @Test
+  void aSkippedEventDoesNotHideItsPredecessors() throws IOException {
+    source.add("a-1", 0, "Placed", "{}");
+    source.add("a-1", 1, "", "{}");
+    source.add("$$", 0, "Placed", "{}");
+    source.add("a-1", 2, "Scanned", "x".repeat(EventLimits.DEFAULTS.eventBytes()));
+    source.add("a-1", 3, "Paid", "{}");
+
+    assertThat(run("").failure())
+        .contains(
+            "cannot import the event 1@a-1: the event type must not be empty",
+            "--skip-unsupported");
+    for (int run = 0; run < 2; run++) {
+      assertThat(run(" --skip-unsupported").success())
+          .contains("skipped (3)", "the event 0@$$", "the event 2@a-1", EQUAL)
+          .containsPattern("events skipped +3\n");
+    }
+    assertThat(read("a-1"))
+        .extracting(RecordedEvent::type)
+        .containsExactly("Placed", "$importSkipped", "$importSkipped", "Paid");
+  }
+
+  @Tag("long")
+  @Test
+  void hiddenEventsMayBeScavengedFromTheSourceButTombstonesMayNot() {
+    source.add("a-1", 0, "Placed", "{}");
+    source.add("gone-1", Long.MAX_VALUE, "$streamDeleted", "");
+    source.add("a-1", 1, "Paid", "{}");
+    source.add("$$a-1", 0, "$metadata", "{\"$maxCount\":1}");
+    run("").success();
+
+    source.log.removeFirst();
+    assertThat(run("").success()).contains(EQUAL);
+    source.log.removeFirst();
+    assertThat(run("").failure()).contains("@gone-1: it is only in the target");
+  }
+
+  @Tag("long")
+  @Test
+  void deletedProgressIsReported() {
+    source.add("a-1", 0, "Placed", "{}");
+    run("").success();
+    CliRun.of(target, "stream delete " + ProgressMarker.STREAM).success();
+
+    assertThat(run(" --overwrite").failure()).contains(ProgressMarker.STREAM + " was deleted");
   }
 
   @Test
@@ -244,11 +313,11 @@ class EventImportTest {
     run("").success();
     source.log.add(2, hidden);
     source.log.set(1, source.log.get(1).toBuilder().setData(ByteString.copyFromUtf8("[]")).build());
-    source.log.removeFirst();
+    source.log.remove(3);
     assertThat(run("").failure())
         .contains(
             "differences (3)",
-            "0@a-1: it is only in the target",
+            "3@a-1: it is only in the target",
             "1@a-1: it differs in its data",
             "2@a-1: it is missing from the target")
         .doesNotContain(EQUAL);

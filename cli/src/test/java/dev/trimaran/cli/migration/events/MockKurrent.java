@@ -49,6 +49,9 @@ final class MockKurrent implements AutoCloseable {
   /** Counts down with each forward read of {@code $all}. The read that reaches 0 fails halfway. */
   final AtomicInteger readsUntilFailure = new AtomicInteger();
 
+  /** Whether the server has the call that lists persistent subscriptions. */
+  volatile boolean listsGroups = true;
+
   private final Set<LogPosition> recordPositions = ConcurrentHashMap.newKeySet();
   private final Server server;
   private long offset;
@@ -188,6 +191,10 @@ final class MockKurrent implements AutoCloseable {
   private final class Groups extends PersistentSubscriptionsGrpc.PersistentSubscriptionsImplBase {
     @Override
     public void list(ListReq request, StreamObserver<ListResp> replies) {
+      if (!listsGroups) {
+        super.list(request, replies);
+        return;
+      }
       replies.onNext(ListResp.newBuilder().addAllSubscriptions(groups).build());
       replies.onCompleted();
     }
