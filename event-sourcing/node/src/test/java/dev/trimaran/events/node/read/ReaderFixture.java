@@ -109,6 +109,8 @@ final class ReaderFixture {
           }
         }
       }
+      case EventCommand.Import _ ->
+          throw new IllegalArgumentException("the fixture has no imports");
       case EventCommand.Tombstone end ->
           add(
               entry,
