@@ -144,7 +144,7 @@ class EventImportFailuresTest {
     line.addAll(List.of((command + " --endpoints " + target.addresses()).split(" ")));
     Process process = new ProcessBuilder(line).start();
     try {
-      awaitImported(EVENTS / 3);
+      awaitImported(EVENTS / 2);
     } finally {
       process.destroyForcibly().waitFor();
     }

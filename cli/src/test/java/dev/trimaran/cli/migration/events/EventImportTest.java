@@ -13,6 +13,7 @@ import dev.trimaran.events.node.group.GroupDefinition;
 import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -292,6 +293,23 @@ class EventImportTest {
     assertThat(run("").success()).contains(EQUAL);
     source.log.removeFirst();
     assertThat(run("").failure()).contains("@gone-1: it is only in the target");
+  }
+
+  /** An import is in the same situation after it has lost the response to a batch. */
+  @Tag("long")
+  @Test
+  void aBatchThatAnotherImportHasWrittenIsNotWrittenAgain() throws IOException {
+    source.add("a-1", 0, "Placed", "{}");
+    source.beforeFirstPage.set(() -> {
+      run("").success();
+      source.add("a-1", 1, "Paid", "{}");
+    });
+    var cutover = new ByteArrayInputStream(new byte[] {'\n'});
+
+    assertThat(CliRun.of(target, "import " + source.url() + " --follow", cutover).success())
+        .contains(EQUAL);
+    assertThat(read("a-1")).extracting(RecordedEvent::type).containsExactly("Placed", "Paid");
+    assertThat(read(ProgressMarker.STREAM)).hasSize(2);
   }
 
   @Tag("long")

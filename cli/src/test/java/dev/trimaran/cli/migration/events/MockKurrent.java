@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +49,9 @@ final class MockKurrent implements AutoCloseable {
 
   /** Counts down with each forward read of {@code $all}. The read that reaches 0 fails halfway. */
   final AtomicInteger readsUntilFailure = new AtomicInteger();
+
+  /** Runs once, before the next read from the start of {@code $all}. */
+  final AtomicReference<Runnable> beforeFirstPage = new AtomicReference<>(() -> {});
 
   /** Whether the server has the call that lists persistent subscriptions. */
   volatile boolean listsGroups = true;
@@ -159,6 +163,9 @@ final class MockKurrent implements AutoCloseable {
     @Override
     public void read(ReadReq request, StreamObserver<ReadResp> replies) {
       ReadReq.Options options = request.getOptions();
+      if (options.getAll().hasStart()) {
+        beforeFirstPage.getAndSet(() -> {}).run();
+      }
       List<RecordedEvent> events;
       try {
         events = select(options).limit(options.getCount()).toList();
