@@ -2,6 +2,7 @@ package dev.trimaran.cache.core.engine;
 
 import dev.trimaran.cache.core.commands.bitmap.BitmapCommands;
 import dev.trimaran.cache.core.commands.dump.DumpCommands;
+import dev.trimaran.cache.core.commands.geo.GeoCommands;
 import dev.trimaran.cache.core.commands.hash.HashCommands;
 import dev.trimaran.cache.core.commands.hyperloglog.HyperLogLogCommands;
 import dev.trimaran.cache.core.commands.keys.KeysCommands;
@@ -33,6 +34,7 @@ public final class AllCommands {
     HashCommands.register(table, limits);
     SetCommands.register(table, limits);
     SortedSetCommands.register(table, limits);
+    GeoCommands.register(table, limits);
     StreamCommands.register(table, limits);
     DumpCommands.register(table, limits);
     SortCommands.register(table);

@@ -7,6 +7,7 @@ import dev.trimaran.cache.core.commands.digest.Sha1;
 import dev.trimaran.cache.core.commands.script.ScriptHost;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.RedisVersion;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.text.Numbers;
 import java.util.List;
@@ -71,8 +72,8 @@ final class RedisLibrary {
     constant(lua, "REPL_SLAVE", 2);
     constant(lua, "REPL_REPLICA", 2);
     constant(lua, "REPL_ALL", ALL_TARGETS);
-    constant(lua, "REDIS_VERSION_NUM", 0x07_00_0F);
-    lua.push("7.0.15");
+    constant(lua, "REDIS_VERSION_NUM", RedisVersion.NUMBER);
+    lua.push(RedisVersion.TEXT);
     lua.setField("REDIS_VERSION");
   }
 

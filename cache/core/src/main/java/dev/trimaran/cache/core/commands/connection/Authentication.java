@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.RedisVersion;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Identity;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements {@code AUTH} and {@code HELLO}. */
 final class Authentication {
-
-  /** The Redis version whose commands and replies the cache implements. */
-  static final String VERSION = "7.0.15";
 
   private static final Word AUTH = Word.of("AUTH");
   private static final Word SETNAME = Word.of("SETNAME");
@@ -129,7 +127,7 @@ final class Authentication {
     reply.bulk("server");
     reply.bulk("redis");
     reply.bulk("version");
-    reply.bulk(VERSION);
+    reply.bulk(RedisVersion.TEXT);
     reply.bulk("proto");
     reply.integer(version);
     reply.bulk("id");

@@ -64,7 +64,7 @@ final class ClientCommands {
             .docs(
                 "Closes connections.",
                 "ip:port|[ID client-id] [TYPE NORMAL|MASTER|SLAVE|REPLICA|PUBSUB]"
-                    + " [USER username] [ADDR ip:port] [LADDR ip:port] [SKIPME yes/no]")
+                    + " [USER username] [ADDR ip:port] [LADDR ip:port] [SKIPME yes/no] [MAXAGE seconds]")
             .build(filters::kill));
     extraSubcommands.forEach(client::with);
     table.add(client.container());

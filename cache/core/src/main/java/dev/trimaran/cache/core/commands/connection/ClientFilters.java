@@ -111,6 +111,15 @@ final class ClientFilters {
         }
         yield session -> session.id() == id;
       }
+      case "maxage" -> {
+        long seconds =
+            call.integer(
+                index, new CommandException("ERR maxage is not an integer or out of range"));
+        if (seconds < 1) {
+          throw new CommandException("ERR maxage should be greater than 0");
+        }
+        yield session -> (call.now() - session.connectedAtMs()) / 1000 >= seconds;
+      }
       case "type" -> ofType(value);
       case "addr" -> session -> session.outbox().remoteAddress().equals(value);
       case "laddr" -> session -> session.outbox().localAddress().equals(value);

@@ -27,9 +27,6 @@ final class FieldTtlWrites {
     LT
   }
 
-  /** The latest allowed expiry time. This is Redis's limit: a quarter of the 48-bit range. */
-  private static final long LATEST_MS = (1L << 46) - 1;
-
   private static final long SECOND_MS = 1000;
   private static final int NO_FIELD = -2;
   private static final int CONDITION_NOT_MET = 0;
@@ -73,7 +70,7 @@ final class FieldTtlWrites {
 
   private void set(Call call, String name, long unitMs, long fromMs) {
     long handle = hashes.find(call, Access.WRITE);
-    long expiryTime = expiryTime(call, name, unitMs, fromMs);
+    long expiryTime = expiryTime(call, 2, name, unitMs, fromMs);
     Condition condition = condition(call.arguments());
     int first = FieldList.first(call, condition == Condition.ALWAYS ? 3 : 4, NO_FIELDS);
     if (handle == Keyspace.ABSENT) {
@@ -127,12 +124,14 @@ final class FieldTtlWrites {
     return SET;
   }
 
-  private static long expiryTime(Call call, String name, long unitMs, long fromMs) {
-    long time = call.integer(2);
+  /** Parses the argument at {@code index} as a time after {@code fromMs}. */
+  static long expiryTime(Call call, int index, String name, long unitMs, long fromMs) {
+    long time = call.integer(index);
     if (time < 0) {
       throw NEGATIVE;
     }
-    if (time > LATEST_MS / unitMs || time * unitMs > LATEST_MS - fromMs) {
+    if (time > HashValue.LATEST_EXPIRY_MS / unitMs
+        || time * unitMs > HashValue.LATEST_EXPIRY_MS - fromMs) {
       throw CommandErrors.invalidExpireTime(name);
     }
     return time * unitMs + fromMs;
@@ -156,14 +155,11 @@ final class FieldTtlWrites {
    * logged as an absolute time. A field that was deleted because its new expiry time was in the
    * past is logged as {@code HDEL}.
    */
-  private static void reportChanges(
+  static void reportChanges(
       Call call, List<byte[]> changed, List<byte[]> deleted, long expiryTime) {
     byte[] key = call.arguments().copy(1);
     if (!changed.isEmpty()) {
-      List<byte[]> request = new ArrayList<>(List.of(HPEXPIREAT, key, ascii(expiryTime), FIELDS));
-      request.add(ascii(changed.size()));
-      request.addAll(changed);
-      call.journal(Arguments.of(request.toArray(byte[][]::new)));
+      journalExpiry(call, changed, expiryTime);
       call.changed(KeyEvent.HASH, "hexpire", 1);
       call.dirty(changed.size() - 1);
     }
@@ -174,6 +170,19 @@ final class FieldTtlWrites {
       call.changed(KeyEvent.HASH, "hdel", 1);
       call.dirty(deleted.size() - 1);
     }
+  }
+
+  static void journalExpiry(Call call, List<byte[]> fields, long expiryTime) {
+    journalFields(call, List.of(HPEXPIREAT, call.arguments().copy(1), ascii(expiryTime)), fields);
+  }
+
+  /** Journals a request that consists of {@code start} and a {@link FieldList}. */
+  static void journalFields(Call call, List<byte[]> start, List<byte[]> fields) {
+    List<byte[]> request = new ArrayList<>(start);
+    request.add(FIELDS);
+    request.add(ascii(fields.size()));
+    request.addAll(fields);
+    call.journal(Arguments.of(request.toArray(byte[][]::new)));
   }
 
   private static byte[] ascii(long number) {

@@ -45,6 +45,7 @@ public final class HashCommands {
     numbers(table, new HashNumbers(hashes, limits));
     samples(table, new HashSamples(hashes));
     ttlWrites(table, new FieldTtlWrites(hashes));
+    combined(table, new CombinedFieldCommands(hashes, limits));
     times(table, new FieldTtlReads(hashes));
     table.add(expiry);
   }
@@ -134,7 +135,7 @@ public final class HashCommands {
         spec("hscan", -3, "2.8.0", READONLY)
             .docs(
                 "Iterates incrementally over fields and values.",
-                "key cursor [MATCH pattern] [COUNT count]")
+                "key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
             .build(samples::scan));
     table.add(
         spec("hrandfield", -2, "6.2.0", READONLY)
@@ -173,6 +174,31 @@ public final class HashCommands {
             .key(KeyUse.UPDATE)
             .docs("Removes the TTL of fields.", "key " + FIELDS)
             .build(ttlWrites::persist));
+  }
+
+  private static void combined(CommandTable table, CombinedFieldCommands combined) {
+    String expiry =
+        "[EX seconds|PX milliseconds|EXAT unix-time-seconds|PXAT unix-time-milliseconds|";
+    table.add(
+        spec("hsetex", -6, "8.0.0", WRITE, DENYOOM, FAST)
+            .key(KeyUse.UPDATE)
+            .docs(
+                "Sets the values of fields, and optionally their TTL.",
+                "key [NX|XX] [FNX|FXX] "
+                    + expiry
+                    + "KEEPTTL] FIELDS numfields field value [field value ...]")
+            .build(combined::set));
+    table.add(
+        spec("hgetex", -5, "8.0.0", WRITE, FAST)
+            .docs(
+                "Returns the values of fields, and optionally sets or removes their TTL.",
+                "key " + expiry + "PERSIST] " + FIELDS)
+            .build(combined::getAndExpire));
+    table.add(
+        spec("hgetdel", -5, "8.0.0", WRITE, FAST)
+            .key(KeyUse.READ_AND_DELETE)
+            .docs("Returns the values of fields and deletes the fields.", "key " + FIELDS)
+            .build(combined::getAndDelete));
   }
 
   private static void times(CommandTable table, FieldTtlReads times) {

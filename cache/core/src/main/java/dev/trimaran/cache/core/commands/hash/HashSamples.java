@@ -29,7 +29,7 @@ final class HashSamples {
       ScanRequest.writeEmptyReply(call.reply());
       return;
     }
-    request.read(call, 3);
+    request.readForHash(call, 3);
     long next =
         hash.scan(
             cursor,
@@ -37,7 +37,9 @@ final class HashSamples {
             (f, v) -> {
               if (request.accepts(f)) {
                 request.found(f);
-                request.found(v);
+                if (request.wantsValues()) {
+                  request.found(v);
+                }
               }
             });
     request.writeReply(call.reply(), next);

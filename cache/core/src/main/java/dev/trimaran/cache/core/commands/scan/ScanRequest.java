@@ -20,11 +20,13 @@ public final class ScanRequest {
   private static final Word MATCH = Word.of("MATCH");
   private static final Word COUNT = Word.of("COUNT");
   private static final Word TYPE = Word.of("TYPE");
+  private static final Word NOVALUES = Word.of("NOVALUES");
   private static final long DEFAULT_COUNT = 10;
 
   private final Reply found = new Reply();
   private final View pattern = new View();
   private boolean hasPattern;
+  private boolean wantsValues;
   private @Nullable String type;
   private long count;
   private int elements;
@@ -54,31 +56,39 @@ public final class ScanRequest {
 
   /** Parses the options, starting at argument {@code first}. */
   public ScanRequest read(Call call, int first) {
-    return read(call, first, false);
+    return read(call, first, null);
   }
 
   /** Parses the options like {@link #read(Call, int)}, and also accepts {@code TYPE}. */
   public ScanRequest readTyped(Call call, int first) {
-    return read(call, first, true);
+    return read(call, first, TYPE);
   }
 
-  private ScanRequest read(Call call, int first, boolean typed) {
+  /** Parses the options like {@link #read(Call, int)}, and also accepts {@code NOVALUES}. */
+  public ScanRequest readForHash(Call call, int first) {
+    return read(call, first, NOVALUES);
+  }
+
+  private ScanRequest read(Call call, int first, @Nullable Word extraOption) {
     Arguments arguments = call.arguments();
     hasPattern = false;
+    wantsValues = true;
     type = null;
     count = DEFAULT_COUNT;
-    for (int i = first; i < call.count(); i += 2) {
+    for (int i = first; i < call.count(); i++) {
       boolean hasValue = i + 1 < call.count();
       if (hasValue && arguments.is(i, COUNT)) {
-        count = call.integer(i + 1);
+        count = call.integer(++i);
         if (count < 1) {
           throw CommandErrors.SYNTAX;
         }
       } else if (hasValue && arguments.is(i, MATCH)) {
-        pattern.of(arguments, i + 1);
+        pattern.of(arguments, ++i);
         hasPattern = pattern.length() != 1 || pattern.array()[pattern.offset()] != '*';
-      } else if (hasValue && typed && arguments.is(i, TYPE)) {
-        type = arguments.text(i + 1);
+      } else if (hasValue && TYPE.equals(extraOption) && arguments.is(i, TYPE)) {
+        type = arguments.text(++i);
+      } else if (NOVALUES.equals(extraOption) && arguments.is(i, NOVALUES)) {
+        wantsValues = false;
       } else {
         throw CommandErrors.SYNTAX;
       }
@@ -91,6 +101,11 @@ public final class ScanRequest {
   /** Returns the approximate number of elements to visit. */
   public long count() {
     return count;
+  }
+
+  /** Returns false if the request has the option {@code NOVALUES}. */
+  public boolean wantsValues() {
+    return wantsValues;
   }
 
   /** Returns whether an element passes the {@code MATCH} filter. */

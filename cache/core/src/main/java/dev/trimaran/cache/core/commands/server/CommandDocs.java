@@ -63,7 +63,7 @@ final class CommandDocs {
     } else {
       fields.put("lastkey", spec.last() < 0 ? spec.last() : spec.last() - spec.at());
       fields.put("keystep", spec.step());
-      fields.put("limit", afterKeyword ? 2 : 0);
+      fields.put("limit", afterKeyword && spec.last() < 0 ? 2 : 0);
     }
     numbers(spec.counted() ? "keynum" : "range", fields, reply);
   }

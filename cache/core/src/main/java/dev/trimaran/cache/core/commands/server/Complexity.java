@@ -74,6 +74,11 @@ final class Complexity {
       O(k log n): zadd zrem
       O(log n + r log r): zrangestore
       O(k n log n): zdiff zdiffstore zinter zinterstore zunion zunionstore
+      O(1): geodist waitaof cluster|myshardid
+      O(k): geohash geopos hgetdel hgetex hsetex msetex
+      O(k log n): geoadd
+      O(n log n): georadius georadius_ro georadiusbymember georadiusbymember_ro
+      O(n log n): geosearch geosearchstore
       O(1): xlen xgroup|setid
       O(log n): xsetid xgroup|create xgroup|createconsumer
       O(log n + r): xrange xrevrange xtrim xinfo|groups xinfo|consumers

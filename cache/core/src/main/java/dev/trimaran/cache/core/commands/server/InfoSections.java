@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.commands.server;
 
 import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.model.RedisVersion;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.Locale;
 
@@ -47,7 +48,7 @@ final class InfoSections {
     }
     long upSeconds = Math.max(0, call.now() - startMs) / 1000;
     text.section("Server")
-        .line("redis_version", "7.0.15")
+        .line("redis_version", RedisVersion.TEXT)
         .line("redis_build_id", "trimaran")
         .line("redis_mode", isClusterPort(call) ? "cluster" : "standalone")
         .fromHost("os")

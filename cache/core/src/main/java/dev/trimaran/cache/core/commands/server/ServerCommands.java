@@ -17,6 +17,7 @@ import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.commands.spec.Group;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.RedisVersion;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
@@ -201,7 +202,9 @@ public final class ServerCommands {
                         "   |\\      |\\      |\\\n"
                             + " __|_\\_____|_\\_____|_\\__\n"
                             + " \\______________________/\n\n"
-                            + "Trimaran, compatible with Redis ver. 7.0.15\n")));
+                            + "Trimaran, compatible with Redis ver. "
+                            + RedisVersion.TEXT
+                            + "\n")));
     for (String name : new String[] {"save", "bgsave", "bgrewriteaof", "lastsave"}) {
       if (!table.has(name)) {
         table.add(

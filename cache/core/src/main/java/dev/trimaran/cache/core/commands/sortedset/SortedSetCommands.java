@@ -87,12 +87,14 @@ public final class SortedSetCommands {
             .docs("Counts the members in a lexicographic range.", "key min max")
             .build(reads::countMembers));
     table.add(
-        spec("zrank", 3, "2.0.0", READONLY, FAST)
-            .docs("Returns the rank of a member in ascending score order.", "key member")
+        spec("zrank", -3, "2.0.0", READONLY, FAST)
+            .docs(
+                "Returns the rank of a member in ascending score order.", "key member [WITHSCORE]")
             .build(reads::rank));
     table.add(
-        spec("zrevrank", 3, "2.0.0", READONLY, FAST)
-            .docs("Returns the rank of a member in descending score order.", "key member")
+        spec("zrevrank", -3, "2.0.0", READONLY, FAST)
+            .docs(
+                "Returns the rank of a member in descending score order.", "key member [WITHSCORE]")
             .build(reads::reverseRank));
     table.add(
         spec("zscan", -3, "2.8.0", READONLY)

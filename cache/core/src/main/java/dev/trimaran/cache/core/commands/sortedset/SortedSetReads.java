@@ -16,6 +16,8 @@ final class SortedSetReads {
   private static final double MAX_PLAIN_INTEGER = Long.MAX_VALUE / 2;
   private static final Word WITHSCORES = Word.of("WITHSCORES");
 
+  private static final Word WITHSCORE = Word.of("WITHSCORE");
+
   private final ScanRequest request = new ScanRequest();
   private final View member = new View();
   private final View text = new View();
@@ -68,14 +70,31 @@ final class SortedSetReads {
   }
 
   private void rank(Call call, boolean reverse) {
+    if (call.count() > 4) {
+      throw CommandErrors.wrongNumberOfArguments(reverse ? "zrevrank" : "zrank");
+    }
+    boolean withScore = call.count() == 4;
+    if (withScore && !call.arguments().is(3, WITHSCORE)) {
+      throw CommandErrors.SYNTAX;
+    }
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
     double score = set == null ? Double.NaN : set.score(member.of(call.arguments(), 2));
     if (set == null || Double.isNaN(score)) {
-      call.reply().nil();
+      if (withScore) {
+        call.reply().nilArray();
+      } else {
+        call.reply().nil();
+      }
       return;
+    }
+    if (withScore) {
+      call.reply().array(2);
     }
     int rank = set.members().rank(member, score);
     call.reply().integer(reverse ? set.size() - 1 - rank : rank);
+    if (withScore) {
+      call.reply().number(score);
+    }
   }
 
   void scan(Call call) {

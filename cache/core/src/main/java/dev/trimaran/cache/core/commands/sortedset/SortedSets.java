@@ -10,17 +10,17 @@ import dev.trimaran.cache.core.store.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /** Finds sorted sets, stores them, and writes them as replies. */
-final class SortedSets {
+public final class SortedSets {
 
   private SortedSets() {}
 
   /** Returns the sorted set at a key, or null if the key does not exist. */
-  static @Nullable SortedSetValue find(Call call, int key, Access access) {
+  public static @Nullable SortedSetValue find(Call call, int key, Access access) {
     long handle = call.find(key, access, ValueType.SORTED_SET);
     return handle == Keyspace.ABSENT ? null : (SortedSetValue) call.keys().collection(handle);
   }
 
-  static SortedSetValue empty(Call call) {
+  public static SortedSetValue empty(Call call) {
     return new SortedSetValue(call.randomness().nextLong());
   }
 
@@ -28,7 +28,7 @@ final class SortedSets {
    * Stores {@code result} under a key, replacing any existing value. If {@code result} is empty,
    * deletes the key instead.
    */
-  static void replace(Call call, int key, SortedSetValue result, String event) {
+  public static void replace(Call call, int key, SortedSetValue result, String event) {
     long handle = call.find(key, Access.WRITE);
     if (result.size() > 0) {
       call.put(key, result, Keyspace.NO_EXPIRY);

@@ -37,7 +37,7 @@ public final class Categories {
   private static final Set<String> DATABASE_WIDE =
       Set.of("dbsize", "flushall", "flushdb", "swapdb");
   private static final Set<String> CONNECTION =
-      Set.of("command", "wait", "asking", "readonly", "readwrite");
+      Set.of("command", "wait", "waitaof", "asking", "readonly", "readwrite");
   private static final Set<String> ADMINISTRATION = Set.of("lastsave", "role");
   private static final Set<String> SORTING = Set.of("sort", "sort_ro");
 
@@ -94,6 +94,7 @@ public final class Categories {
       case HYPERLOGLOG -> "hyperloglog";
       case BITMAP -> "bitmap";
       case STREAM -> "stream";
+      case GEO -> "geo";
       case SERVER, CLUSTER -> "";
     };
   }

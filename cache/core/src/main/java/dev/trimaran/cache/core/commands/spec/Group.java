@@ -18,7 +18,8 @@ public enum Group {
   HYPERLOGLOG,
   CLUSTER,
   BITMAP,
-  STREAM;
+  STREAM,
+  GEO;
 
   /** Returns the name used by {@code COMMAND DOCS}, such as {@code sorted-set}. */
   public String text() {

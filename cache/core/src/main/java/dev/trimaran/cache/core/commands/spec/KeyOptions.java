@@ -18,6 +18,7 @@ final class KeyOptions {
   private static final Word BY = Word.of("BY");
   private static final Word LIMIT = Word.of("LIMIT");
   private static final Word STORE = Word.of("STORE");
+  private static final Word STOREDIST = Word.of("STOREDIST");
   private static final Word STREAMS = Word.of("STREAMS");
   private static final Word GROUP = Word.of("GROUP");
 
@@ -28,6 +29,8 @@ final class KeyOptions {
       case "set" -> List.of(new KeyArgument(1, set(request)));
       case "bitfield" -> List.of(new KeyArgument(1, bitField(request)));
       case "sort" -> sort(request);
+      case "georadius" -> radius(request, 6);
+      case "georadiusbymember" -> radius(request, 5);
       case "xread", "xreadgroup" -> streams(request);
       default -> List.of(new KeyArgument(1, KeyUse.READ));
     };
@@ -78,6 +81,23 @@ final class KeyOptions {
       keys.add(new KeyArgument(at + i, KeyUse.READ));
     }
     return keys;
+  }
+
+  /**
+   * Returns the keys of a radius search: the source key, and the destination key that follows the
+   * last {@code STORE} or {@code STOREDIST} option.
+   */
+  private static List<KeyArgument> radius(Arguments request, int firstOption) {
+    int destination = 0;
+    for (int i = firstOption; i + 1 < request.count(); i++) {
+      if (request.is(i, STORE) || request.is(i, STOREDIST)) {
+        destination = ++i;
+      }
+    }
+    KeyArgument source = new KeyArgument(1, KeyUse.READ);
+    return destination == 0
+        ? List.of(source)
+        : List.of(source, new KeyArgument(destination, KeyUse.OVERWRITE));
   }
 
   /**

@@ -53,7 +53,7 @@ public final class KeyPositions {
     int first = spec.counted() ? spec.at() + 1 : spec.at();
     long last = spec.last() < 0 ? request.count() + spec.last() : spec.last();
     if (spec.counted()) {
-      last = spec.at() + keyCount(request, spec.at());
+      last = spec.at() + spec.step() * keyCount(request, spec.at());
     }
     boolean isAbsent = spec.last() == -1 && last == first - 1 && !found.isEmpty();
     if (isAbsent) {

@@ -31,6 +31,16 @@ public record KeySpec(int at, int last, int step, boolean counted, String keywor
     return new KeySpec(index, 0, 1, true, "", use);
   }
 
+  /** Like {@link #counted}, but each key is followed by a value. */
+  public static KeySpec countedPairs(int index, KeyUse use) {
+    return new KeySpec(index, 0, 2, true, "", use);
+  }
+
+  /** Describes an optional key that directly follows a keyword. */
+  public static KeySpec option(String keyword, int earliest, KeyUse use) {
+    return new KeySpec(earliest, earliest, 1, false, keyword, use);
+  }
+
   /**
    * Describes keys that come after a keyword. The keys are the first half of the remaining
    * arguments, as in {@code XREAD STREAMS key1 key2 id1 id2}.

@@ -27,11 +27,6 @@ final class StreamRead {
   /** The maximum number of entries returned after blocking, unless the request gives a count. */
   private static final long COUNT_AFTER_WAIT = 1000;
 
-  private static final CommandException DOLLAR_ID_IN_GROUP =
-      new CommandException(
-          "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history"
-              + " of this consumer by specifying a proper ID, or use the > ID to get new messages."
-              + " The $ ID would just return an empty result set.");
   private static final CommandException NEW_WITHOUT_GROUP =
       new CommandException(
           "ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group>"
@@ -70,9 +65,8 @@ final class StreamRead {
     int id = options.id(index);
     if (options.inGroup()) {
       GroupAtKey.require(call, key, options.groupAt(), " in XREADGROUP with GROUP option");
-      if (IdArguments.isSymbol(call, id, '$')) {
-        throw DOLLAR_ID_IN_GROUP;
-      }
+      rejectInGroup(call, id, '$');
+      rejectInGroup(call, id, '+');
       return IdArguments.isSymbol(call, id, '>') ? NEW_ENTRIES : IdArguments.id(call, id);
     }
     StreamValue stream = Streams.find(call, key, Access.READ);
@@ -82,7 +76,24 @@ final class StreamRead {
     if (IdArguments.isSymbol(call, id, '$')) {
       return stream == null ? StreamId.MIN : stream.lastId();
     }
+    if (IdArguments.isSymbol(call, id, '+')) {
+      boolean isEmpty = stream == null || stream.entries().length() == 0;
+      return isEmpty ? StreamId.MIN : stream.entries().lastEntryId().previous();
+    }
     return IdArguments.id(call, id);
+  }
+
+  private static void rejectInGroup(Call call, int id, char symbol) {
+    if (IdArguments.isSymbol(call, id, symbol)) {
+      throw new CommandException(
+          "ERR The "
+              + symbol
+              + " ID is meaningless in the context of XREADGROUP: you want to read the"
+              + " history of this consumer by specifying a proper ID, or use the > ID to get new"
+              + " messages. The "
+              + symbol
+              + " ID would just return an empty result set.");
+    }
   }
 
   /**

@@ -22,6 +22,9 @@ final class GetSetCommands {
   private static final byte[] PEXPIREAT = "PEXPIREAT".getBytes(US_ASCII);
   private static final byte[] PERSIST = "PERSIST".getBytes(US_ASCII);
 
+  private static final CommandException BAD_KEY_COUNT =
+      new CommandException("ERR invalid numkeys value");
+
   private final SetOptions options = new SetOptions();
 
   void get(Call call) {
@@ -81,13 +84,7 @@ final class GetSetCommands {
     call.changed(KeyEvent.STRING, "set", 1);
     if (expiring) {
       call.event(call.keys(), KeyEvent.GENERIC, "expire", 1);
-      call.journal(
-          Arguments.of(
-              SET,
-              call.arguments().copy(1),
-              call.arguments().copy(argument),
-              SetOptions.PXAT_BYTES,
-              Long.toString(expiryTime).getBytes(US_ASCII)));
+      journalSet(call, 1, argument, expiryTime);
     }
   }
 
@@ -221,6 +218,53 @@ final class GetSetCommands {
     }
     setPairs(call);
     call.reply().integer(1);
+  }
+
+  /** Runs {@code MSETEX}. Each key is journaled as a {@code SET}, which release 0.2.0 has too. */
+  void setManyExpiring(Call call) {
+    long keys = call.integer(1, BAD_KEY_COUNT);
+    if (keys < 1 || keys > Integer.MAX_VALUE) {
+      throw BAD_KEY_COUNT;
+    }
+    if (2 + 2 * keys > call.count()) {
+      throw new CommandException("ERR wrong number of key-value pairs");
+    }
+    int end = 2 + 2 * (int) keys;
+    options.read(call, end, true);
+    if (options.get || options.condition != null) {
+      throw CommandErrors.SYNTAX;
+    }
+    long requested = options.expiryTime(call, "msetex");
+    for (int i = 2; i < end && (options.nx || options.xx); i += 2) {
+      if (options.xx == (call.find(i, Access.WRITE) == Keyspace.ABSENT)) {
+        call.reply().integer(0);
+        return;
+      }
+    }
+    for (int i = 2; i < end; i += 2) {
+      long kept = options.keepTtl ? call.find(i, Access.WRITE) : Keyspace.ABSENT;
+      long expiryTime = kept == Keyspace.ABSENT ? requested : call.keys().expiryTime(kept);
+      call.set(i, i + 1, expiryTime);
+      call.changed(KeyEvent.STRING, "set", i);
+      if (options.hasExpiry()) {
+        call.event(call.keys(), KeyEvent.GENERIC, "expire", i);
+      }
+      journalSet(call, i, i + 1, expiryTime);
+    }
+    call.reply().integer(1);
+  }
+
+  private static void journalSet(Call call, int key, int value, long expiryTime) {
+    Arguments args = call.arguments();
+    call.journal(
+        expiryTime == Keyspace.NO_EXPIRY
+            ? Arguments.of(SET, args.copy(key), args.copy(value))
+            : Arguments.of(
+                SET,
+                args.copy(key),
+                args.copy(value),
+                SetOptions.PXAT_BYTES,
+                Long.toString(expiryTime).getBytes(US_ASCII)));
   }
 
   private static void checkPairs(Call call, String command) {

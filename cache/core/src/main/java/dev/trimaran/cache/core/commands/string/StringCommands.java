@@ -115,6 +115,14 @@ public final class StringCommands {
             .docs(
                 "Sets several values only if none of the keys exists.", "key value [key value ...]")
             .build(values::setManyNew));
+    table.add(
+        spec("msetex", -4, "8.4.0", WRITE, DENYOOM, Flag.MOVABLEKEYS)
+            .keys(KeySpec.countedPairs(1, KeyUse.OVERWRITE))
+            .docs(
+                "Sets several values with one TTL, optionally only if all or none of the keys exist.",
+                "numkeys key value [key value ...] [NX|XX] [EX seconds|PX milliseconds|EXAT"
+                    + " unix-time-seconds|PXAT unix-time-milliseconds|KEEPTTL]")
+            .build(values::setManyExpiring));
   }
 
   private static void counters(CommandTable table, IntegerCounter counters) {
