@@ -59,7 +59,10 @@ final class CacheConfigReader {
             durability(),
             password,
             keyspaceEvents(),
-            parser.oneOf(Setting.CACHE_DEBUG_COMMAND, Set.of("no", "local", "yes"))),
+            parser.oneOf(Setting.CACHE_DEBUG_COMMAND, Set.of("no", "local", "yes")),
+            parser
+                .oneOf(Setting.CACHE_IMPORT_SKIP_UNSUPPORTED, Set.of("true", "false"))
+                .equals("true")),
         ring);
   }
 

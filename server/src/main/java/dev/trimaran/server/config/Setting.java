@@ -70,6 +70,8 @@ public enum Setting {
   CACHE_TLS_CA("cache.tls-ca", "cache-tls-ca", ""),
   CACHE_KEYSPACE_EVENTS("cache.keyspace-events", "cache-keyspace-events", ""),
   CACHE_DEBUG_COMMAND("cache.debug-command", "cache-debug-command", "no"),
+  CACHE_IMPORT_SKIP_UNSUPPORTED(
+      "cache.import-skip-unsupported", "cache-import-skip-unsupported", "false"),
   CACHE_TRANSPORT("cache.transport", "cache-transport", "auto"),
   CACHE_VNODES("cache.vnodes", "cache-vnodes", ""),
   // The settings from here through CACHE_DISCARD_DATA are rejected unless CACHE_VNODES is set.
@@ -176,6 +178,7 @@ public enum Setting {
         || this == PEER_TLS_AUTO
         || this == CLUSTER_FORCE_NEW
         || this == CACHE_RESTORE_PARTIAL
+        || this == CACHE_IMPORT_SKIP_UNSUPPORTED
         || this == CACHE_APPEND_ONLY
         || this == CACHE_DISCARD_DATA;
   }

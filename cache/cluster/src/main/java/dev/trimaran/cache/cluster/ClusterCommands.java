@@ -72,6 +72,12 @@ public final class ClusterCommands {
             spec("nodes", 2, "Describes the nodes, one per line.", "", ClusterCommands::nodes),
             spec("info", 2, "Returns the state of the cluster.", "", ClusterCommands::info),
             spec("myid", 2, "Returns the id of this node.", "", ClusterCommands::myId),
+            spec(
+                "myshardid",
+                2,
+                "Returns the id of this node's shard.",
+                "",
+                ClusterCommands::myShardId),
             spec("keyslot", 3, "Returns the slot of a key.", "key", ClusterCommands::keySlot),
             spec(
                 "countkeysinslot",
@@ -126,6 +132,18 @@ public final class ClusterCommands {
 
   private static void myId(Call call, RingView view) {
     call.reply().bulk(Endpoint.idOf(view.facts()));
+  }
+
+  /** A shard has no identity apart from its master, so it has the master's id. */
+  private static void myShardId(Call call, RingView view) {
+    String self = Endpoint.idOf(view.facts());
+    call.reply()
+        .bulk(
+            topology(view).shards().stream()
+                .filter(shard -> shard.nodes().stream().anyMatch(node -> node.id().equals(self)))
+                .map(shard -> shard.master().id())
+                .findFirst()
+                .orElse(self));
   }
 
   private static ClusterTopology topology(RingView view) {

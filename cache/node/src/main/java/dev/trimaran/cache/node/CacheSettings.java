@@ -135,7 +135,8 @@ public record CacheSettings<K, V>(
             durability,
             config.password(),
             config.keyspaceEvents(),
-            config.debugCommand()),
+            config.debugCommand(),
+            config.skipsUnsupportedImports()),
         disk,
         loading,
         eventQueue);

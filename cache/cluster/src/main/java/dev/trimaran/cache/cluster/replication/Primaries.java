@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -277,5 +278,10 @@ public final class Primaries {
       toReconsider.clear();
     }
     streams.flush();
+  }
+
+  /** See {@link Storage#syncBarrier}. */
+  public @Nullable BooleanSupplier syncBarrier() {
+    return replicaStore.storage.syncBarrier();
   }
 }

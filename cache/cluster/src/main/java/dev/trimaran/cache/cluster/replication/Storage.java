@@ -1,5 +1,8 @@
 package dev.trimaran.cache.cluster.replication;
 
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
 /** The port to the append log and the snapshots of a node in a cluster. */
 public interface Storage {
 
@@ -11,4 +14,10 @@ public interface Storage {
 
   /** Entries have gone by other means than effects: a running snapshot begins again. */
   void replaced();
+
+  /**
+   * Returns a test of whether the records appended so far are synced to disk, or null if no log is
+   * kept. A failed test starts a sync.
+   */
+  @Nullable BooleanSupplier syncBarrier();
 }

@@ -57,7 +57,7 @@ public final class CommandScopes {
     key(Route.POP, "blpop brpop bzpopmin bzpopmax");
     key(Route.WATCH, "watch");
     key(Route.EXEC, "exec");
-    key(Route.WAIT, "wait");
+    key(Route.WAIT, "wait waitaof");
   }
 
   private static void addClusterScope() {
@@ -112,7 +112,7 @@ public final class CommandScopes {
         "config|get role time ring|show latency|doctor latency|graph"
             + " latency|histogram latency|history latency|latest latency|reset memory|doctor"
             + " memory|malloc-stats memory|purge memory|stats"
-            + " cluster|myid cluster|countkeysinslot cluster|getkeysinslot");
+            + " cluster|myid cluster|myshardid cluster|countkeysinslot cluster|getkeysinslot");
     node(
         "each node has its own files, and is backed up separately",
         "save bgsave bgrewriteaof lastsave");

@@ -3,15 +3,18 @@ package dev.trimaran.cache.cluster.routing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.core.commands.server.LogWait;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -21,6 +24,9 @@ final class DatabaseCommands {
 
   private static final Word COUNT = Word.of("COUNT");
   private static final int DEFAULT_SCAN_COUNT = 10;
+  private static final CommandException REPLICA_LOGS =
+      new CommandException(
+          "ERR WAITAOF cannot wait for replicas in a cluster; set numreplicas to 0, or use appendfsync always with WAIT");
 
   private final Scatter scatter;
   private final ConnectedClient client;
@@ -38,8 +44,16 @@ final class DatabaseCommands {
     reply = scatter.reply;
   }
 
-  /** Returns whether the arguments of {@code WAIT} are valid. */
-  static boolean isValidWait(Arguments request) {
+  /** Returns whether the arguments of {@code WAIT} or {@code WAITAOF} are valid. */
+  static boolean isValidWait(CommandSpec spec, Arguments request) {
+    if (spec.name().equals(LogWait.NAME)) {
+      try {
+        LogWait.of(request);
+        return true;
+      } catch (CommandException e) {
+        return false;
+      }
+    }
     View word = new View();
     return word.of(request, 1).isInteger()
         && word.of(request, 2).isInteger()
@@ -51,6 +65,7 @@ final class DatabaseCommands {
       case "scan" -> scan(request.text(1), new ArrayList<>());
       case "randomkey" -> randomKey();
       case "wait" -> await();
+      case LogWait.NAME -> awaitLogs(LogWait.of(request));
       case "keys" ->
           onEveryVNode(replies ->
               ReplyBytes.writeArray(
@@ -154,6 +169,23 @@ final class DatabaseCommands {
             reply.integer(
                 client.written.confirm(
                     counts.stream().mapToLong(ReplyBytes::integer).min().orElse(withoutWrites))),
+        true);
+  }
+
+  /** Replies whether the primaries of the virtual nodes that the client wrote to have synced. */
+  private void awaitLogs(LogWait wait) {
+    if (wait.replicas() > 0) {
+      scatter.merge(_ -> reply.refused(REPLICA_LOGS), false);
+      return;
+    }
+    // A client without writes asks one primary, which reports whether the log is turned on.
+    int[] written = client.written.stream().toArray();
+    Arrays.stream(written.length == 0 ? new int[1] : written)
+        .forEach(vnode -> scatter.part(vnode, request));
+    scatter.merge(
+        synced ->
+            LogWait.reply(
+                reply, ReplyBytes.sum(synced) == synced.size() && !client.written.mayBeLost()),
         true);
   }
 }

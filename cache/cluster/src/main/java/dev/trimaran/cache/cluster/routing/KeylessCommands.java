@@ -36,7 +36,7 @@ final class KeylessCommands {
       case DATABASE -> isPerNode ? scatter(spec, request, route) : client.atSlot(0, spec, request);
       case NODE_DATA -> isPerNode ? onThisNode(spec, request) : client.atSlot(0, spec, request);
       case WAIT ->
-          router.peers.hasJoined() && DatabaseCommands.isValidWait(request)
+          router.peers.hasJoined() && DatabaseCommands.isValidWait(spec, request)
               ? scatter(spec, request, route)
               : local(spec, request, route);
       case EVERY_NODE ->

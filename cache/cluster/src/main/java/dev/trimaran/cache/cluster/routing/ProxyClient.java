@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.replication.Primary;
+import dev.trimaran.cache.core.commands.server.LogWait;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
@@ -14,6 +15,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Represents a client of another node. To the engine it is an ordinary client, whose requests and
@@ -136,7 +138,13 @@ final class ProxyClient extends RoutedClient {
         watches++;
         runLocal(last);
       }
-      case WAIT -> awaitReplicas(primary, last, next.startedMs());
+      case WAIT -> {
+        if (spec.name().equals(LogWait.NAME)) {
+          awaitLog(primary, LogWait.of(last), next.startedMs());
+        } else {
+          awaitReplicas(primary, last, next.startedMs());
+        }
+      }
       default -> runAt(primary, spec, last, writes, next.startedMs());
     }
   }
@@ -157,6 +165,27 @@ final class ProxyClient extends RoutedClient {
           return waiting.state() != PendingRequest.State.AWAITING;
         };
     add(primary.vnode(), startedMs, false).await(replicated);
+  }
+
+  /** Runs {@code WAITAOF} for one virtual node, and answers 1 if the log is synced or else 0. */
+  private void awaitLog(Primary primary, LogWait wait, long startedMs) {
+    BooleanSupplier isSynced = router.primaries.syncBarrier();
+    if (isSynced == null && wait.isLocal()) {
+      reject(LogWait.NO_LOG);
+      return;
+    }
+    PendingRequest.Condition synced =
+        waiting -> {
+          boolean isDone = isSynced != null && isSynced.getAsBoolean();
+          boolean isLate = wait.timeoutMs() > 0 && peers.now() - startedMs >= wait.timeoutMs();
+          if (isDone || isLate || !wait.isLocal() || router.primaries.syncBarrier() == null) {
+            waiting.done((isDone ? ":1\r\n" : ":0\r\n").getBytes(US_ASCII));
+          } else if (primary.hasEnded()) {
+            waiting.interrupt();
+          }
+          return waiting.state() != PendingRequest.State.AWAITING;
+        };
+    add(primary.vnode(), startedMs, false).await(synced);
   }
 
   /**

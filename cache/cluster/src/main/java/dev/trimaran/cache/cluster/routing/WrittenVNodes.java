@@ -46,6 +46,16 @@ final class WrittenVNodes {
     return written.stream();
   }
 
+  /** Returns whether a failover may have lost a write that no {@code WAIT} has confirmed. */
+  boolean mayBeLost() {
+    int[] epochs = unconfirmedEpochs;
+    return epochs != null && stream().anyMatch(vnode -> isOld(epochs, vnode));
+  }
+
+  private boolean isOld(int[] epochs, int vnode) {
+    return epochs[vnode] != 0 && epochs[vnode] != peers.table().row(vnode).epoch();
+  }
+
   /** Returns the reply to {@code WAIT}, given the lowest count that the primaries reported. */
   long confirm(long replicas) {
     int[] epochs = unconfirmedEpochs;
@@ -54,7 +64,7 @@ final class WrittenVNodes {
     }
     boolean mayBeLost = false;
     for (int vnode = written.nextSetBit(0); vnode >= 0; vnode = written.nextSetBit(vnode + 1)) {
-      boolean isOld = epochs[vnode] != 0 && epochs[vnode] != peers.table().row(vnode).epoch();
+      boolean isOld = isOld(epochs, vnode);
       mayBeLost |= isOld;
       if (isOld || replicas > 0) {
         epochs[vnode] = 0;

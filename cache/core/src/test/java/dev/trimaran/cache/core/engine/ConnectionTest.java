@@ -69,7 +69,7 @@ final class ConnectionTest {
   @Test
   void helloSwitchesTheProtocol() {
     assertThat(user.run("HELLO 3"))
-        .startsWith("%7 $6 server $5 redis $7 version $6 7.0.15 $5 proto :3 $2 id :1");
+        .startsWith("%7 $6 server $5 redis $7 version $5 7.4.0 $5 proto :3 $2 id :1");
     assertThat(user.run("GET a")).isEqualTo("_");
     assertThat(user.run("RESET")).isEqualTo("+RESET");
     assertThat(user.run("GET a")).isEqualTo("$-1");

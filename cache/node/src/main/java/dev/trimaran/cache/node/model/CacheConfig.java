@@ -20,6 +20,8 @@ import java.util.Set;
  *     notify-keyspace-events})
  * @param debugCommand which clients may use {@code DEBUG}: {@code no} (none), {@code local} or
  *     {@code yes} (all)
+ * @param skipsUnsupportedImports whether an import of Redis's files leaves out data that the cache
+ *     cannot store, instead of failing
  */
 public record CacheConfig(
     Listeners listeners,
@@ -27,12 +29,24 @@ public record CacheConfig(
     Durability durability,
     Optional<String> password,
     String keyspaceEvents,
-    String debugCommand) {
+    String debugCommand,
+    boolean skipsUnsupportedImports) {
 
   public CacheConfig {
     Checks.argument(
         Set.of("no", "local", "yes").contains(debugCommand),
         "the DEBUG command setting must be no, local or yes, not " + debugCommand);
+  }
+
+  /** Creates a configuration in which an import fails on data that the cache cannot store. */
+  public CacheConfig(
+      Listeners listeners,
+      Memory memory,
+      Durability durability,
+      Optional<String> password,
+      String keyspaceEvents,
+      String debugCommand) {
+    this(listeners, memory, durability, password, keyspaceEvents, debugCommand, false);
   }
 
   /** Creates a configuration with {@code DEBUG} disabled. */

@@ -61,6 +61,11 @@ final class AppendLog {
   private long durable;
   private long marked;
 
+  /** The number of requests that the last sync of {@link #ensureSynced} has covered. */
+  private long syncedOnRequest;
+
+  private boolean isSyncRequested;
+
   /**
    * Creates the log writer.
    *
@@ -322,6 +327,30 @@ final class AppendLog {
         || (policy == SyncPolicy.ALWAYS
             ? durable == appended
             : currentBatch.length() < MAX_BACKLOG_BYTES);
+  }
+
+  /**
+   * Returns whether the first {@code requests} requests are known to be synced. If not, starts a
+   * sync of all appended requests, unless an earlier call has started one that is still running.
+   */
+  boolean ensureSynced(long requests) {
+    LogFile log = file;
+    if (syncedOnRequest < requests && !isSyncRequested && log != null) {
+      isSyncRequested = true;
+      takeBatch();
+      long upTo = appended;
+      long end = position;
+      steps.add(
+          log,
+          completion -> log.current().sync(completion),
+          () -> {
+            isSyncRequested = false;
+            syncedOnRequest = upTo;
+            synced(log, end);
+          });
+      steps.runNext();
+    }
+    return syncedOnRequest >= requests;
   }
 
   /** Writes and syncs all appended requests, and blocks until they are durable. */

@@ -11,6 +11,7 @@ import dev.trimaran.cache.node.model.SyncPolicy;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +54,7 @@ public final class Persistence {
   private SnapshotStats saved;
   private Runnable onSaved = () -> {};
   private boolean imported;
+  private boolean skipsUnsupported;
   private boolean wasSynced;
   private boolean isSnapshotRequested;
   private @Nullable CleanStopMarker cleanStop;
@@ -98,6 +100,11 @@ public final class Persistence {
     this.obsoleteFiles = new ObsoleteFiles(disk, new AbandonedFiles(disk));
   }
 
+  /** Sets whether {@link #start} leaves out imported data that the cache cannot store. */
+  public void skipUnsupportedImports(boolean skips) {
+    skipsUnsupported = skips;
+  }
+
   /**
    * Replays the stored files and starts logging. This method blocks until the files have been read.
    * It must be called once, before any other method.
@@ -124,7 +131,8 @@ public final class Persistence {
     // A file that was imported once must not come back in place of discarded files.
     boolean isDiscarded = generation == 0 && new DamagedFiles(disk).exist();
     imported =
-        RedisFile.read(disk, generation == 0 && !isDiscarded, replayer, clock.currentTimeMillis());
+        new ImportFiles(disk, durability.appendOnly(), skipsUnsupported)
+            .read(generation == 0 && !isDiscarded, replayer, clock.currentTimeMillis());
     saved =
         SnapshotStats.initial(clock.currentTimeMillis(), source.changes(), found.snapshotBytes());
     if (durability.appendOnly() && !imported) {
@@ -249,6 +257,15 @@ public final class Persistence {
     return log.durable();
   }
 
+  /**
+   * Returns a test of whether the requests appended so far would survive a power failure,
+   * regardless of the sync policy. Each failed test starts a sync, unless one is running.
+   */
+  public BooleanSupplier syncBarrier() {
+    long requests = log.appended();
+    return () -> log.isOpen() && hasBase && log.ensureSynced(requests);
+  }
+
   public SnapshotStats saved() {
     return saved;
   }
@@ -257,7 +274,7 @@ public final class Persistence {
    * Returns the file name of the last successful snapshot, or {@code dump.rdb} if there is none.
    */
   public String snapshotName() {
-    return snapshot == 0 ? RedisFile.NAME : Layout.snapshot(snapshot);
+    return snapshot == 0 ? ImportFiles.NAME : Layout.snapshot(snapshot);
   }
 
   /** Returns whether a snapshot is being written. */

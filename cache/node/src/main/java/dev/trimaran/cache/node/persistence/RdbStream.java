@@ -2,45 +2,29 @@ package dev.trimaran.cache.node.persistence;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
+import dev.trimaran.cache.core.store.rdb.BadPayloadException;
 import dev.trimaran.cache.core.store.rdb.Crc64;
 import dev.trimaran.cache.core.store.rdb.Lzf;
-import dev.trimaran.cache.core.store.rdb.RdbType;
+import dev.trimaran.cache.core.store.rdb.RdbOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a Redis RDB file. It does not decode values. It only finds where each value ends and
- * captures its bytes, which {@code RESTORE} then deserializes.
+ * Reads the bytes, lengths and strings of a Redis file sequentially, in constant memory. Every
+ * error names the file and the offset.
  */
-final class RdbStream {
-
-  static final int DATABASE = 0xFE;
-  static final int IDLE = 0xF8;
-  static final int FREQUENCY = 0xF9;
-  static final int EXPIRE_TIME_MS = 0xFC;
-  static final int EXPIRE_TIME_S = 0xFD;
-  static final int END = 0xFF;
-  static final int FUNCTION = 0xF5;
-
-  private static final int SLOT = 0xF4;
-
-  private static final int MODULE = 0xF7;
-  private static final int INFORMATION = 0xFA;
-  private static final int SIZES = 0xFB;
-
-  /** The type code of a module value, which the cache does not support. */
-  private static final int MODULE_VALUE = 7;
-
-  /** The type code of a listpack-encoded hash with field TTLs, which the cache does not support. */
-  private static final int HASH_LISTPACK_WITH_TTL = 25;
+final class RdbStream implements AutoCloseable {
 
   private static final int WINDOW_BYTES = 1 << 20;
-  private static final int MAX_BYTES = 512 << 20;
+  private static final int MAX_STRING_BYTES = 512 << 20;
+  private static final int MAX_QUOTED_BYTES = 80;
 
   private final DiskFile file;
+  private final long size;
   private final String fullName;
   private final byte[] window = new byte[WINDOW_BYTES];
   private int at;
@@ -48,24 +32,34 @@ final class RdbStream {
   private long position;
   private long checksum;
   private byte[] record = new byte[1024];
+
+  /** The number of captured bytes in {@link #record}, or -1 outside a payload. */
   private int recorded = -1;
 
-  RdbStream(DiskFile file, String fullName) {
-    this.fullName = fullName;
-    this.file = file;
+  RdbStream(Disk disk, String name) throws IOException {
+    fullName = disk.describe(name);
+    file = disk.open(name, Disk.IoQueue.BULK);
+    size = file.size();
   }
 
-  /** Starts capturing the bytes that are read, which {@link #recorded} returns. */
-  void record() {
+  long offset() {
+    return position + at;
+  }
+
+  boolean hasMore() {
+    return offset() < size;
+  }
+
+  /** Starts capturing the bytes that are read. */
+  void startPayload() {
     recorded = 0;
   }
 
-  int recordedLength() {
-    return recorded;
-  }
-
-  byte[] recorded() {
-    return record;
+  /** Returns the bytes since {@link #startPayload} as a {@code DUMP} payload. */
+  byte[] finishPayload(int type, int version) {
+    byte[] payload = new RdbOutput().type(type).raw(record, recorded).finish(version);
+    recorded = -1;
+    return payload;
   }
 
   int readByte() throws IOException {
@@ -98,7 +92,28 @@ final class RdbStream {
   }
 
   void skip(long bytes) throws IOException {
-    take(bytes, null);
+    take(available(bytes), null);
+  }
+
+  byte[] bytes(long length) throws IOException {
+    byte[] bytes = new byte[stringSize(available(length))];
+    take(bytes.length, bytes);
+    return bytes;
+  }
+
+  /** Checks a length before any memory is allocated for it. */
+  private long available(long length) throws IOException {
+    if (length < 0 || length > size - offset()) {
+      throw damaged("unexpected end of file");
+    }
+    return length;
+  }
+
+  private int stringSize(long length) throws IOException {
+    if (length < 0 || length > MAX_STRING_BYTES) {
+      throw damaged("a string exceeds the maximum length");
+    }
+    return (int) length;
   }
 
   private void take(long bytes, byte @Nullable [] into) throws IOException {
@@ -123,7 +138,6 @@ final class RdbStream {
     }
   }
 
-  /** Reads a little-endian number. */
   long readLittleEndian(int bytes) throws IOException {
     long value = 0;
     for (int i = 0; i < bytes; i++) {
@@ -151,6 +165,12 @@ final class RdbStream {
     };
   }
 
+  void skipLengths(long count) throws IOException {
+    for (long i = 0; i < count; i++) {
+      length();
+    }
+  }
+
   /** Reads a string, which Redis may have encoded as an integer or compressed. */
   byte[] string() throws IOException {
     int first = readByte();
@@ -162,9 +182,7 @@ final class RdbStream {
         default -> compressed();
       };
     }
-    byte[] text = new byte[size(length(first))];
-    take(text.length, text);
-    return text;
+    return bytes(length(first));
   }
 
   private static byte[] digits(long value) {
@@ -172,173 +190,59 @@ final class RdbStream {
   }
 
   private byte[] compressed() throws IOException {
-    int packed = size(length());
-    int size = size(length());
-    byte[] bytes = new byte[packed];
-    take(packed, bytes);
-    return Lzf.decompress(bytes, 0, packed, size);
-  }
-
-  private int size(long length) throws IOException {
-    if (length < 0 || length > MAX_BYTES) {
-      throw damaged("a string exceeds the maximum length");
-    }
-    return (int) length;
-  }
-
-  private void skipString() throws IOException {
-    int first = readByte();
-    if (first >> 6 != 3) {
-      skip(length(first));
-    } else if ((first & 0x3F) < 3) {
-      skip(1L << (first & 0x3F));
-    } else {
-      long packed = length();
-      length();
-      skip(packed);
+    long packed = length();
+    int unpacked = stringSize(length());
+    byte[] bytes = bytes(packed);
+    try {
+      return Lzf.decompress(bytes, 0, bytes.length, unpacked);
+    } catch (BadPayloadException e) {
+      throw damaged("a compressed string is malformed");
     }
   }
 
-  private void skipStrings(long count) throws IOException {
+  void skipStrings(long count) throws IOException {
     for (long i = 0; i < count; i++) {
-      skipString();
-    }
-  }
-
-  /**
-   * If the code that was just read introduces a metadata section, skips that section and returns
-   * true. Returns false if the code is the type of a key's value.
-   */
-  boolean skipMetadata(int code) throws IOException {
-    switch (code) {
-      case INFORMATION -> skipStrings(2);
-      case SIZES -> skipLengths(2);
-      case SLOT -> skipLengths(3);
-      case MODULE -> {
-        skipLengths(3);
-        skipModule();
-      }
-      default -> {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private void skipLengths(int count) throws IOException {
-    for (int i = 0; i < count; i++) {
-      length();
-    }
-  }
-
-  /** Skips a value, and returns whether the cache supports its type. */
-  boolean value(int type, byte[] key) throws IOException {
-    switch (type) {
-      case RdbType.STRING,
-          RdbType.LIST_ZIPLIST,
-          RdbType.SET_INTEGERS,
-          RdbType.SORTED_SET_ZIPLIST,
-          RdbType.HASH_ZIPLIST,
-          RdbType.HASH_LISTPACK,
-          RdbType.SORTED_SET_LISTPACK,
-          RdbType.SET_LISTPACK ->
-          skipString();
-      case RdbType.LIST, RdbType.SET, RdbType.LIST_ZIPLISTS -> skipStrings(length());
-      case RdbType.HASH -> skipStrings(2 * length());
-      case RdbType.SORTED_SET, RdbType.SORTED_SET_TEXT -> skipScores(type);
-      case RdbType.LIST_LISTPACKS -> {
-        for (long nodes = length(); nodes > 0; nodes--) {
-          length();
-          skipString();
-        }
-      }
-      case RdbType.HASH_WITH_TTLS -> {
-        skip(8);
-        for (long fields = length(); fields > 0; fields--) {
-          length();
-          skipStrings(2);
-        }
-      }
-      case HASH_LISTPACK_WITH_TTL -> {
-        skip(8);
-        skipString();
-        return false;
-      }
-      case RdbType.STREAM, RdbType.STREAM_WITH_COUNTS, RdbType.STREAM_WITH_ACTIVE_TIMES ->
-          skipStream(type);
-      case MODULE_VALUE -> {
-        length();
-        skipModule();
-        return false;
-      }
-      default ->
-          throw damaged(
-              "the key '"
-                  + new String(key, UTF_8)
-                  + "' has a value of the unknown type "
-                  + type
-                  + "; a newer Redis may have written it");
-    }
-    return true;
-  }
-
-  private void skipScores(int type) throws IOException {
-    for (long members = length(); members > 0; members--) {
-      skipString();
-      if (type == RdbType.SORTED_SET) {
-        skip(8);
+      int first = readByte();
+      if (first >> 6 != 3) {
+        skip(length(first));
+      } else if ((first & 0x3F) < 3) {
+        skip(1L << (first & 0x3F));
       } else {
-        int size = readByte();
-        // The sizes 253 to 255 stand for NaN and the infinities, and have no data.
-        skip(size < 253 ? size : 0);
-      }
-    }
-  }
-
-  /** Skips a module value: pairs of opcode and value, terminated by opcode 0. */
-  private void skipModule() throws IOException {
-    for (long kind = length(); kind != 0; kind = length()) {
-      switch ((int) kind) {
-        case 1, 2 -> length();
-        case 3 -> skip(4);
-        case 4 -> skip(8);
-        case 5 -> skipString();
-        default -> throw damaged("a module's value is malformed");
-      }
-    }
-  }
-
-  private void skipStream(int type) throws IOException {
-    skipStrings(2 * length());
-    skipLengths(type == RdbType.STREAM ? 3 : 8);
-    for (long groups = length(); groups > 0; groups--) {
-      skipString();
-      skipLengths(type == RdbType.STREAM ? 2 : 3);
-      for (long pending = length(); pending > 0; pending--) {
-        skip(24);
+        long packed = length();
         length();
-      }
-      for (long consumers = length(); consumers > 0; consumers--) {
-        skipString();
-        skip(type == RdbType.STREAM_WITH_ACTIVE_TIMES ? 16 : 8);
-        skip(16 * length());
+        skip(packed);
       }
     }
   }
 
-  /** Verifies the checksum at the end of the file, unless it is zero (disabled). */
-  void checkEnd() throws IOException {
+  /** Reads the checksum of all earlier bytes, and verifies it unless it is zero (disabled). */
+  void verifyChecksum() throws IOException {
     long expected = Crc64.update(checksum, window, 0, at);
     long stored = readLittleEndian(8);
     if (stored != 0 && stored != expected) {
-      throw damaged("its checksum is wrong");
+      throw damaged("the checksum of the preceding bytes is wrong");
     }
   }
 
-  private IOException damaged(String reason) {
+  IOException damaged(String reason) {
+    return failure(
+        offset(),
+        reason + "; replace the file with an intact copy, or repair it with Redis's tools");
+  }
+
+  IOException failure(long offset, String reason) {
     return new IOException(
-        "%s cannot be read at offset %s: %s; replace it with an intact copy, or move it away to"
-                .formatted(fullName, position + at, reason)
-            + " start with an empty cache");
+        "%s cannot be read at offset %s: %s".formatted(fullName, offset, reason));
+  }
+
+  /** Returns the beginning of a key in quotes, without control characters. */
+  static String quote(byte[] key) {
+    String text = new String(key, 0, Math.min(key.length, MAX_QUOTED_BYTES), UTF_8);
+    return "'" + text.replaceAll("\\p{Cc}", "?") + (key.length > MAX_QUOTED_BYTES ? "...'" : "'");
+  }
+
+  @Override
+  public void close() {
+    file.close();
   }
 }

@@ -47,6 +47,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -489,6 +490,12 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   public void deleteDiscardedFiles() {
     hasDiscardedFiles = false;
     requireNonNull(damaged).delete();
+  }
+
+  @Override
+  public @Nullable BooleanSupplier syncBarrier() {
+    Persistence active = persistence;
+    return active != null && active.durability().appendOnly() ? active.syncBarrier() : null;
   }
 
   @Override

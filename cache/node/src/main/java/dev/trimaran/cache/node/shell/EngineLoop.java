@@ -79,6 +79,7 @@ public final class EngineLoop implements RequestHandler {
   private final DurabilityQueue durabilityQueue = new DurabilityQueue();
   private final CacheShutdown shutdown;
   private final Saves saves;
+  private final LogWaits logWaits;
   private final CacheProcess process;
   private final NodeParameters parameters;
   private final Role role;
@@ -154,6 +155,7 @@ public final class EngineLoop implements RequestHandler {
     heap = context.heap();
     interpreter = new LuaInterpreter(randomness, heap::hasRoom);
     script = new BusyScript(new LoopTasks(loop), this::mustFreeze, onFailure);
+    logWaits = new LogWaits(loop, script, this::requester, () -> persistence);
     process =
         new CacheProcess(
             saves,
@@ -173,6 +175,7 @@ public final class EngineLoop implements RequestHandler {
       StoreConfig storeConfig, LongSupplier versions, Journal sink) {
     CommandTable table = AllCommands.table(limits);
     saves.register(table);
+    logWaits.register(table);
     ClusterCommands.register(table, () -> role.view());
     CacheEngine created =
         new CacheEngine(
@@ -208,6 +211,7 @@ public final class EngineLoop implements RequestHandler {
           new Persistence.PersistenceContext(script, clock, onFailure, this::onDurable);
       Persistence active =
           new Persistence(disk, config.durability(), role.snapshotSource(), context);
+      active.skipUnsupportedImports(config.skipsUnsupportedImports());
       persistence = active;
       replay(active, serving);
       journal.attach(active, engine.databases());
@@ -282,7 +286,7 @@ public final class EngineLoop implements RequestHandler {
     if (!script.isBusy()) {
       locked(() -> engine.databases().now(clock.currentTimeMillis()));
     }
-    Outbox outbox = new ConnectionOutbox(connection, saves::isWaiting);
+    Outbox outbox = new ConnectionOutbox(connection, this::isWaiting);
     connection.attach(role.open(connection, outbox));
   }
 
@@ -296,10 +300,14 @@ public final class EngineLoop implements RequestHandler {
     storeLock.lock();
     try {
       return role.request(client(connection), arguments, connection.reply(), nowMs)
-          && !saves.isWaiting(connection);
+          && !isWaiting(connection);
     } finally {
       storeLock.unlock();
     }
+  }
+
+  private boolean isWaiting(Connection connection) {
+    return saves.isWaiting(connection) || logWaits.isWaiting(connection);
   }
 
   private void locked(Runnable change) {
@@ -362,6 +370,7 @@ public final class EngineLoop implements RequestHandler {
     runOrDefer(() -> {
       role.close(client(connection));
       saves.remove(connection);
+      logWaits.remove(connection);
     });
   }
 
@@ -479,6 +488,7 @@ public final class EngineLoop implements RequestHandler {
       persistence.everySecond();
     }
     saves.settle();
+    logWaits.settle();
     long total = commands + inProcess.commands();
     process.updateRates(total);
     memory.warnIfNearlyFull();
@@ -493,6 +503,7 @@ public final class EngineLoop implements RequestHandler {
     if (persistence != null) {
       storeLock.refresh();
       durabilityQueue.release(persistence.durable());
+      logWaits.settle();
     }
   }
 

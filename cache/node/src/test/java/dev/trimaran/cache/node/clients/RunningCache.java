@@ -49,6 +49,22 @@ public final class RunningCache implements AutoCloseable {
             new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk)));
   }
 
+  /** Starts a cache that leaves out unsupported data when it imports the files on the disk. */
+  public static RunningCache startSkippingUnsupported(Disk disk) throws IOException {
+    CacheConfig usual = config(Optional.empty());
+    return new RunningCache(
+        CacheNode.start(
+            new CacheConfig(
+                usual.listeners(),
+                usual.memory(),
+                usual.durability(),
+                Optional.empty(),
+                "",
+                "no",
+                true),
+            new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk)));
+  }
+
   public static CacheConfig config(Optional<String> password) {
     return config(password, Optional.empty());
   }

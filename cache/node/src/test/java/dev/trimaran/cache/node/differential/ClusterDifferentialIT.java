@@ -32,6 +32,7 @@ final class ClusterDifferentialIT {
           "list",
           "set",
           "zset",
+          "geo",
           "expiry",
           "script",
           "stream",
@@ -72,7 +73,8 @@ final class ClusterDifferentialIT {
   @Tag("long")
   void everyCommandLeavesTheReplicaAsItLeavesThePrimary() throws IOException {
     Sequences sequences =
-        new Sequences(Stream.concat(OF_VALUES.stream(), Stream.of("keys")).toList());
+        new Sequences(
+            Stream.concat(OF_VALUES.stream(), Stream.of("keys", CommandGrammar.RECENT)).toList());
     try (RunningCluster cluster = RunningCluster.start(1)) {
       Row row = cluster.row("");
       int copyNumber = 6 - withoutData(cluster) - RunningCluster.number(row.primary());

@@ -33,6 +33,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
           "list",
           "set",
           "zset",
+          "geo",
           "stream",
           "keys",
           "sort",
@@ -45,6 +46,9 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
           "connection",
           "server",
           "protocol");
+
+  /** The commands that Redis 7.0 lacks. This table is compared with Redis 8. */
+  static final String RECENT = "recent";
 
   private static final Pattern PREFIX =
       Pattern.compile("(@[a-z]+|=[<>]?[a-z]+|%|\\d?(?:>>|>|<|~|raw)) *(.*)", Pattern.DOTALL);

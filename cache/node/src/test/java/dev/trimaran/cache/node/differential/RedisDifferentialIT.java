@@ -27,7 +27,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RedisDifferentialIT {
 
   private static final List<String> FAMILIES =
-      List.of("string", "bits", "hyperloglog", "hash", "list", "set", "zset", "expiry", "script");
+      List.of(
+          "string",
+          "bits",
+          "hyperloglog",
+          "hash",
+          "list",
+          "set",
+          "zset",
+          "geo",
+          "expiry",
+          "script");
   private static final int COMMANDS = Integer.getInteger("differential.commands", 3_000);
   private static final int COMMANDS_ALONE = Integer.getInteger("differential.alone", 400);
 
@@ -99,6 +109,19 @@ final class RedisDifferentialIT {
       missing.addAll(run.result().missing());
     }
     assertThat(missing).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("long")
+  void recentCommandsAreAnsweredAsRedis8Does(int resp) throws IOException {
+    RedisProcess.assumeInstalled(RedisProcess.Program.REDIS_8);
+    try (RedisProcess redis = RedisProcess.start(RedisProcess.Program.REDIS_8, directory);
+        NodeUnderTest node = NodeUnderTest.start(0)) {
+      Run run = run(redis.address(), node.address(), resp, List.of(CommandGrammar.RECENT));
+      assertThat(run.result().found()).as(run.report()).isEmpty();
+      assertThat(run.result().missing()).isEmpty();
+    }
   }
 
   private Run alone(String family, int resp) throws IOException {

@@ -9,20 +9,42 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** Debian's redis-server as a process of its own, without files, on a free port. */
+/** A Redis or Valkey server on a free port. By default it is Redis 7.0, and writes no files. */
 final class RedisProcess implements AutoCloseable {
 
   private static final int TRIES = 200;
   private static final int MAX_STARTS = 3;
-  private static final String REMEDY =
-      "redis-server 7.0 is needed for this test: apt-get install redis-server"
-          + " (or put it into PATH)";
+  private static final Set<Program> REPORTED = ConcurrentHashMap.newKeySet();
 
-  private static final AtomicBoolean REPORTED = new AtomicBoolean();
+  /** The servers that the tests compare with. {@code .ci/install --long} installs all of them. */
+  enum Program {
+    REDIS_7("redis-server", "Redis server v=7.0."),
+    REDIS_8("../../target/programs/redis-8/bin/redis-server", "Redis server v=8.8."),
+    VALKEY_9("../../target/programs/valkey-9/bin/valkey-server", "Valkey server v=9.1.");
+
+    private final String path;
+    private final String version;
+
+    Program(String path, String version) {
+      this.path = path.contains("/") ? Path.of(path).toAbsolutePath().toString() : path;
+      this.version = version;
+    }
+
+    private boolean isInstalled() {
+      try {
+        Process process = new ProcessBuilder(path, "--version").redirectErrorStream(true).start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+            .startsWith(version);
+      } catch (IOException e) {
+        return false;
+      }
+    }
+  }
 
   private final Process process;
   private final InetSocketAddress address;
@@ -37,30 +59,31 @@ final class RedisProcess implements AutoCloseable {
    * they run, and fail.
    */
   static void assumeInstalled() {
-    if (System.getenv("CI") == null && !version().startsWith("Redis server v=7.0.")) {
-      String missing =
-          "Not compared with Redis 7.0, which isn't installed (Debian: apt install redis-server)";
-      if (REPORTED.compareAndSet(false, true)) {
-        System.out.println(missing);
-      }
-      abort(missing);
-    }
+    assumeInstalled(Program.REDIS_7);
   }
 
-  private static String version() {
-    try {
-      Process process =
-          new ProcessBuilder("redis-server", "--version").redirectErrorStream(true).start();
-      return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      return "";
+  static void assumeInstalled(Program program) {
+    if (program.isInstalled()) {
+      return;
     }
+    String missing = "Not compared with " + program + "; .ci/install --long installs it";
+    if (System.getenv("CI") != null) {
+      throw new IllegalStateException(missing);
+    }
+    if (REPORTED.add(program)) {
+      System.out.println(missing);
+    }
+    abort(missing);
+  }
+
+  static RedisProcess start(Path directory) throws IOException {
+    return start(Program.REDIS_7, directory);
   }
 
   /** Another server can take the free port before Redis listens on it, so a start is retried. */
-  static RedisProcess start(Path directory) throws IOException {
+  static RedisProcess start(Program program, Path directory, String... options) throws IOException {
     for (int attempt = 0; attempt < MAX_STARTS; attempt++) {
-      RedisProcess redis = launch(directory);
+      RedisProcess redis = launch(program, directory, options);
       if (redis.answers()) {
         return redis;
       }
@@ -69,30 +92,27 @@ final class RedisProcess implements AutoCloseable {
     throw new IOException("redis-server did not answer in " + MAX_STARTS + " starts");
   }
 
-  private static RedisProcess launch(Path directory) throws IOException {
+  private static RedisProcess launch(Program program, Path directory, String... options)
+      throws IOException {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
     ProcessBuilder builder =
         new ProcessBuilder(
-            List.of(
-                "redis-server",
-                "--bind",
-                address.getAddress().getHostAddress(),
-                "--port",
-                String.valueOf(address.getPort()),
-                "--save",
-                "",
-                "--appendonly",
-                "no",
-                "--hz",
-                "500"));
+            program.path,
+            "--bind",
+            address.getAddress().getHostAddress(),
+            "--port",
+            String.valueOf(address.getPort()),
+            "--save",
+            "",
+            "--appendonly",
+            "no",
+            "--hz",
+            "500");
+    builder.command().addAll(List.of(options));
     builder.environment().put("LC_ALL", "C");
     builder.directory(directory.toFile());
     builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    try {
-      return new RedisProcess(builder.start(), address);
-    } catch (IOException e) {
-      throw new IOException(REMEDY, e);
-    }
+    return new RedisProcess(builder.start(), address);
   }
 
   private static int freePort() throws IOException {
@@ -105,14 +125,7 @@ final class RedisProcess implements AutoCloseable {
     for (int i = 0; i < TRIES && process.isAlive(); i++) {
       try (RespConnection connection = new RespConnection(address)) {
         String info = connection.call("INFO", "server").string();
-        if (!info.contains("process_id:" + process.pid() + "\r\n")) {
-          return false;
-        }
-        if (!info.contains("redis_version:7.0.")) {
-          close();
-          throw new IllegalStateException(REMEDY + "; it is another version:\n" + info);
-        }
-        return true;
+        return info.contains("process_id:" + process.pid() + "\r\n");
       } catch (IOException e) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
       }
