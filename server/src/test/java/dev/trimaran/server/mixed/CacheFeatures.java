@@ -101,20 +101,26 @@ final class CacheFeatures {
     try (Jedis cache = node.cache()) {
       Set<String> unused = new TreeSet<>();
       cache.aclCat("write").forEach(command -> unused.add(command.replaceAll("\\|.*", "")));
-      lines.forEach(line -> unused.remove(line.replaceAll(" .*", "").toLowerCase(Locale.ROOT)));
+      lines.forEach(
+          line -> unused.remove(line.replaceAll("^\\?| .*", "").toLowerCase(Locale.ROOT)));
       assertThat(unused).as("write commands missing from %s", COMMANDS).isSubsetOf(NOT_IN_THE_FILE);
+      Set<String> neverRun = new TreeSet<>(lines);
       for (String tag : tags(name)) {
         String token = "";
         for (String line : lines) {
           try {
-            String reply = send(cache, line.replace("@", tag).replace("TOKEN", token).split(" "));
-            token = reply.replaceAll("^.*, |]$", "");
+            String command = line.replace("?", "").replace("@", tag).replace("TOKEN", token);
+            token = send(cache, command.split(" ")).replaceAll("^.*, |]$", "");
+            neverRun.remove(line);
           } catch (JedisDataException e) {
-            throw new AssertionError(line + ": " + e.getMessage(), e);
+            if (!line.startsWith("?") || !e.getMessage().contains("unknown command")) {
+              throw new AssertionError(line + ": " + e.getMessage(), e);
+            }
           }
         }
         cache.restore(tag + "restored", 0, cache.dump(tag + "stream"));
       }
+      assertThat(neverRun).isEmpty();
       return holds(cache, name);
     }
   }

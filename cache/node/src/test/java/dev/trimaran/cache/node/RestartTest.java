@@ -290,7 +290,7 @@ final class RestartTest {
       Files.write(directory.resolve("dump.rdb"), damaged);
       assertThatThrownBy(() -> start(false, _ -> {}))
           .as("%d bytes", damaged.length)
-          .hasMessageMatching("(?s).*(dump.rdb cannot be read|cannot replay a stored request).*");
+          .hasMessageContaining("dump.rdb cannot be read at offset ");
     }
   }
 }

@@ -161,10 +161,10 @@ final class RedisLog {
           return;
         }
         adaptTimes(name, words);
-if (name.equals("XADD") || name.equals("XTRIM")) {
-removeStreamOptions(words);
-}
- target.replay(timeMs, database, Arguments.of(words.toArray(byte[][]::new)));
+        if (name.equals("XADD") || name.equals("XTRIM")) {
+          removeStreamOptions(words);
+        }
+        target.replay(timeMs, database, Arguments.of(words.toArray(byte[][]::new)));
         commands++;
       }
     }
@@ -197,23 +197,23 @@ removeStreamOptions(words);
   }
 
   /** Removes the deduplication options of Redis 8, and KEEPREF, which is the default behavior. */
-private static void removeStreamOptions(List<byte[]> words) {
-int at = 2;
-while (true) {
-switch (text(words, at)) {
-case "KEEPREF" -> words.remove(at);
-case "IDMPAUTO" -> words.subList(at, Math.min(at + 2, words.size())).clear();
-case "IDMP" -> words.subList(at, Math.min(at + 3, words.size())).clear();
-case "NOMKSTREAM" -> at++;
-case "MAXLEN", "MINID", "LIMIT" -> at += text(words, at + 1).matches("[=~]") ? 3 : 2;
-default -> {
-return;
-}
-}
-}
-}
+  private static void removeStreamOptions(List<byte[]> words) {
+    int at = 2;
+    while (true) {
+      switch (text(words, at)) {
+        case "KEEPREF" -> words.remove(at);
+        case "IDMPAUTO" -> words.subList(at, Math.min(at + 2, words.size())).clear();
+        case "IDMP" -> words.subList(at, Math.min(at + 3, words.size())).clear();
+        case "NOMKSTREAM" -> at++;
+        case "MAXLEN", "MINID", "LIMIT" -> at += text(words, at + 1).matches("[=~]") ? 3 : 2;
+        default -> {
+          return;
+        }
+      }
+    }
+  }
 
-private static String text(List<byte[]> words, int index) {
+  private static String text(List<byte[]> words, int index) {
     return index < words.size()
         ? new String(words.get(index), US_ASCII).toUpperCase(Locale.ROOT)
         : "";

@@ -3,7 +3,6 @@ package dev.trimaran.cache.node.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Timeout;
 import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.differential.RedisProcess.Program;
 import dev.trimaran.cache.node.model.CacheConfig;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -139,6 +139,7 @@ final class RedisProcess implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroy();
+    // Redis 8 writes its manifest during a graceful shutdown, which the test does not need.
+    process.destroyForcibly().onExit().join();
   }
 }

@@ -14,6 +14,9 @@ final class StreamReplies {
   private static final Set<String> AS_IN_REDIS_8 =
       Set.of("lag", "entries-read", "inactive", "active-time");
 
+  /** The fields for the deduplication and XNACK features of Redis 8, which the cache lacks. */
+  private static final String ONLY_IN_REDIS_8 = "(idmp|pids|iids|nacked)-[a-z]+";
+
   private StreamReplies() {}
 
   static Answer comparable(Answer answer) {
@@ -22,11 +25,13 @@ final class StreamReplies {
       return answer;
     }
     List<Answer> kept = new ArrayList<>();
-    if (isGroupOrConsumer(answer)) {
+    if (isGroupOrConsumer(answer) || items.getFirst().string().equals("length")) {
       for (int i = 0; i + 1 < items.size(); i += 2) {
         String name = items.get(i).string();
         Answer value = items.get(i + 1);
-        if (!AS_IN_REDIS_8.contains(name) && (value.aggregate() || !name.equals("consumers"))) {
+        if (!AS_IN_REDIS_8.contains(name)
+            && !name.matches(ONLY_IN_REDIS_8)
+            && (value.aggregate() || !name.equals("consumers"))) {
           kept.addAll(List.of(items.get(i), comparable(value)));
         }
       }

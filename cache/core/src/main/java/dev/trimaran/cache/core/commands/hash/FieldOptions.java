@@ -74,6 +74,10 @@ final class FieldOptions {
     return at + 1;
   }
 
+  private String name() {
+    return isSet ? "hsetex" : "hgetex";
+  }
+
   private String ttlKeyword() {
     return isSet ? "KEEPTTL" : "PERSIST";
   }
@@ -82,8 +86,8 @@ final class FieldOptions {
     if (first > 0) {
       throw new CommandException("ERR FIELDS keyword specified multiple times");
     }
-    if (at + 2 >= call.count()) {
-      throw new CommandException("ERR wrong number of arguments");
+    if (at + 1 == call.count()) {
+      throw new CommandException("ERR wrong number of arguments for '" + name() + "' command");
     }
     long fields = call.integer(at + 1, BAD_COUNT);
     if (fields < 1 || fields > Integer.MAX_VALUE) {
@@ -113,7 +117,7 @@ final class FieldOptions {
         FieldTtlWrites.expiryTime(
             call,
             at + 1,
-            isSet ? "hsetex" : "hgetex",
+            name(),
             option.startsWith("EX") ? SECOND_MS : 1,
             option.endsWith("AT") ? 0 : call.now());
     return at + 2;

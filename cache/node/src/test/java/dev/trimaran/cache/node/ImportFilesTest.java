@@ -1,0 +1,200 @@
+package dev.trimaran.cache.node;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.cache.node.clients.PlainClient;
+import dev.trimaran.cache.node.clients.RunningCache;
+import dev.trimaran.cache.node.cluster.RunningCluster;
+import dev.trimaran.cache.node.model.CacheConfig.Durability;
+import dev.trimaran.cache.node.model.SyncPolicy;
+import dev.trimaran.io.disk.FileDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Imports files at startup. Redis 8.8 and Valkey 9.1 wrote those in {@code resources/import}. Each
+ * snapshot has seven keys, and the TTLs of two have passed. The log continues with {@code SET text
+ * after}, a {@code PEXPIREAT} that saves one of those two keys, and a transaction that appends to
+ * the list.
+ */
+@Timeout(60)
+final class ImportFilesTest {
+
+  private static final Path FILES = Path.of("src", "test", "resources", "import");
+  private static final String DUMP = "dump.rdb";
+  private static final String LOG = "appendonlydir";
+  private static final String COMMANDS = LOG + "/appendonly.aof.2.incr.aof";
+  private static final String MANIFEST = LOG + "/appendonly.aof.manifest";
+
+  @TempDir Path directory;
+
+  private interface Check {
+    void run(PlainClient client) throws IOException;
+  }
+
+  private static void copy(String server, String name, Path to) throws IOException {
+    Path from = FILES.resolve(server);
+    try (Stream<Path> files = Files.walk(from.resolve(name))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  private static Durability durability(boolean appendOnly) {
+    return new Durability(appendOnly, SyncPolicy.ALWAYS, List.of());
+  }
+
+  private void start(boolean appendOnly, Check check) throws IOException {
+    try (FileDisk disk = FileDisk.open(directory, "test");
+        RunningCache cache = RunningCache.start(disk, durability(appendOnly));
+        PlainClient client = new PlainClient(cache.address())) {
+      check.run(client);
+    }
+  }
+
+  private void assertRejected(String... parts) {
+    assertThatThrownBy(() -> start(false, _ -> {})).hasMessageContainingAll(parts);
+  }
+
+  private static void checkCommonKeys(PlainClient client) throws IOException {
+    assertThat(client.ask("SISMEMBER set a")).isEqualTo(":1");
+    assertThat(client.ask("HPEXPIRETIME hash FIELDS 2 a b")).isEqualTo("*2");
+    assertThat(List.of(client.line(), client.line())).containsExactly(":4102444800000", ":-1");
+    assertThat(client.ask("XACK stream group 1-1 2-1")).isEqualTo(":1");
+    assertThat(client.ask("EXISTS expired")).isEqualTo(":0");
+  }
+
+  private static void checkLog(PlainClient client) throws IOException {
+    assertThat(client.text("GET text")).isEqualTo("after");
+    assertThat(client.ask("PEXPIRETIME extended")).isEqualTo(":4102444800000");
+    assertThat(client.ask("LLEN list")).isEqualTo(":4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"redis-8.8", "valkey-9.1"})
+  void aSnapshotIsImported(String server) throws IOException {
+    copy(server, DUMP, directory);
+    start(
+        false,
+        client -> {
+          checkCommonKeys(client);
+          assertThat(client.ask("DBSIZE")).isEqualTo(":5");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"redis-8.8", "valkey-9.1"})
+  void theLogTakesPrecedenceAndIsImportedOnlyOnce(String server) throws IOException {
+    copy(server, DUMP, directory);
+    copy(server, LOG, directory);
+    assertRejected("either may be newer");
+    start(
+        true,
+        client -> {
+          checkCommonKeys(client);
+          checkLog(client);
+          assertThat(client.ask("DEL set")).isEqualTo(":1");
+        });
+    start(
+        true,
+        client -> {
+          checkLog(client);
+          assertThat(client.ask("EXISTS set")).isEqualTo(":0");
+        });
+  }
+
+  @Test
+  @Tag("slow")
+  void theFirstNodeOfAClusterImportsTheLog() throws IOException {
+    copy("valkey-9.1", LOG, Files.createDirectory(directory.resolve("n1")));
+    try (RunningCluster cluster =
+            new RunningCluster(256, directory, durability(true)).start(1, 2, 3);
+        PlainClient client = new PlainClient(cluster.plain(2))) {
+      checkCommonKeys(client);
+      checkLog(client);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dump.rdb, 200, unexpected end of file",
+    "appendonlydir/appendonly.aof.2.base.rdb, 100, unexpected end of file",
+    "appendonlydir/appendonly.aof.2.incr.aof, 40, unexpected end of file",
+    "appendonlydir/appendonly.aof.2.incr.aof, 189, in a transaction"
+  })
+  void aTruncatedFileIsRejectedWithTheOffset(String name, int size, String reason)
+      throws IOException {
+    copy("redis-8.8", name.split("/", -1)[0], directory);
+    Path file = directory.resolve(name);
+    Files.write(file, Arrays.copyOf(Files.readAllBytes(file), size));
+    assertRejected(name + " cannot be read at offset ", reason);
+  }
+
+  @Test
+  void aChangedValueFailsTheChecksumAndTheFailedImportLeavesNothing() throws IOException {
+    copy("valkey-9.1", DUMP, directory);
+    String intact = Files.readString(directory.resolve(DUMP), ISO_8859_1);
+    Files.writeString(directory.resolve(DUMP), intact.replace("before", "BEFORE"), ISO_8859_1);
+    assertThatThrownBy(() -> start(true, _ -> {}))
+        .hasMessageContainingAll("offset " + intact.length(), "checksum");
+    Files.writeString(directory.resolve(DUMP), intact, ISO_8859_1);
+    start(true, client -> assertThat(client.text("GET text")).isEqualTo("before"));
+  }
+
+  @Test
+  void anIncompleteLogDirectoryIsRejected() throws IOException {
+    copy("redis-8.8", LOG, directory);
+    Files.delete(directory.resolve(COMMANDS));
+    assertRejected("appendonly.aof.2.incr.aof is missing");
+    Files.delete(directory.resolve(MANIFEST));
+    assertRejected("must contain one .manifest file");
+  }
+
+  @Test
+  void anUnknownCommandInTheLogIsRejectedWithItsOffset() throws IOException {
+    copy("redis-8.8", LOG, directory);
+    long size = Files.size(directory.resolve(COMMANDS));
+    Files.writeString(
+        directory.resolve(COMMANDS),
+        "*2\r\n$6\r\nXDELEX\r\n$1\r\ns\r\n",
+        StandardOpenOption.APPEND);
+    assertRejected("offset " + size, "XDELEX", "BGREWRITEAOF");
+  }
+
+  @Test
+  void aNewerFormatIsNotCalledDamaged() throws IOException {
+    Files.writeString(directory.resolve(DUMP), "REDIS0042");
+    assertRejected("RDB version 42 is newer");
+  }
+
+  @Test
+  void moduleDataIsNamedAndSkippedOnlyOnRequest() throws IOException {
+    // The key "doc" of the module type ReJSON-RL with one string, then a = x, and no checksum.
+    String file =
+        "524544495330303132 07 03646f63 8145e25238df912c03 05027b7d 00 0001610178 ff 0000000000000000";
+    Files.write(directory.resolve(DUMP), HexFormat.of().parseHex(file.replace(" ", "")));
+    assertRejected("module type ReJSON-RL (1 in total: 'doc')", "--cache-import-skip-unsupported");
+    try (FileDisk disk = FileDisk.open(directory, "test");
+        RunningCache cache = RunningCache.startSkippingUnsupported(disk);
+        PlainClient client = new PlainClient(cache.address())) {
+      assertThat(client.ask("DBSIZE")).isEqualTo(":1");
+      assertThat(client.text("GET a")).isEqualTo("x");
+    }
+  }
+}
