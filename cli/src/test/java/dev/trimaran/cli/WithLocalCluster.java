@@ -61,7 +61,8 @@ abstract class WithLocalCluster {
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
-    words.addAll(List.of("--dir", cluster().toString()));
+    int end = words.contains("--") ? words.indexOf("--") : words.size();
+    words.addAll(end, List.of("--dir", cluster().toString()));
     var console =
         new Console(
             InputStream.nullInputStream(),

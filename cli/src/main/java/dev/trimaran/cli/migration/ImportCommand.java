@@ -1,6 +1,7 @@
 package dev.trimaran.cli.migration;
 
 import dev.trimaran.cli.migration.events.EventImporter;
+import dev.trimaran.cli.migration.etcd.EtcdImporter;
 import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportOptions;
 import dev.trimaran.cli.migration.job.ImportReport;
@@ -56,15 +57,9 @@ public final class ImportCommand implements Callable<Integer> {
 
   private static Importer importer(ImportJob job) {
     return switch (job.source().service()) {
-      case KV -> unavailable("etcd");
-
+      case KV -> new EtcdImporter(job);
       case CACHE -> new RedisImporter(job);
-
       case EVENTS -> new EventImporter(job);
     };
-  }
-
-  private static Importer unavailable(String system) {
-    throw new CliError(ExitCode.USAGE, "USAGE", "this build cannot import from " + system, "");
   }
 }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One execution of {@code trimaran import}: its settings, and the services an importer needs. */
@@ -89,22 +90,42 @@ public final class ImportJob {
     return retry;
   }
 
+  /** Begins an import that has no check of its own for resuming. */
+  public ImportState begin(String sourceId, String targetId, boolean isTargetEmpty) {
+    return begin(sourceId, targetId, isTargetEmpty, _ -> Optional.empty());
+  }
+
   /**
    * Checks that the import may write to the target, and creates or reads the state file.
    *
    * @param sourceId identifies the source across restarts and failovers; contains no secret
    * @param targetId identifies the target in the same way, so that equal IDs mean the same server
+   * @param obstacle returns the reason why resuming from a state could destroy data, such as a
+   *     recreated target; it is not called for an empty target or with {@code --overwrite}
    * @throws CliError if both sides are the same, if the state file belongs to another import, or if
-   *     a new import without {@code --overwrite} finds data in the target
+   *     an import without {@code --overwrite} finds data in the target that it did not write
    */
-  public ImportState begin(String sourceId, String targetId, boolean isTargetEmpty) {
+  public ImportState begin(
+      String sourceId,
+      String targetId,
+      boolean isTargetEmpty,
+      Function<ImportState, Optional<String>> obstacle) {
     if (sourceId.equals(targetId)) {
       throw sameServer();
     }
     ImportState opened = new ImportState(stateFile(), sourceId, targetId);
+    boolean protectsData = !isTargetEmpty && !options.overwrite;
     if (opened.isResumed()) {
+      Optional<String> reason = protectsData ? obstacle.apply(opened) : Optional.empty();
+      if (reason.isPresent()) {
+        throw new CliError(
+            ExitCode.NOT_FOUND,
+            "CANNOT_RESUME",
+            "cannot resume the import that is recorded in " + stateFile() + ": " + reason.get(),
+            "import into an empty cluster, or add --overwrite to replace the target's data");
+      }
       progress.note("resuming the import that is recorded in " + stateFile());
-    } else if (!isTargetEmpty && !options.overwrite) {
+    } else if (protectsData) {
       throw new CliError(
           ExitCode.NOT_FOUND,
           "TARGET_NOT_EMPTY",

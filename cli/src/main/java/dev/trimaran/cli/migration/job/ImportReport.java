@@ -23,8 +23,8 @@ public final class ImportReport {
 
   private final Map<String, Object> facts = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
-  private final Findings skipped = new Findings();
-  private final Findings differences = new Findings();
+  private Findings skipped = new Findings();
+  private Findings differences = new Findings();
   private boolean isCompared;
 
   private static final class Findings {
@@ -94,6 +94,14 @@ public final class ImportReport {
   public synchronized void compared(String unit, long amount) {
     isCompared = true;
     count(unit + "_compared", amount);
+  }
+
+  /** Discards the findings of a comparison that must be repeated, including the skipped items. */
+  public synchronized void discardComparison() {
+    facts.keySet().removeIf(name -> name.endsWith("_compared"));
+    skipped = new Findings();
+    differences = new Findings();
+    isCompared = false;
   }
 
   public synchronized long differenceCount() {

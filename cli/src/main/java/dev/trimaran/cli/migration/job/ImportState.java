@@ -74,6 +74,15 @@ public final class ImportState {
     return Optional.ofNullable(values.getProperty(name));
   }
 
+  /** Returns a stored number, or 0 if the name has no value. */
+  public long number(String name) {
+    try {
+      return get(name).map(Long::parseLong).orElse(0L);
+    } catch (NumberFormatException _) {
+      throw unusable("is damaged: " + name + " is not a number");
+    }
+  }
+
   /** Adds or replaces the given values, and writes the file atomically and durably. */
   public synchronized void save(Map<String, String> changes) {
     values.putAll(changes);

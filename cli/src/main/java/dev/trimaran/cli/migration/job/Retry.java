@@ -16,6 +16,7 @@ public final class Retry {
   /** How long consecutive failures are retried. */
   static final Duration MAX_OUTAGE = Duration.ofMinutes(1);
 
+  private static final Duration NOTE_INTERVAL = Duration.ofSeconds(5);
   private static final long MIN_BACKOFF_MS = 50;
   private static final long MAX_BACKOFF_MS = 1000;
 
@@ -27,6 +28,7 @@ public final class Retry {
 
   private final Duration maxOutage;
   private final Consumer<String> notes;
+  private long notedNanos = System.nanoTime() - NOTE_INTERVAL.toNanos();
 
   Retry(Duration maxOutage, Consumer<String> notes) {
     this.maxOutage = maxOutage;
@@ -52,7 +54,7 @@ public final class Retry {
         }
         if (backoffMs == 0) {
           deadlineNanos = System.nanoTime() + maxOutage.toNanos();
-          notes.accept("retrying: " + e.message());
+          note(e);
         } else if (System.nanoTime() - deadlineNanos >= 0) {
           throw new CliError(
               e.exit(),
@@ -65,6 +67,14 @@ public final class Retry {
         }
         Thread.sleep(backoffMs);
       }
+    }
+  }
+
+  /** Reports a failure, unless a concurrent request has just reported the same outage. */
+  private synchronized void note(CliError error) {
+    if (System.nanoTime() - notedNanos >= NOTE_INTERVAL.toNanos()) {
+      notedNanos = System.nanoTime();
+      notes.accept("retrying: " + error.message());
     }
   }
 

@@ -7,9 +7,9 @@
  * </pre>
  *
  * <p>The state file is written before the first write to the target, and deleted once both sides
- * are equal. While the file exists, the data in the target therefore belongs to the import, and a
- * repeated command may change it. Afterwards the data belongs to the applications, and the same
- * command is rejected.
+ * are equal. While the file exists, a repeated command may therefore change the data in the target,
+ * unless the importer finds that the target was recreated or has another writer. Afterwards the
+ * data belongs to the applications, and the same command is rejected.
  */
 @NullMarked
 package dev.trimaran.cli.migration.job;

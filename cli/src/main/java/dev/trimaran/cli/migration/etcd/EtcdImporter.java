@@ -1,0 +1,72 @@
+package dev.trimaran.cli.migration.etcd;
+
+import dev.trimaran.cli.connection.StoreConnection;
+import dev.trimaran.cli.migration.job.ImportJob;
+import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.job.ImportState;
+import dev.trimaran.cli.migration.job.Importer;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.etcd.ResponseHeader;
+
+/** Imports the keys and leases of a server that implements etcd's v3 API. */
+public final class EtcdImporter implements Importer {
+
+  private final ImportJob job;
+
+  public EtcdImporter(ImportJob job) {
+    this.job = job;
+  }
+
+  @Override
+  public ImportReport run() throws InterruptedException {
+    StoreConnection options = job.target().store();
+    ImportReport report = new ImportReport();
+    report.count("keys_written", 0);
+    report.count("keys_deleted", 0);
+    try (Store source = Store.source(job);
+        Store target = Store.target(job, options)) {
+      ResumeGuard guard = begin(source, target);
+      try (LeaseMirror leases = new LeaseMirror(source, target, guard.marker())) {
+        new Replication(job, source, target, leases, guard, report).run();
+      }
+      if (report.differenceCount() == 0) {
+        guard.release();
+      }
+      report.put("target_revision", target.revision());
+    }
+    report.note(
+        "revisions and history are not copied; restart clients that watch or store revisions");
+    Credentials credentials = job.source().credentials();
+    if (credentials.hasLogin() || credentials.identity().isPresent()) {
+      report.note(
+          "users and roles are not copied; create them in the target and enable authentication there");
+    }
+    return report;
+  }
+
+  private ResumeGuard begin(Store source, Store target) {
+    ResponseHeader before = source.once(Store::header);
+    ResponseHeader found = target.once(Store::header);
+    // A cluster's ID is derived from its configuration, so separate clusters may have the same ID.
+    // Two connections to one cluster also observe a single sequence of revisions.
+    if (found.getClusterId() == before.getClusterId()
+        && before.getRevision() <= found.getRevision()
+        && found.getRevision() <= source.revision()
+        && version(source).equals(version(target))) {
+      throw job.sameServer();
+    }
+    source.keyCount(); // Fails before anything is written if the user may not read all keys.
+    ImportState state =
+        job.begin(
+            "cluster %x at %s".formatted(before.getClusterId(), job.source()),
+            "cluster %x".formatted(found.getClusterId()),
+            target.keyCount() == 0 && target.leases().isEmpty(),
+            stored -> ResumeGuard.obstacle(stored, target, before.getRevision()));
+    return new ResumeGuard(state, target, before.getRevision(), found.getRevision());
+  }
+
+  private static String version(Store store) {
+    return store.retrying(client -> KvClient.join(client.status())).getVersion();
+  }
+}

@@ -1,0 +1,234 @@
+package dev.trimaran.cli.migration.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.trimaran.cli.connection.StoreConnection;
+import dev.trimaran.cli.migration.job.ImportJob;
+import dev.trimaran.cli.migration.job.Retry;
+import dev.trimaran.cli.migration.job.Source;
+import dev.trimaran.cli.model.CliError;
+import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvException;
+import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
+import dev.trimaran.raft.client.etcd.LeaseRevokeRequest;
+import dev.trimaran.raft.client.etcd.LeaseStatus;
+import dev.trimaran.raft.client.etcd.LeaseTimeToLiveRequest;
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.etcd.ResponseHeader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A connection to the source or the target, which retries requests and explains failures. */
+final class Store implements AutoCloseable {
+
+  /** The lowest key. As the end of a range, it means that the range has no upper limit. */
+  static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+  /** The maximum size of a page with more than one key. */
+  static final int MAX_PAGE_BYTES = 4 << 20;
+
+  /** The maximum size of any other response, such as the events that a watch sends at once. */
+  static final int MAX_RESPONSE_BYTES = 32 << 20;
+
+  private final KvClient client;
+  private final KvClient pageClient;
+  private final Function<KvException, CliError> errors;
+  private final Retry retry;
+
+  private Store(
+      List<String> addresses,
+      Credentials credentials,
+      ImportJob job,
+      Function<KvException, CliError> errors) {
+    Duration attempt = job.timeout().dividedBy(addresses.size());
+    IntFunction<KvClient> connect =
+        maxBytes ->
+            ClientConfigs.kvClient(
+                new KvClientConfig(
+                    addresses,
+                    KvClientConfig.Choice.STICKY,
+                    job.timeout(),
+                    attempt,
+                    maxBytes,
+                    false),
+                credentials);
+    client = connect.apply(MAX_RESPONSE_BYTES);
+    pageClient = connect.apply(MAX_PAGE_BYTES);
+    this.errors = errors;
+    retry = job.retry();
+  }
+
+  static Store source(ImportJob job) {
+    Source source = job.source();
+    return new Store(source.addresses(), source.credentials(), job, e -> sourceError(source, e));
+  }
+
+  private static CliError sourceError(Source source, KvException failure) {
+    if (TransportErrors.isOtherProtocol(failure)) {
+      return new CliError(
+          ExitCode.UNREACHABLE,
+          "WRONG_PORT",
+          "the source at " + source + " does not serve etcd's v3 API",
+          "check the URL: etcd's client port is 2379 by default, and other systems have other schemes");
+    }
+    return switch (failure.kind()) {
+      case DENIED -> source.denied(failure.text());
+      case UNREACHABLE, UNAVAILABLE, NO_ANSWER -> source.unreachable(failure);
+      case REFUSED ->
+          new CliError(
+              ExitCode.FAILED, "REFUSED", "the source rejected a request: " + failure.text(), "");
+    };
+  }
+
+  static Store target(ImportJob job, StoreConnection options) {
+    return new Store(
+        options.endpoints(),
+        options.credentials(),
+        job,
+        failure -> {
+          if (failure.text().endsWith("database space exceeded")) {
+            return new CliError(
+                ExitCode.FAILED,
+                "TARGET_FULL",
+                "the target is full: " + failure.text(),
+                "raise the target's --quota-bytes or its heap, or free disk space; then run 'etcdctl alarm disarm'"
+                    + " for the target, and run the same command again");
+          }
+          CliError error = options.error(failure);
+          boolean isBusy = failure.text().endsWith("too many requests");
+          return new CliError(
+              error.exit(),
+              isBusy ? "UNAVAILABLE" : error.code(),
+              "the target: " + error.message(),
+              error.hint());
+        });
+  }
+
+  /** Runs requests without retrying them. */
+  <T> T once(Function<KvClient, T> work) {
+    try {
+      return work.apply(client);
+    } catch (KvException e) {
+      throw errors.apply(e);
+    }
+  }
+
+  /** Runs idempotent requests, and repeats them after a transient failure. */
+  <T> T retrying(Function<KvClient, T> work) {
+    try {
+      return retry.call(() -> once(work));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException _) {
+      throw interrupted();
+    }
+  }
+
+  static CliError interrupted() {
+    Thread.currentThread().interrupt();
+    return new CliError(ExitCode.INTERRUPTED, "INTERRUPTED", "the import was interrupted", "");
+  }
+
+  /** Returns the header of a linearizable read, which has the cluster's ID and latest revision. */
+  static ResponseHeader header(KvClient client) {
+    var request = RangeRequest.newBuilder().setKey(ZERO).setCountOnly(true);
+    return KvClient.join(client.range(request.build())).getHeader();
+  }
+
+  long revision() {
+    return retrying(Store::header).getRevision();
+  }
+
+  long keyCount() {
+    var request =
+        RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).setCountOnly(true).build();
+    return retrying(kv -> KvClient.join(kv.range(request))).getCount();
+  }
+
+  /** Reads a page, or returns empty if it has several keys and exceeds {@link #MAX_PAGE_BYTES}. */
+  Optional<RangeResponse> page(RangeRequest request) {
+    return retrying(kv -> {
+      try {
+        return Optional.of(
+            KvClient.join((request.getLimit() == 1 ? kv : pageClient).range(request)));
+      } catch (KvException e) {
+        if (isTooLarge(e) && request.getLimit() > 1) {
+          return Optional.empty();
+        }
+        throw unlessCompacted(e);
+      }
+    });
+  }
+
+  /** Returns the failure, or an {@link OutOfSyncException} if the failure is a compaction. */
+  static RuntimeException unlessCompacted(KvException failure) {
+    return failure.text().contains("required revision has been compacted")
+        ? new OutOfSyncException("the source has compacted a revision that the import needs")
+        : failure;
+  }
+
+  /** Returns whether a message exceeded a size limit of etcd, Trimaran, grpc-go or grpc-java. */
+  static boolean isTooLarge(KvException failure) {
+    return Stream.of("request is too large", "larger than max", "exceeds maximum size")
+        .anyMatch(failure.text()::contains);
+  }
+
+  Set<Long> leases() {
+    return retrying(kv -> KvClient.join(kv.leases())).getLeasesList().stream()
+        .map(LeaseStatus::getID)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the TTL with which a lease was granted, in seconds, or 0 if it does not exist. */
+  long grantedTtl(long lease) {
+    var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+    return retrying(kv -> KvClient.join(kv.leaseTimeToLive(request))).getGrantedTTL();
+  }
+
+  /** Grants a lease, and returns false if the lease already exists. */
+  boolean grant(long lease, long ttlSeconds) {
+    var request = LeaseGrantRequest.newBuilder().setID(lease).setTTL(ttlSeconds).build();
+    return succeeds(kv -> kv.leaseGrant(request), "lease already exists");
+  }
+
+  /** Revokes a lease if it exists. */
+  void revoke(long lease) {
+    var request = LeaseRevokeRequest.newBuilder().setID(lease).build();
+    succeeds(kv -> kv.leaseRevoke(request), "requested lease not found");
+  }
+
+  /** Sends a request, and returns false if it fails with the expected error. */
+  private boolean succeeds(Function<KvClient, CompletableFuture<?>> request, String expectedError) {
+    return retrying(kv -> {
+      try {
+        KvClient.join(request.apply(kv));
+        return true;
+      } catch (KvException e) {
+        if (e.text().endsWith(expectedError)) {
+          return false;
+        }
+        throw e;
+      }
+    });
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    pageClient.close();
+  }
+}
