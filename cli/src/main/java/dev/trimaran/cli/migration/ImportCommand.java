@@ -1,13 +1,12 @@
 package dev.trimaran.cli.migration;
 
-import dev.trimaran.cli.migration.events.EventImporter;
 import dev.trimaran.cli.migration.etcd.EtcdImporter;
+import dev.trimaran.cli.migration.events.EventImporter;
 import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportOptions;
 import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.Importer;
 import dev.trimaran.cli.migration.redis.RedisImporter;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import java.io.IOException;
