@@ -105,7 +105,8 @@ final class Store implements AutoCloseable {
                 ExitCode.FAILED,
                 "TARGET_FULL",
                 "the target is full: " + failure.text(),
-                "raise the target's --quota-bytes or its heap, or free disk space; then run 'etcdctl alarm disarm'"
+                "raise the target's --quota-bytes or its heap, or free disk space; then run"
+                    + " 'etcdctl alarm disarm'"
                     + " for the target, and run the same command again");
           }
           CliError error = options.error(failure);

@@ -90,11 +90,6 @@ public final class ImportJob {
     return retry;
   }
 
-  /** Begins an import that has no check of its own for resuming. */
-  public ImportState begin(String sourceId, String targetId, boolean isTargetEmpty) {
-    return begin(sourceId, targetId, isTargetEmpty, _ -> Optional.empty());
-  }
-
   /**
    * Checks that the import may write to the target, and creates or reads the state file.
    *

@@ -23,6 +23,8 @@ public final class RedisImporter implements Importer {
   /** The pause between two requests for changes, during which changes of a key are merged. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
+  private static final String TARGET_RUN_ID = "target-run-id";
+
   private final ImportJob job;
   private final CacheOptions cache;
   private final SourceConnector connector;
@@ -88,7 +90,17 @@ public final class RedisImporter implements Importer {
     Compatibility.warnings(source, server).forEach(text -> job.progress().note("warning: " + text));
     source.keyCounts().keySet().forEach(target::select);
     boolean isEmpty = server.keyCounts().isEmpty() && FunctionLibraries.of(server).isEmpty();
-    job.begin(job.source().toString(), String.join(",", cache.addresses()), isEmpty);
+    // A cache has no persistent identity, so a restart cannot be told from a recreated cache.
+    String runId = server.info("server").getOrDefault("run_id", "");
+    job.begin(
+            job.source().toString(),
+            String.join(",", cache.addresses()),
+            isEmpty,
+            stored ->
+                stored.get(TARGET_RUN_ID).equals(Optional.of(runId))
+                    ? Optional.empty()
+                    : Optional.of("the target has been restarted or replaced"))
+        .save(Map.of(TARGET_RUN_ID, runId));
     return List.copyOf(unsupported.keySet());
   }
 

@@ -88,28 +88,30 @@ class ImportJobTest {
 
   @Test
   void onlyAnUnfinishedImportMayChangeExistingData() throws IOException {
-    assertThatThrownBy(() -> job("").begin("a", "b", false))
+    assertThatThrownBy(() -> job("").begin("a", "b", false, _ -> Optional.empty()))
         .hasMessageContaining("already has data");
-    assertThatThrownBy(() -> job(" --overwrite").begin("a", "a", true))
+    assertThatThrownBy(() -> job(" --overwrite").begin("a", "a", true, _ -> Optional.empty()))
         .hasMessageContaining("also the target");
-    job("").begin("a", "b", true).save(Map.of("cursor", "7"));
+    job("").begin("a", "b", true, _ -> Optional.empty()).save(Map.of("cursor", "7"));
     assertThat(state()).content().doesNotContain("secret");
-    assertThatThrownBy(() -> job("").begin("a", "c", false)).hasMessageContaining("another target");
-    assertThatThrownBy(() -> job("").begin("c", "b", false)).hasMessageContaining("another source");
+    assertThatThrownBy(() -> job("").begin("a", "c", false, _ -> Optional.empty()))
+        .hasMessageContaining("another target");
+    assertThatThrownBy(() -> job("").begin("c", "b", false, _ -> Optional.empty()))
+        .hasMessageContaining("another source");
 
     ImportJob resumed = job("");
-    assertThat(resumed.begin("a", "b", false).get("cursor")).contains("7");
+    assertThat(resumed.begin("a", "b", false, _ -> Optional.empty()).get("cursor")).contains("7");
     ImportReport report = new ImportReport();
     report.compared("keys", 1);
     resumed.finish(report);
-    assertThatThrownBy(() -> job("").begin("a", "b", false))
+    assertThatThrownBy(() -> job("").begin("a", "b", false, _ -> Optional.empty()))
         .hasMessageContaining("already has data");
   }
 
   @Test
   void anUnrelatedFileIsNotOverwritten() throws IOException {
     Files.writeString(state(), "notes");
-    assertThatThrownBy(() -> job("").begin("a", "b", true))
+    assertThatThrownBy(() -> job("").begin("a", "b", true, _ -> Optional.empty()))
         .hasMessageContaining("was not written by");
     assertThat(state()).hasContent("notes");
   }
@@ -117,7 +119,7 @@ class ImportJobTest {
   @Test
   void differencesFailTheImportAndKeepItResumable() {
     ImportJob job = job(" -o json");
-    job.begin("a", "b", true);
+    job.begin("a", "b", true, _ -> Optional.empty());
     ImportReport report = new ImportReport();
     report.compared("keys", 20);
     IntStream.rangeClosed(0, ImportReport.MAX_LISTED)

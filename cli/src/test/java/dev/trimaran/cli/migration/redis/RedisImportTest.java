@@ -7,6 +7,7 @@ import dev.trimaran.cli.migration.job.Source;
 import dev.trimaran.cli.transport.Credentials;
 import dev.trimaran.cli.transport.Service;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -90,6 +91,19 @@ class RedisImportTest {
     start("").assertSucceeds();
     assertEqualContents();
     start("").assertFails(4, "already has data");
+  }
+
+  @Test
+  void anImportDoesNotResumeIntoAnotherProcessAtTheSameAddress() throws IOException {
+    source.client.run("SET a 1");
+    RunningCommand command = follow();
+    target.client.run("SET other 1");
+    command.cutOver().assertFails(1, "differ");
+    Path state = directory.resolve("state");
+    Files.writeString(state, Files.readString(state).replace("target-run-id=", "target-run-id=0"));
+    start("").assertFails(4, "restarted or replaced");
+    assertThat(target.client.run("GET other")).isEqualTo("1");
+    start(" --overwrite").assertSucceeds();
   }
 
   @Test

@@ -26,7 +26,8 @@ final class DatabaseCommands {
   private static final int DEFAULT_SCAN_COUNT = 10;
   private static final CommandException REPLICA_LOGS =
       new CommandException(
-          "ERR WAITAOF cannot wait for replicas in a cluster; set numreplicas to 0, or use appendfsync always with WAIT");
+          "ERR WAITAOF cannot wait for replicas in a cluster; set numreplicas to 0, or use"
+              + " appendfsync always with WAIT");
 
   private final Scatter scatter;
   private final ConnectedClient client;
