@@ -20,6 +20,7 @@ import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -46,7 +47,8 @@ final class KvFixtures {
       var transaction = TxnRequest.newBuilder();
       for (int i = first; i < Math.min(count, first + 128); i++) {
         var put = transaction.addSuccessBuilder().getRequestPutBuilder();
-        put.setKey(bytes("%s-%06d".formatted(prefix, i))).setValue(bytes("value-" + i));
+        put.setKey(bytes(String.format(Locale.ROOT, "%s-%06d", prefix, i)))
+            .setValue(bytes("value-" + i));
       }
       join(store.txn(transaction.build()));
     }

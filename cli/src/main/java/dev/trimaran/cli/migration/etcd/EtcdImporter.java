@@ -59,8 +59,8 @@ public final class EtcdImporter implements Importer {
     source.keyCount(); // Fails before anything is written if the user may not read all keys.
     ImportState state =
         job.begin(
-            "cluster %x at %s".formatted(before.getClusterId(), job.source()),
-            "cluster %x".formatted(found.getClusterId()),
+            "cluster " + Long.toHexString(before.getClusterId()) + " at " + job.source(),
+            "cluster " + Long.toHexString(found.getClusterId()),
             target.keyCount() == 0 && target.leases().isEmpty(),
             stored -> ResumeGuard.obstacle(stored, target, before.getRevision()));
     return new ResumeGuard(state, target, before.getRevision(), found.getRevision());

@@ -102,7 +102,7 @@ final class ResumeGuard {
       throw new CliError(
           ExitCode.FAILED,
           "SOURCE_RESET",
-          "the source has been recreated or restored: its revision fell from %d to %d"
+          "the source has been recreated or restored: its revision fell from %s to %s"
               .formatted(sourceRevision, revision),
           "if the source has the data that you want, run the same command with --overwrite");
     }

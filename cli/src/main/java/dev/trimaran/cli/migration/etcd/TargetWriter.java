@@ -165,7 +165,7 @@ final class TargetWriter {
     if (!skipsUnsupported) {
       throw ImportJob.unsupported(
           "the key " + ImportReport.quote(key.toByteArray()),
-          "its %d bytes exceed the target's --max-request-bytes"
+          "its %s bytes exceed the target's --max-request-bytes"
               .formatted(key.size() + operation.getRequestPut().getValue().size()));
     }
     minSkippedBytes.accumulateAndGet(operation.getSerializedSize(), Math::min);

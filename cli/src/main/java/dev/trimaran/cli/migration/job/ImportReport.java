@@ -120,7 +120,9 @@ public final class ImportReport {
       StringBuilder escaped = new StringBuilder();
       for (byte b : start) {
         escaped.append(
-            b >= ' ' && b <= '~' && b != '\\' ? Character.toString(b) : "\\x%02x".formatted(b));
+            b >= ' ' && b <= '~' && b != '\\'
+                ? Character.toString(b)
+                : String.format(Locale.ROOT, "\\x%02x", b));
       }
       text = escaped.toString();
     }
