@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The source's changes after a revision. A watch has no backpressure, so the feed closes its watch
  * when the buffer is full, and opens a new watch once the buffer has been consumed.
  *
- * <p>The watch does not ask for fragments, because etcd 3.4 needs quadratic time to split a
- * response. The deletion of 100,000 keys would occupy one of the source's processors for minutes.
+ * <p>The watch does not ask for fragments, because etcd 3.4 splits a large response very slowly.
+ * The deletion of 100,000 keys would occupy one of the source's processors for minutes.
  */
 final class ChangeFeed implements AutoCloseable {
 

@@ -77,8 +77,9 @@ final class StreamRead {
       return stream == null ? StreamId.MIN : stream.lastId();
     }
     if (IdArguments.isSymbol(call, id, '+')) {
-      boolean isEmpty = stream == null || stream.entries().length() == 0;
-      return isEmpty ? StreamId.MIN : stream.entries().lastEntryId().previous();
+      return stream == null || stream.entries().length() == 0
+          ? StreamId.MIN
+          : stream.entries().lastEntryId().previous();
     }
     return IdArguments.id(call, id);
   }
