@@ -41,7 +41,8 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
           "TRIMARAN_CLIENT_TLS_KEY",
           "TRIMARAN_CLIENT_TLS_CRL",
           "TRIMARAN_EVENTS_PASSWORD",
-          "TRIMARAN_EVENTS_TLS_CA");
+          "TRIMARAN_EVENTS_TLS_CA",
+          "TRIMARAN_SOURCE_PASSWORD");
 
   public ResolvedSettings {
     values = Collections.unmodifiableMap(new EnumMap<>(values));

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -66,7 +67,7 @@ final class TestStore implements AutoCloseable {
     stop(
         nodes.keySet().stream()
             .filter(node -> {
-              var view = nodes.get(node).host.eventGroup().view();
+              var view = Objects.requireNonNull(nodes.get(node)).host.eventGroup().view();
               return view.self().equals(view.leader());
             })
             .findFirst()
@@ -74,7 +75,7 @@ final class TestStore implements AutoCloseable {
   }
 
   private void stop(int index) {
-    Node node = nodes.remove(index);
+    Node node = Objects.requireNonNull(nodes.remove(index));
     node.server.close();
     node.host.close();
   }

@@ -132,7 +132,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
     StatusRuntimeException refusal =
         failure(fixture.client.subscribeToStream("a", received), StatusRuntimeException.class);
     assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-    assertThat(received.end).isCompletedWithValue(refusal);
+    assertThat(get(received.end)).isEqualTo(refusal);
   }
 
   @Test
