@@ -153,7 +153,9 @@ class EtcdClientTest {
 
   @Test
   void anEndpointThatIsGoneIsPassedOver() throws IOException {
-    EtcdClient client = client(closedPort(), gateway(200, "{}"));
+    // The gateway starts first, because it could otherwise be assigned the closed port.
+    String gateway = gateway(200, "{}");
+    EtcdClient client = client(closedPort(), gateway);
     client.call(EtcdCall.PUT, PUT);
     client.call(EtcdCall.PUT, PUT);
     assertThat(requests).hasSize(2);
