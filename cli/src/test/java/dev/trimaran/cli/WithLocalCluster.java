@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Base of tests that start a local cluster of real processes and use it through the command. */
-abstract class WithLocalCluster {
+public abstract class WithLocalCluster {
 
   @TempDir private Path temporary = Path.of("");
 
@@ -53,7 +53,7 @@ abstract class WithLocalCluster {
     System.clearProperty("trimaran.launcher");
   }
 
-  Path cluster() {
+  protected Path cluster() {
     return temporary.resolve("cluster");
   }
 
@@ -73,7 +73,7 @@ abstract class WithLocalCluster {
     return new Ran(exit, out.toString(UTF_8), err.toString(UTF_8));
   }
 
-  String run(String line) {
+  protected String run(String line) {
     Ran ran = attempt(line);
     assertThat(ran.exit()).as("%s: %s", line, ran.err()).isZero();
     return ran.out();
@@ -82,7 +82,7 @@ abstract class WithLocalCluster {
   /**
    * On ports below those of other tests and of connections; {@code up} looks whether they are free.
    */
-  void up(String flags) {
+  protected void up(String flags) {
     Ran ran;
     do {
       int base = ThreadLocalRandom.current().nextInt(10_000, 12_000);
@@ -91,7 +91,7 @@ abstract class WithLocalCluster {
     assertThat(ran.exit()).as(ran.err()).isZero();
   }
 
-  void kill(String name) throws IOException {
+  protected void kill(String name) throws IOException {
     String pid = Files.readAllLines(cluster().resolve(name).resolve("process")).getFirst();
     ProcessHandle process = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
     process.destroyForcibly();

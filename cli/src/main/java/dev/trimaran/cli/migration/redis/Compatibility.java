@@ -4,7 +4,6 @@ import dev.trimaran.cli.cache.InfoFields;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,10 +67,7 @@ final class Compatibility {
 
   /** Returns the commands that the source has executed and the target lacks, with their calls. */
   static Map<String, Long> unsupportedCommands(SourceNodes source, Server target) {
-    Set<String> supported = new HashSet<>();
-    for (Object name : (List<?>) target.call("COMMAND", "LIST")) {
-      supported.add(Server.text(name).toLowerCase(Locale.ROOT));
-    }
+    Set<String> supported = target.commands();
     Map<String, Long> unsupported = new TreeMap<>();
     source
         .commandCalls()

@@ -3,6 +3,7 @@ package dev.trimaran.cli.migration.redis;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.job.ImportState;
 import dev.trimaran.cli.migration.job.Importer;
 import dev.trimaran.cli.migration.job.Retry;
 import dev.trimaran.cli.model.CliError;
@@ -23,17 +24,18 @@ public final class RedisImporter implements Importer {
   /** The pause between two requests for changes, during which changes of a key are merged. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  private static final String TARGET_RUN_ID = "target-run-id";
-
   private final ImportJob job;
   private final CacheOptions cache;
   private final SourceConnector connector;
+  private final OtherWriters otherWriters;
+  private Runnable beforePass = () -> {};
   private long repairedKeys;
   private int interruptedPasses;
 
   public RedisImporter(ImportJob job) {
     this.job = job;
     cache = job.target().cache();
+    otherWriters = new OtherWriters(cache);
     connector = new SourceConnector(job.source(), job.timeout());
   }
 
@@ -90,17 +92,16 @@ public final class RedisImporter implements Importer {
     Compatibility.warnings(source, server).forEach(text -> job.progress().note("warning: " + text));
     source.keyCounts().keySet().forEach(target::select);
     boolean isEmpty = server.keyCounts().isEmpty() && FunctionLibraries.of(server).isEmpty();
-    // A cache has no persistent identity, so a restart cannot be told from a recreated cache.
-    String runId = server.info("server").getOrDefault("run_id", "");
-    job.begin(
+    ImportState state =
+        job.begin(
             job.source().toString(),
             String.join(",", cache.addresses()),
             isEmpty,
-            stored ->
-                stored.get(TARGET_RUN_ID).equals(Optional.of(runId))
-                    ? Optional.empty()
-                    : Optional.of("the target has been restarted or replaced"))
-        .save(Map.of(TARGET_RUN_ID, runId));
+            otherWriters::obstacle);
+    otherWriters.record(state);
+    if (!job.overwrites()) {
+      beforePass = () -> otherWriters.check(state);
+    }
     return List.copyOf(unsupported.keySet());
   }
 
@@ -110,7 +111,7 @@ public final class RedisImporter implements Importer {
    */
   private Optional<ImportReport> attempt(SourceNodes source, TargetCache target) {
     ChangedKeys changes = new ChangedKeys(ChangedKeys.MAX_BYTES);
-    var synchronizer = new Synchronizer(job, source, target, changes);
+    var synchronizer = new Synchronizer(job, source, target, changes, beforePass);
     try (changes) {
       if (job.follows()) {
         changes.subscribe(source);

@@ -7,10 +7,14 @@ import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Failures;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -124,6 +128,24 @@ final class Server implements AutoCloseable {
           }
         });
     return counts;
+  }
+
+  /** Returns how often each command has been called. Subcommands have names like "client|list". */
+  Map<String, Long> commandCalls() {
+    Map<String, Long> calls = new TreeMap<>();
+    info("commandstats")
+        .forEach((field, statistics) ->
+            calls.put(
+                field.replaceFirst("^cmdstat_", "").toLowerCase(Locale.ROOT),
+                Long.parseLong(statistics.replaceFirst("^calls=(\\d+).*", "$1"))));
+    return calls;
+  }
+
+  /** Returns the names of the server's commands that match a filter of {@code COMMAND LIST}. */
+  Set<String> commands(String... filter) {
+    Object[] arguments = Stream.concat(Stream.of("LIST"), Stream.of(filter)).toArray();
+    return ((List<?>) call("COMMAND", arguments))
+        .stream().map(name -> text(name).toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
   }
 
   /** Selects a database, and returns false if the server has no database with that number. */

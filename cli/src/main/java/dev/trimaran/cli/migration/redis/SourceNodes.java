@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -120,17 +119,11 @@ final class SourceNodes implements AutoCloseable {
     return counts;
   }
 
-  /** Returns how often each command has been called. Subcommands have names like "client|list". */
+  /** Returns how often each command has been called on all primaries together. */
   Map<String, Long> commandCalls() {
     Map<String, Long> calls = new TreeMap<>();
     for (Server primary : primaries()) {
-      primary
-          .info("commandstats")
-          .forEach((field, statistics) ->
-              calls.merge(
-                  field.replaceFirst("^cmdstat_", "").toLowerCase(Locale.ROOT),
-                  Long.parseLong(statistics.replaceFirst("^calls=(\\d+).*", "$1")),
-                  Long::sum));
+      primary.commandCalls().forEach((command, count) -> calls.merge(command, count, Long::sum));
     }
     return calls;
   }

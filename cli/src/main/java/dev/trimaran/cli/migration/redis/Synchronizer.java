@@ -14,6 +14,7 @@ final class Synchronizer {
   private final SourceNodes source;
   private final TargetCache target;
   private final ChangedKeys changes;
+  private final Runnable beforePass;
   private final FunctionLibraries libraries;
   private final KeyPass repairs;
 
@@ -22,8 +23,19 @@ final class Synchronizer {
   private long batches;
   private long done;
 
-  /** Takes changed keys that are subscribed to the source only if the import follows changes. */
-  Synchronizer(ImportJob job, SourceNodes source, TargetCache target, ChangedKeys changes) {
+  /**
+   * Creates a synchronizer.
+   *
+   * @param changes is subscribed to the source only if the import follows changes
+   * @param beforePass may throw to prevent a pass that repairs all keys
+   */
+  Synchronizer(
+      ImportJob job,
+      SourceNodes source,
+      TargetCache target,
+      ChangedKeys changes,
+      Runnable beforePass) {
+    this.beforePass = beforePass;
     this.job = job;
     this.source = source;
     this.target = target;
@@ -53,6 +65,7 @@ final class Synchronizer {
   }
 
   private void repairAllKeys() {
+    beforePass.run();
     if (hasCompletedPass()) {
       job.progress()
           .note("checking all keys again, because the source has changed too many keys at once");

@@ -78,7 +78,7 @@ class RedisImportTest {
   }
 
   @Test
-  void theComparisonNamesEachKindOfDifferenceAndARerunRepairsThem() throws IOException {
+  void theComparisonNamesEachKindOfDifferenceAndOnlyOverwriteRepairsThem() throws IOException {
     source.client.run("MSET value 1 ttl 1 missing 1");
     RunningCommand command = follow();
     target.client.run("MSET value 2 extra 1", "EXPIRE ttl 9999", "DEL missing");
@@ -88,7 +88,10 @@ class RedisImportTest {
             "key \"ttl\" in database 0: different expiry time",
             "key \"missing\" in database 0: missing in the target",
             "key \"extra\" in database 0: only in the target");
-    start("").assertSucceeds();
+
+    start("").assertFails(4, "another client has written", "--overwrite");
+    assertThat(target.client.run("GET extra")).isEqualTo("1");
+    start(" --overwrite").assertSucceeds();
     assertEqualContents();
     start("").assertFails(4, "already has data");
   }
@@ -100,10 +103,21 @@ class RedisImportTest {
     target.client.run("SET other 1");
     command.cutOver().assertFails(1, "differ");
     Path state = directory.resolve("state");
-    Files.writeString(state, Files.readString(state).replace("target-run-id=", "target-run-id=0"));
+    Files.writeString(state, Files.readString(state).replace("other-writes.", "other-writes.0"));
     start("").assertFails(4, "restarted or replaced");
     assertThat(target.client.run("GET other")).isEqualTo("1");
     start(" --overwrite").assertSucceeds();
+  }
+
+  @Test
+  void aSecondPassDoesNotUndoTheWritesOfAnotherClient() throws IOException {
+    source.client.run("SET a 1");
+    RunningCommand command = follow();
+    target.client.call("EVAL", "redis.call('SET', 'other', 1)", "0");
+    source.client.run("FLUSHALL");
+
+    command.assertFails(1, "another client has written", "--overwrite");
+    assertThat(target.client.run("GET other")).isEqualTo("1");
   }
 
   @Test
@@ -138,6 +152,7 @@ class RedisImportTest {
   @Test
   void aFullTargetIsReported() throws IOException {
     source.client.repeat(3000, "SET key# " + "x".repeat(1000));
+    source.client.call("FUNCTION", "LOAD", SampleData.LIBRARY);
     target.client.run("CONFIG SET maxmemory 1mb maxmemory-policy noeviction");
     start("").assertFails(1, "the target is out of memory");
     target.client.run("CONFIG SET maxmemory-policy allkeys-lru");
