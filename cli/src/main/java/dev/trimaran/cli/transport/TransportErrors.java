@@ -10,6 +10,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
@@ -50,7 +51,9 @@ public final class TransportErrors {
   public static Optional<CliError> of(
       List<String> addresses, Credentials credentials, Throwable failure) {
     if (credentials.usesTls()) {
-      return ofHandshake(String.join(", ", addresses), credentials, failure);
+      String endpoints = String.join(", ", addresses);
+      return ofHandshake(endpoints, credentials, failure)
+          .or(() -> ofReset(endpoints, credentials, failure));
     }
     boolean isTimeout =
         root(failure) instanceof SocketTimeoutException
@@ -63,6 +66,23 @@ public final class TransportErrors {
         .filter(TransportErrors::acceptsTls)
         .findFirst()
         .map(TransportErrors::tlsRequired);
+  }
+
+  /**
+   * With TLS 1.3, a server rejects a client after the client has completed its handshake. If the
+   * server then resets the connection, as Redis does, the client cannot read the reason.
+   */
+  private static Optional<CliError> ofReset(
+      String endpoints, Credentials credentials, Throwable failure) {
+    boolean isReset =
+        root(failure) instanceof SocketException e
+            && String.valueOf(e.getMessage()).matches("(Broken pipe|Connection reset).*");
+    return isReset && credentials.identity().isEmpty()
+        ? error(
+            "CLIENT_CERTIFICATE",
+            endpoints + " closed the TLS connection, and may require a client certificate",
+            "add --tls-cert FILE and --tls-key FILE, or check the server's log")
+        : Optional.empty();
   }
 
   /** Returns the error for a clear-text connection to a port that requires TLS. */

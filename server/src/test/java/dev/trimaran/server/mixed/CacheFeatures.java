@@ -113,7 +113,7 @@ final class CacheFeatures {
             token = send(cache, command.split(" ")).replaceAll("^.*, |]$", "");
             neverRun.remove(line);
           } catch (JedisDataException e) {
-            if (!line.startsWith("?") || !e.toString().contains("unknown command")) {
+            if (!line.startsWith("?") || !e.toString().contains("not allowed in cluster mode")) {
               throw new AssertionError(line + ": " + e.getMessage(), e);
             }
           }

@@ -34,12 +34,15 @@ import java.util.stream.Stream;
 /**
  * A server that constructs replies in the shape of KurrentDB's: positions are byte offsets, the
  * events of a transaction share a commit position, times are in ticks, and system streams and links
- * are part of {@code $all}. The replies are not recordings of a real server.
+ * are part of {@code $all}. {@link RecordedRepliesTest} compares the shape with that of a real
+ * server.
  */
 final class MockKurrent implements AutoCloseable {
 
   /** A time in 2020 with a fraction of a millisecond, in ticks. */
   static final long FIRST_TICKS = 16_000_000_000_001_234L;
+
+  private static final long NO_POSITION = -1;
 
   final List<RecordedEvent> log = new CopyOnWriteArrayList<>();
   final List<SubscriptionInfo> groups = new CopyOnWriteArrayList<>();
@@ -76,6 +79,12 @@ final class MockKurrent implements AutoCloseable {
 
   LogPosition add(String stream, long revision, String type, String data) {
     return add(stream, revision, type, data, offset);
+  }
+
+  /** Adds an event that a real server has returned. */
+  void addAt(long position, RecordedEvent event) {
+    log.add(event.toBuilder().setCommitPosition(position).setPreparePosition(position).build());
+    recordPositions.add(position(log.getLast()));
   }
 
   /** Adds events whose commit record follows them, and returns their positions. */
@@ -144,13 +153,24 @@ final class MockKurrent implements AutoCloseable {
     return events.filter(event -> !from.isAfter(position(event)));
   }
 
-  private ReadResp reply(RecordedEvent event, boolean resolves) {
+  ReadResp reply(RecordedEvent event, ReadReq.Options options) {
     var read = ReadResp.ReadEvent.newBuilder().setCommitPosition(event.getCommitPosition());
-    if (resolves && event.getMetadataOrThrow("type").equals("$>")) {
+    if (options.getResolveLinks() && event.getMetadataOrThrow("type").equals("$>")) {
       read.setLink(event);
       linked(event.getData().toStringUtf8()).ifPresent(read::setEvent);
     } else {
       read.setEvent(event);
+    }
+    if (options.hasStream()) {
+      // Older servers report positions only in reads of $all. Newer ones omit them for
+      // transactions.
+      read.setNoPosition(StoreClient.EMPTY);
+      if (read.hasEvent()) {
+        read.getEventBuilder().setCommitPosition(NO_POSITION).setPreparePosition(NO_POSITION);
+      }
+      if (read.hasLink()) {
+        read.getLinkBuilder().setCommitPosition(NO_POSITION).setPreparePosition(NO_POSITION);
+      }
     }
     return ReadResp.newBuilder().setEvent(read).build();
   }
@@ -179,7 +199,7 @@ final class MockKurrent implements AutoCloseable {
               && readsUntilFailure.decrementAndGet() == 0;
       events.stream()
           .limit(fails ? events.size() / 2 : events.size())
-          .forEach(event -> replies.onNext(reply(event, options.getResolveLinks())));
+          .forEach(event -> replies.onNext(reply(event, options)));
       if (events.isEmpty() && options.hasStream()) {
         replies.onNext(
             ReadResp.newBuilder()

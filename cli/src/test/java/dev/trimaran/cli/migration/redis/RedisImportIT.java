@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.cli.migration.redis.OriginalServer.Release;
+import dev.trimaran.pki.CertificateAuthority;
+import dev.trimaran.pki.CertificateRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,6 +161,33 @@ class RedisImportIT {
             "key \"array\" in database 0: unsupported array",
             "key \"vectors\" in database 0: unsupported module type vectorset");
     assertThat(cache.client.list("KEYS", "*")).isEqualTo(List.of("kept"));
+  }
+
+  @Test
+  void theSourceMayRequireMutualTls() throws IOException {
+    CertificateAuthority authority = CertificateAuthority.create("test CA");
+    Path ca = directory.resolve("ca.crt");
+    authority.writeCertificate(ca);
+    authority.issue(CertificateRequest.node("node", "127.0.0.1")).write(directory, "node");
+    authority.issue(CertificateRequest.client("importer")).write(directory, "importer");
+    int port = OriginalServer.freePort();
+    String flags =
+        "--tls-port %s --tls-ca-cert-file %s --tls-cert-file %3$s.crt --tls-key-file %3$s.key"
+            .formatted(port, ca, directory.resolve("node"));
+    OriginalServer source = start(Release.REDIS_7_0, "source", flags.split(" "));
+    String address = "127.0.0.1:" + port;
+    String trust = " --source-cacert " + ca;
+    String identity =
+        " --source-cert %1$s.crt --source-key %1$s.key".formatted(directory.resolve("importer"));
+
+    importFrom(address, "").assertFails(3, "--source-cacert");
+    importFrom(address, identity).assertFails(3, "--source-cacert");
+    importFrom(address, trust).assertFails(3, "--source-cert and --source-key");
+    RunningCommand command =
+        importFrom(address, trust + identity + " --follow").awaitNote("following changes");
+    source.client.run("SET key 1");
+    command.cutOver().assertSucceeds();
+    assertThat(cache.client.run("GET key")).isEqualTo("1");
   }
 
   @Test
