@@ -192,6 +192,15 @@ final class AclTest {
   }
 
   @Test
+  void valkeysDatabaseRulesAreAcceptedOnlyIfTheyRestrictNothing() {
+    assertThat(admin.run("ACL SETUSER alice on alldbs +get (alldbs +set)")).isEqualTo("+OK");
+    assertThat(admin.run("ACL LIST")).contains("+set").doesNotContain("alldbs");
+    for (String rule : new String[] {"db=0,1", "resetdbs", "(db=2)"}) {
+      assertThat(admin.run("ACL SETUSER alice " + rule)).contains("individual databases");
+    }
+  }
+
+  @Test
   void whatWasQueuedIsCheckedAgainWhenItRuns() {
     admin.run("ACL SETUSER alice on >pw allkeys allchannels allcommands");
     EngineHarness.User alice = harness.user();

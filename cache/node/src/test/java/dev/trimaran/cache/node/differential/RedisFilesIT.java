@@ -120,6 +120,25 @@ final class RedisFilesIT {
   }
 
   @ParameterizedTest
+  @EnumSource
+  void theAclFileIsImported(Program program) throws IOException {
+    RedisProcess.assumeInstalled(program);
+    Path file = Files.createFile(directory.resolve("users.acl"));
+    try (RedisProcess redis = RedisProcess.start(program, directory, "--aclfile", file.toString());
+        RespConnection source = new RespConnection(redis.address())) {
+      run(source, "ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+@read", "(+set ~own:*)");
+      run(source, "ACL", "SAVE");
+    }
+    try (FileDisk disk = FileDisk.open(directory, "test");
+        RunningCache cache = RunningCache.start(disk, CacheConfig.Durability.NONE);
+        RespConnection target = new RespConnection(cache.address())) {
+      run(target, "AUTH", "app", "secret");
+      run(target, "SET", "own:1", "a");
+      assertThat(target.call("SET", "app:1", "a").readable()).contains("NOPERM");
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource(Format.class)
   void theStreamFeaturesOfRedis8AreReadAndArraysAreNamed(Format format) throws IOException {
     try (RedisProcess redis = start(Program.REDIS_8, format);

@@ -134,6 +134,8 @@ final class Selector {
       case "resetchannels" -> channels.clear();
       case "allcommands", "+@all" -> setAllCommands(true);
       case "nocommands", "-@all" -> setAllCommands(false);
+      // Valkey writes this rule for every user. A user always has access to all databases.
+      case "alldbs" -> {}
       default -> applyPrefixed(rule, lower);
     }
   }
@@ -150,6 +152,8 @@ final class Selector {
       channel(rule.substring(1));
     } else if (rule.length() > 1 && (rule.startsWith("+") || rule.startsWith("-"))) {
       command(lower.substring(1), lower.charAt(0) == '+');
+    } else if (lower.equals("resetdbs") || lower.startsWith("db=")) {
+      throw new IllegalArgumentException("Permissions for individual databases are not supported");
     } else {
       throw new IllegalArgumentException("Syntax error");
     }
