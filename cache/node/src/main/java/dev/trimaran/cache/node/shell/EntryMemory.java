@@ -21,6 +21,9 @@ final class EntryMemory {
   private static final Logger LOG = LoggerFactory.getLogger(EntryMemory.class);
   private static final String REGION_SIZE_OPTION = "G1HeapRegionSize";
 
+  /** The heap that loading needs for the JVM's own objects and for the young generation. */
+  private static final long LOADING_HEADROOM_BYTES = 64L << 20;
+
   private final Databases databases;
   private final HeapShare heap;
   private boolean full;
@@ -63,6 +66,15 @@ final class EntryMemory {
           configured >> 20,
           heap.forEntries() >> 20);
     }
+    if (configured > 0 && databases.usedBytes() > configured) {
+      LOG.warn(
+          "the loaded data needs {} MB, but maxmemory is {} MB, so under the policy {}, {}; raise"
+              + " --cache-max-memory",
+          databases.usedBytes() >> 20,
+          configured >> 20,
+          databases.policy().text(),
+          effectOfLimit());
+    }
   }
 
   /**
@@ -78,11 +90,15 @@ final class EntryMemory {
               + " the JVM a larger heap (-Xmx)",
           max >> 20,
           databases.policy().text(),
-          databases.policy().text().equals("noeviction")
-              ? "writes are rejected"
-              : "keys are evicted");
+          effectOfLimit());
     }
     full = nearlyFull || full && databases.usedBytes() > max / 10 * 9;
+  }
+
+  private String effectOfLimit() {
+    return databases.policy().text().equals("noeviction")
+        ? "writes are rejected"
+        : "keys are evicted";
   }
 
   /**
@@ -100,13 +116,15 @@ final class EntryMemory {
 
   /** Throws if the data that is being loaded at startup is about to exhaust the heap. */
   void check() {
-    if (databases.usedBytes() > Runtime.getRuntime().maxMemory() / 16 * 15) {
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    long headroom = Math.max(heapBytes / 16, Math.min(heapBytes / 5, LOADING_HEADROOM_BYTES));
+    if (databases.usedBytes() > heapBytes - headroom) {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
               "the cache's files hold more data than fits in the JVM's heap of %d MB: restart with"
                   + " a larger heap (TRIMARAN_JAVA_OPTS=-Xmx...)",
-              Runtime.getRuntime().maxMemory() >> 20));
+              heapBytes >> 20));
     }
   }
 }
