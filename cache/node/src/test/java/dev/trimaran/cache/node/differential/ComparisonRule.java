@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** How two answers to the same command are compared. Errors are always compared byte for byte. */
 enum ComparisonRule {
@@ -33,6 +34,8 @@ enum ComparisonRule {
    * {@link StreamReplies} removes do not count.
    */
   STREAM,
+  /** The same items, except that numbers may differ in their last digits. */
+  ROUNDED,
   /** Chance chose: the same shape, with elements from the answer to the command before. */
   RANDOM,
   /** What chance left: what was there before the command before, without what that took. */
@@ -64,10 +67,24 @@ enum ComparisonRule {
     if (this == TIME) {
       return near(left, right);
     }
+    if (this == ROUNDED) {
+      List<String> one = left.leaves();
+      List<String> other = right.leaves();
+      return shape(left).equals(shape(right))
+          && IntStream.range(0, one.size()).allMatch(i -> isClose(one.get(i), other.get(i)));
+    }
     if (this == STREAM) {
       return sameButForTimes(StreamReplies.comparable(left), StreamReplies.comparable(right));
     }
     return form(left).equals(form(right));
+  }
+
+  private static boolean isClose(String one, String other) {
+    String number = "\\d+(\\.\\d+)?(e-\\d+)?";
+    return one.equals(other)
+        || (one.matches(number)
+            && other.matches(number)
+            && Math.abs(Double.parseDouble(one) / Double.parseDouble(other) - 1) < 1e-13);
   }
 
   private static boolean near(Answer left, Answer right) {
@@ -105,7 +122,7 @@ enum ComparisonRule {
       return this == RANDOM || this == SHAPE ? shape(answer) : answer.rawText();
     }
     return switch (this) {
-      case EXACT, TIME, STREAM, CLOSED, ANY -> answer.rawText();
+      case EXACT, TIME, STREAM, ROUNDED, CLOSED, ANY -> answer.rawText();
       case SET -> answer.type() + sorted(raws(answer));
       case PAIRS -> answer.type() + sorted(pairs(answer));
       case DEEP -> deep(answer);
