@@ -34,8 +34,12 @@ final class OtherWriters {
 
   /** Records the current counts, so that only later writes are detected. */
   void record(ImportState state) {
+    save(counts(), state);
+  }
+
+  private static void save(Map<String, Long> counts, ImportState state) {
     Map<String, String> values = new HashMap<>();
-    counts().forEach((name, count) -> values.put(name, count.toString()));
+    counts.forEach((name, count) -> values.put(name, count.toString()));
     state.save(values);
   }
 
@@ -50,17 +54,21 @@ final class OtherWriters {
 
   /** Stops a running import if another client has written to the target. */
   void check(ImportState state) {
-    if (differ(counts(), state)) {
+    Map<String, Long> counts = counts();
+    if (differ(counts, state)) {
       throw new CliError(
           ExitCode.FAILED,
           "TARGET_CHANGED",
           HAS_WRITTEN + " during the import",
           "to discard those writes, stop that client and run the same command with --overwrite");
     }
+    save(counts, state);
   }
 
+  /** Ignores a restarted node, whose statistics include the commands in its replayed log. */
   private static boolean differ(Map<String, Long> counts, ImportState state) {
     return counts.entrySet().stream()
+        .filter(count -> state.get(count.getKey()).isPresent())
         .anyMatch(count -> count.getValue() != state.number(count.getKey()));
   }
 

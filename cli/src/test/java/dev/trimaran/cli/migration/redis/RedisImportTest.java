@@ -121,6 +121,25 @@ class RedisImportTest {
   }
 
   @Test
+  void theStatisticsOfARestartedNodeDoNotPreventResuming() throws IOException {
+    try (var restarted = new InProcessCache()) {
+      restarted.client.run("SET replayed 1");
+      source.client.run("MSET a 1 b 2");
+      String nodes = target.address + "," + restarted.address;
+      RunningCommand command =
+          start(source.address, nodes, " --follow").awaitNote("following changes");
+      target.client.run("UNLINK a");
+      command.cutOver().assertFails(1, "differ");
+      Path state = directory.resolve("state");
+      Files.writeString(
+          state, Files.readString(state).replace(restarted.client.info("run_id"), "earlier"));
+
+      start(source.address, nodes, "").assertSucceeds();
+      assertEqualContents();
+    }
+  }
+
+  @Test
   void aValueLargerThanABatchIsCopied() throws IOException {
     source.client.run("MSET a 1 b 2", "SETRANGE large " + KeyPass.MAX_BATCH_BYTES + " end");
     start("").assertSucceeds();
