@@ -1,5 +1,6 @@
 package dev.trimaran.cli;
 
+import dev.trimaran.chaos.process.cluster.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ConfigReader;
@@ -7,8 +8,6 @@ import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.node.Instruments;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,11 +19,7 @@ record InProcessStore(RunningRoles node, Path data, int port, KvClient client)
     implements AutoCloseable {
 
   static InProcessStore start(Path directory, String... flags) throws IOException {
-    int port;
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
-    return start(newData(directory), port, flags);
+    return start(newData(directory), FreePorts.pick(1).getFirst(), flags);
   }
 
   private static InProcessStore start(Path data, int port, String... flags) throws IOException {
