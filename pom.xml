@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.trimaran</groupId>
   <artifactId>trimaran</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Trimaran</name>
   <description>A Raft key-value store, a distributed cache and an event store on a shared foundation</description>

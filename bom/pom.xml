@@ -5,7 +5,7 @@
        third-party libraries that the parent manages. -->
   <groupId>dev.trimaran</groupId>
   <artifactId>trimaran-bom</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Trimaran BOM</name>
   <description>Bill of materials with compatible versions of Trimaran's libraries</description>

@@ -7,7 +7,7 @@
        not part of the main build. -->
   <groupId>dev.trimaran</groupId>
   <artifactId>trimaran-relocations</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <description>Redirects the artifact names of Trimaran 0.1.0 to the current names</description>
   <url>https://trimaran.dev</url>
