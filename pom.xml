@@ -17,6 +17,7 @@
 
   <modules>
     <module>bom</module>
+    <module>test-support</module>
     <module>base</module>
     <module>pki</module>
     <module>io</module>
@@ -55,7 +56,7 @@
          "integration" and "long" select the other tests. -->
     <skipTests>false</skipTests>
     <skipITs>true</skipITs>
-    <excludedGroups>slow,long</excludedGroups>
+    <excludedGroups>slow,long,mutants</excludedGroups>
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -133,6 +134,12 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>3.27.7</version>
+      </dependency>
+      <!-- Tests: waits for conditions -->
+      <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>4.3.0</version>
       </dependency>
       <!-- Tests: Caffeine's simulator provides traces, and eviction policies for comparison -->
       <dependency>
@@ -563,6 +570,35 @@
                 <goals>
                   <goal>jar</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Writes each module's test class path to a file, from which .ci/tests runs tests without Maven. -->
+    <profile>
+      <id>classpaths</id>
+      <activation>
+        <property>
+          <name>classpaths</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-classpath</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/test.classpath</outputFile>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -64,3 +64,8 @@ install_packages() {
   DEBIAN_FRONTEND=noninteractive as_root apt-get install -q -y --no-install-recommends "$@"
   [ -z "$made" ] || as_root rm -f "$policy"
 }
+
+# pom_value ELEMENT: prints the text of the first such element in the root POM.
+pom_value() {
+  sed -n "/<$1>/{s#.*<$1>\(.*\)</$1>.*#\1#p;q;}" pom.xml
+}

@@ -1,6 +1,6 @@
 package dev.trimaran.cli;
 
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ConfigReader;
@@ -19,7 +19,7 @@ record InProcessStore(RunningRoles node, Path data, int port, KvClient client)
     implements AutoCloseable {
 
   static InProcessStore start(Path directory, String... flags) throws IOException {
-    return start(newData(directory), FreePorts.pick(1).getFirst(), flags);
+    return start(newData(directory), FreePorts.pick(), flags);
   }
 
   private static InProcessStore start(Path data, int port, String... flags) throws IOException {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.server.config.ConfigReader;
@@ -37,7 +37,7 @@ class DashboardLoadTest {
   @Test
   void theFeedReportsEarlierRequestsAndTheReportsOfTheCli(@TempDir Path directory)
       throws IOException {
-    int port = FreePorts.pick(1).getFirst();
+    int port = FreePorts.pick();
     Files.writeString(directory.resolve("demo.json"), "{\"atMs\":7}");
     Files.writeString(directory.resolve("faults.json"), "[damaged");
     List<String> words = new ArrayList<>(List.of("--name=n1", "--roles=kv,cache"));

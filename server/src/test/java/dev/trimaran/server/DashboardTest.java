@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DashboardTest {
 
   @TempDir private Path directory = Path.of("");
-  private final int port = FreePorts.pick(1).getFirst();
+  private final int port = FreePorts.pick();
 
   DashboardTest() throws IOException {}
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
@@ -51,7 +51,7 @@ class DataBrowserTest {
 
   private record Response(int status, JsonNode body) {}
 
-  private final int port = FreePorts.pick(1).getFirst();
+  private final int port = FreePorts.pick();
   private RunningRoles node;
 
   DataBrowserTest() throws IOException {}
@@ -421,7 +421,7 @@ class DataBrowserTest {
   @Tag("slow")
   void storesThatRequireAuthenticationNeedTheDashboardPassword(@TempDir Path directory)
       throws IOException {
-    int other = FreePorts.pick(1).getFirst();
+    int other = FreePorts.pick();
     var secrets = new HashMap<>(Map.of("TRIMARAN_CACHE_PASSWORD", "of the cache"));
     String[] flags = {"--roles=cache,events", "--events-authentication=on"};
     for (int status : List.of(403, 401)) {

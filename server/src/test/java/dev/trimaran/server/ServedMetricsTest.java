@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.shared.Empty;

@@ -13,7 +13,7 @@ import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.trimaran.base.tls.Tls;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
@@ -72,7 +72,7 @@ class StoreAuthTest {
 
   @TempDir private Path directory = Path.of("");
   private final CertificateAuthority ca = CertificateAuthority.create("test CA");
-  private final int dashboardPort = FreePorts.pick(1).getFirst();
+  private final int dashboardPort = FreePorts.pick();
   private final Map<String, String> environment = new HashMap<>();
   private final List<Runnable> cleanUps = new ArrayList<>();
   private int port;

@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.events;
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.process.Executables;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;

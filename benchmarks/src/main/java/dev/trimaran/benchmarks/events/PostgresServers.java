@@ -1,6 +1,6 @@
 package dev.trimaran.benchmarks.events;
 
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;

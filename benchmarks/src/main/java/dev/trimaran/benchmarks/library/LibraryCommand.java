@@ -10,7 +10,7 @@ import dev.trimaran.benchmarks.library.child.Child;
 import dev.trimaran.benchmarks.process.Executables;
 import dev.trimaran.benchmarks.process.Launcher;
 import dev.trimaran.benchmarks.report.Row;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;

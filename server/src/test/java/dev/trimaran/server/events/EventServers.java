@@ -1,6 +1,6 @@
 package dev.trimaran.server.events;
 
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;

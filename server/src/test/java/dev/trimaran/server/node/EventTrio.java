@@ -1,7 +1,7 @@
 package dev.trimaran.server.node;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.UUID;

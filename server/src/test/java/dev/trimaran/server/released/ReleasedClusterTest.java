@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.server.config.ConfigReader;
@@ -68,7 +68,7 @@ class ReleasedClusterTest {
     ReleasedData.unpack("6d71989.zip", directory);
     Map<String, HostPort> peers = new HashMap<>();
     for (String name : NODES) {
-      peers.put(name, new HostPort("127.0.0.1", FreePorts.pick(1).getFirst()));
+      peers.put(name, new HostPort("127.0.0.1", FreePorts.pick()));
     }
     for (String name : NODES) {
       ServerConfig config = config(name, requireNonNull(peers.get(name)));
@@ -99,7 +99,7 @@ class ReleasedClusterTest {
             "--listen-peer=" + peer,
             "--listen-client=127.0.0.1:0",
             // KurrentDB's client rejects gossip seeds with a port above 32767.
-            "--events-listen=127.0.0.1:" + FreePorts.pick(1).getFirst(),
+            "--events-listen=127.0.0.1:" + FreePorts.pick(),
             "--cache-listen=127.0.0.1:0",
             "--cache-append-only=true",
             "--cache-save=",

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.port.LinkFaults;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.client.subjects.SubjectsGrpc;

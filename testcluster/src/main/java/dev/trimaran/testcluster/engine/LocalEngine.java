@@ -1,7 +1,7 @@
 package dev.trimaran.testcluster.engine;
 
 import dev.trimaran.base.port.LinkFault;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.server.node.RaftHost;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.ClusterPlan;
@@ -108,7 +108,7 @@ public final class LocalEngine implements Engine {
           });
     }
     systems = chosen;
-    redisPort = FreePorts.pick(1).getFirst();
+    redisPort = FreePorts.pick();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.trimaran.benchmarks.cache.server;
 
 import dev.trimaran.benchmarks.machine.Memory;
-import dev.trimaran.chaos.process.cluster.FreePorts;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
 import dev.trimaran.chaos.process.resp.RespClient;
@@ -25,7 +25,7 @@ public record RunningCache(Protocol protocol, InetSocketAddress address, ServerP
   public static RunningCache start(CacheProgram program, ServerGroup group)
       throws IOException, InterruptedException {
     var address =
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick(1).getFirst());
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick());
     var server = new RunningCache(program.protocol(), address, group.server("server"));
     server.process.start(
         program.at(address.getPort(), Files.createDirectory(group.directory().resolve("data"))));

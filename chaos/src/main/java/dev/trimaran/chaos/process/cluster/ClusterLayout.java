@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.cluster;
 
+import dev.trimaran.base.net.FreePorts;
 import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
@@ -157,11 +158,7 @@ public final class ClusterLayout {
   }
 
   private static List<Integer> pickPorts() {
-    try {
-      return FreePorts.pick(Port.values().length);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
-    }
+    return FreePorts.pick(Port.values().length);
   }
 
   private static String name(int node) {

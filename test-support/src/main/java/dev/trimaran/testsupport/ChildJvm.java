@@ -1,0 +1,43 @@
+package dev.trimaran.testsupport;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Command lines for the JVMs that tests start. A heap size has the form {@code 512m}. */
+public final class ChildJvm {
+
+  private ChildJvm() {}
+
+  /**
+   * Returns the command to which a test appends {@code server} or {@code etcd}. CI names the built
+   * launcher in the property {@code test.launcher}, because its AOT cache shortens every start.
+   */
+  public static List<String> server(String heap) {
+    String launcher = System.getProperty("test.launcher", "");
+    return launcher.isEmpty() ? java("dev.trimaran.server.Main", heap) : launcher(launcher, heap);
+  }
+
+  /** Returns the command that runs a built launcher. {@code env} keeps the process ID. */
+  public static List<String> launcher(String path, String heap) {
+    return List.of(
+        "env", "TRIMARAN_NO_BUILD=1", "TRIMARAN_JAVA_OPTS=" + String.join(" ", flags(heap)), path);
+  }
+
+  /** Returns the command that runs a main class from the test's class path. */
+  public static List<String> java(String mainClass, String heap) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(flags(heap));
+    command.add("--enable-native-access=ALL-UNNAMED");
+    command.add("--sun-misc-unsafe-memory-access=allow");
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+    return List.copyOf(command);
+  }
+
+  /** These JVMs exit too soon to benefit from the optimizing compiler. */
+  private static List<String> flags(String heap) {
+    return List.of(
+        "-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
+  }
+}

@@ -1,0 +1,71 @@
+package dev.trimaran.testsupport.runner;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.discovery.ClassNameFilter;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** The program behind {@code .ci/tests}. */
+public final class Main {
+
+  private static final int USAGE = 2;
+
+  private Main() {}
+
+  /** Takes the directory of a module's test classes, and a selection. */
+  public static void main(String[] args) {
+    int status;
+    try {
+      var classes = DiscoverySelectors.selectClasspathRoots(Set.of(Path.of(args[0])));
+      status = run(classes, Selection.parse(args[1]), System.out, Main::forbidRetry);
+    } catch (IllegalArgumentException e) {
+      System.err.println(e.getMessage());
+      status = USAGE;
+    }
+    System.exit(status);
+  }
+
+  static int run(
+      List<? extends DiscoverySelector> classes,
+      Selection selection,
+      PrintStream out,
+      Runnable onWrongResult) {
+    Launcher launcher = LauncherFactory.create();
+    // As in Surefire, a static nested class is a sample that its enclosing test runs.
+    TestPlan plan =
+        launcher.discover(
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(classes)
+                .filters(ClassNameFilter.excludeClassNamePatterns(".*\\$.*"), selection)
+                .build());
+    if (selection instanceof Selection.Named named && !named.unmatched().isEmpty()) {
+      throw new IllegalArgumentException("the module has no test " + named.unmatched());
+    }
+    boolean seeded = selection instanceof Selection.Tagged tagged && tagged.suite() == Suite.SEEDED;
+    var report = new Report(out, seeded, onWrongResult);
+    launcher.execute(plan, report);
+    return report.finish();
+  }
+
+  /** Records a wrong result at once, so that CI does not repeat the step if a later test hangs. */
+  private static void forbidRetry() {
+    String marker = System.getenv("STEP_WRONG_RESULT");
+    if (marker != null) {
+      try {
+        Files.write(Path.of(marker), new byte[0]);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}
