@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.testsupport.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,10 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Simulates entire clusters. {@code -Dseed=N} replays one run with random faults, and {@code
- * -Dseeds=N} sets the number of runs.
- */
+/** Simulates entire clusters. */
 @Tag("slow")
 class GossipSimulationTest {
 
@@ -81,21 +79,19 @@ class GossipSimulationTest {
   }
 
   @Test
+  @Tag("seeded")
   void afterRandomFaultsAllAgreeOnWhoIsAlive() {
-    long first = Long.getLong("seed", 1);
-    int seeds = System.getProperty("seed") == null ? Integer.getInteger("seeds", 20) : 1;
-    for (long seed = first; seed < first + seeds; seed++) {
-      try {
-        runWithFaults(seed, GossipBug.NONE);
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("replay with -Dtest=GossipSimulationTest -Dseed=" + seed, e);
-      }
-    }
+    Seeds.forEach(20, seed -> runWithFaults(seed, GossipBug.NONE));
   }
 
   @Test
+  @Tag("seeded")
   void aSeedGivesTheSameRunTwice() {
-    assertThat(runWithFaults(7, GossipBug.NONE)).isEqualTo(runWithFaults(7, GossipBug.NONE));
+    Seeds.forEach(
+        1,
+        seed ->
+            assertThat(runWithFaults(seed, GossipBug.NONE))
+                .isEqualTo(runWithFaults(seed, GossipBug.NONE)));
   }
 
   @Test

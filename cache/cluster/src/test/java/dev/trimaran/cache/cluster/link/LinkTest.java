@@ -11,18 +11,19 @@ import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinkTest implements Link.Listener {
 
   private record Frame(String from, byte[] bytes) {}
 
-  private final Random random = new Random(1);
   private final List<Frame> inFlight = new ArrayList<>();
   private final List<Integer> delivered = new ArrayList<>();
   private final OwnershipTable table = OwnershipTable.EMPTY.apply(join("a")).apply(join("b"));
@@ -56,8 +57,12 @@ class LinkTest implements Link.Listener {
   }
 
   @Test
-  void messagesArriveOnceAndInOrderWhenFramesAreLostDuplicatedAndReordered()
-      throws DecodeException {
+  @Tag("seeded")
+  void messagesArriveOnceAndInOrderWhenFramesAreLostDuplicatedAndReordered() {
+    Seeds.forEach(1, seed -> new LinkTest().exchange(new Random(seed)));
+  }
+
+  private void exchange(Random random) throws DecodeException {
     Link link = Objects.requireNonNull(sender.of(2)).stream();
     for (int round = 0; round < 300; round++) {
       if (round < 100) {

@@ -7,11 +7,14 @@ import dev.trimaran.cache.cluster.proof.ModelLog.Effect;
 import dev.trimaran.cache.cluster.proof.ModelSearch.Outcome;
 import dev.trimaran.cache.cluster.proof.ModelState.Reply;
 import dev.trimaran.cache.cluster.proof.VNodeModel.Rule;
+import dev.trimaran.testsupport.Seeds;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,13 +29,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>{@code -Dproof.bounds="nodes=3 members=2 writes=2 failovers=2 changes=1"} searches the
  *       sound rules within these bounds; {@link ModelBounds.Event} has the names. A state takes
  *       about 500 bytes of heap.
- *   <li>{@code -Dproof.runs=N} makes N random runs, and up to N for each bug. {@code -Dseed=N}
- *       replays one.
  * </ul>
  */
 class VNodeModelTest {
 
-  private static final int RUNS = Integer.getInteger("proof.runs", 500);
+  private static final int RUNS = 500;
   private static final int TRIES = 1_500;
 
   /** It leaves write 1 on A alone, and the barrier of epoch 2 on B alone. */
@@ -143,15 +144,19 @@ class VNodeModelTest {
 
   @Test
   @Tag("slow")
+  @Tag("seeded")
   void noRandomRunViolatesTheSoundRules() {
-    Long only = Long.getLong("seed");
+
     Map<Rule, Long> taken = new EnumMap<>(Rule.class);
-    for (long seed = only == null ? 1 : only; seed <= (only == null ? RUNS : only); seed++) {
-      Outcome outcome = randomRun(ModelBug.NONE, seed, rule -> taken.merge(rule, 1L, Long::sum));
-      assertSound(outcome, "replay with -Dtest=VNodeModelTest -Dseed=" + seed);
-    }
+    Seeds.forEach(
+        RUNS,
+        seed -> {
+          Outcome outcome =
+              randomRun(ModelBug.NONE, seed, rule -> taken.merge(rule, 1L, Long::sum));
+          assertSound(outcome, "random run");
+        });
     print(String.format(Locale.ROOT, "sound, random runs: %s", taken));
-    if (only == null) {
+    if (Seeds.count(RUNS) >= RUNS) {
       assertThat(taken).as("the runs take steps of each rule").containsOnlyKeys(Rule.values());
     }
   }
@@ -159,17 +164,12 @@ class VNodeModelTest {
   @Test
   @Tag("slow")
   void randomRunsFindBugsToo() {
-    List<ModelBug> all = List.of(ModelBug.values());
-    boolean isLong = System.getProperty("proof.runs") != null;
-    for (ModelBug bug : isLong ? all.subList(1, all.size()) : List.of(ModelBug.TOO_FEW_FENCED)) {
-      long seed = 1;
-      Outcome outcome = randomRun(bug, seed, _ -> {});
-      while (outcome.violation().isEmpty() && seed < RUNS) {
-        outcome = randomRun(bug, ++seed, _ -> {});
-      }
-      print(String.format(Locale.ROOT, "%s, random run %d: %s", bug, seed, outcome));
-      assertThat(outcome.violation().isPresent() || isLong).as(bug.name()).isTrue();
-    }
+    Optional<Violation> first =
+        LongStream.rangeClosed(1, RUNS)
+            .mapToObj(seed -> randomRun(ModelBug.TOO_FEW_FENCED, seed, _ -> {}))
+            .flatMap(outcome -> outcome.violation().stream())
+            .findFirst();
+    assertThat(first).contains(Violation.ACKNOWLEDGED_WRITE_LOST);
   }
 
   @Test

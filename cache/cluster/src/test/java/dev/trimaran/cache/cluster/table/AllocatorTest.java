@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,10 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * {@code -Dallocator.print=true} prints the statistics of a growing ring. {@code -Dseed=N} replays
- * one random sequence, {@code -Dseeds=N} runs more.
- */
+/** {@code -Dallocator.print=true} prints the statistics of a growing ring. */
 class AllocatorTest {
 
   private static final List<List<String>> NEW_RING = Collections.nCopies(Slots.SHARDED, List.of());
@@ -243,16 +241,9 @@ class AllocatorTest {
 
   @Test
   @Tag("slow")
+  @Tag("seeded")
   void randomJoinsAndLeavesGiveSoundAndStablePlans() {
-    long first = Long.getLong("seed", 1);
-    int seeds = System.getProperty("seed") == null ? Integer.getInteger("seeds", 20) : 1;
-    for (long seed = first; seed < first + seeds; seed++) {
-      try {
-        changeAtRandom(new SeededRandomness(seed));
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("replay with -Dtest=AllocatorTest -Dseed=" + seed, e);
-      }
-    }
+    Seeds.forEach(20, seed -> changeAtRandom(new SeededRandomness(seed)));
   }
 
   private static void changeAtRandom(Randomness random) {

@@ -2,9 +2,11 @@ package dev.trimaran.cache.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LeaseTest {
@@ -175,8 +177,12 @@ class LeaseTest {
 
   /** Loaders that race with removals and with each other: no hit is older than the last removal. */
   @Test
+  @Tag("seeded")
   void neverAnOldValue() {
-    Random random = new Random(42);
+    Seeds.forEach(1, seed -> new LeaseTest().raceLoaders(new Random(seed)));
+  }
+
+  private void raceLoaders(Random random) {
     List<EngineHarness.User> users = new ArrayList<>();
     List<String> tokens = new ArrayList<>();
     List<Integer> loaded = new ArrayList<>();
@@ -217,7 +223,7 @@ class LeaseTest {
         hear(users.get(other).heard(), other, tokens, loaded, source);
       }
     }
-    assertThat(one.run("INFO trimaran")).doesNotContain("leases_refused:0 ");
+    assertThat(one.run("INFO trimaran")).containsPattern("leases_refused:[1-9]");
   }
 
   private static void hear(

@@ -7,10 +7,13 @@ import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.commands.digest.Digest;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The journal of random stream commands gives the same streams on another engine, whose clock and
@@ -18,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class StreamReplayTest {
 
-  private static final int STEPS = Integer.getInteger("steps", 1000);
+  private static final int STEPS = 1000;
   private static final List<String> KEYS = List.of("a", "b");
 
   /** K is a key, G a group, C a consumer, I a recent id, N a small number. */
@@ -57,11 +60,16 @@ class StreamReplayTest {
   private final EngineHarness.User replayer = copy.user();
   private final List<String> ids = new ArrayList<>(List.of("1-1"));
 
-  @ParameterizedTest
-  @CsvSource({"1, 5", "2, 900000000000", "3, 1000000"})
-  void sameStreams(long seed, long replayMs) {
+  static LongStream seeds() {
+    return Seeds.range(3);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void sameStreams(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
-    copy.nowMs = replayMs;
+    copy.nowMs = List.of(1_000_000L, 5L, 900_000_000_000L).get(Math.floorMod(seed, 3));
     observer.run("CONFIG SET stream-node-max-entries 3");
     for (int step = 0; step < STEPS; step++) {
       original.pass(random.nextInt(3));

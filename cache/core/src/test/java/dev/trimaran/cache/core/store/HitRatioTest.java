@@ -3,6 +3,7 @@ package dev.trimaran.cache.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.store.eviction.Policy;
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -69,9 +70,7 @@ class HitRatioTest {
     assertThat(fifo[0]).as(line).isGreaterThan(exact + moreThanLru);
     assertThat(fifo[0]).as(line).isGreaterThan(reference - slabsCost);
     assertThat(sampled[0]).as(line).isGreaterThan(exactToo - samplingCosts);
-    if (Boolean.getBoolean("told")) {
-      throw new AssertionError(line);
-    }
+    System.out.println(line);
   }
 
   /** Hit percentage, and how many entries there were in the mean. */
@@ -135,7 +134,7 @@ class HitRatioTest {
   private static long[] longs(String name) throws IOException {
     long[] all = new long[1 << 16];
     int count = 0;
-    try (DataInputStream input = new DataInputStream(open(name))) {
+    try (DataInputStream input = new DataInputStream(new BufferedInputStream(open(name)))) {
       while (true) {
         if (count == all.length) {
           all = Arrays.copyOf(all, 2 * count);

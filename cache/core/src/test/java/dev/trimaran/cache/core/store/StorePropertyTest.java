@@ -4,39 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.eviction.Policy;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Random operations on a store and on maps, always the same. {@code -Dseed=N} replays one seed,
- * {@code -Dseeds=N -Dsteps=N} runs more and longer ones.
- */
+/** Applies the same random operations to a store and to maps, and compares the results. */
+@Tag("seeded")
+@Tag("soak")
 class StorePropertyTest {
 
-  private static final int STEPS = Integer.getInteger("steps", 40_000);
-  private static final int SEEDS = Integer.getInteger("seeds", 4);
+  private static final int STEPS = Soak.size(40_000, 200_000);
+  private static final int SEEDS = 4;
 
   private static void live(StoreConfig config, int keys, int seeds) {
-    long only = Long.getLong("seed", -1);
-    for (long seed = only < 0 ? 1 : only; seed <= (only < 0 ? seeds : only); seed++) {
-      RandomStoreRun life = new RandomStoreRun(seed, config, keys);
-      try {
-        for (int i = 0; i < STEPS; i++) {
-          life.step();
-          if (i % Integer.getInteger("every", 10_000) == 0) {
-            life.checkAll();
+    Seeds.forEach(
+        seeds,
+        seed -> {
+          RandomStoreRun life = new RandomStoreRun(seed, config, keys);
+
+          for (int i = 0; i < STEPS; i++) {
+            life.step();
+            if (i % 10_000 == 0) {
+              life.checkAll();
+            }
           }
-        }
-        life.checkAll();
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError(config + ", replay with -Dseed=" + seed, e);
-      }
-      assertThat(life.scans).isGreaterThan(5);
-      assertThat(life.model.expired).isGreaterThan(1000);
-      assertThat(life.model.evicted > 0).isEqualTo(config.maxBytes() > 0 && canEvict(config));
-    }
+          life.checkAll();
+
+          assertThat(life.scans).isGreaterThan(5);
+          assertThat(life.model.expired).isGreaterThan(1000);
+          assertThat(life.model.evicted > 0).isEqualTo(config.maxBytes() > 0 && canEvict(config));
+        });
   }
 
   private static boolean canEvict(StoreConfig config) {

@@ -3,15 +3,23 @@ package dev.trimaran.cache.core.commands.bitmap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.testsupport.Seeds;
 import java.math.BigInteger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Words of bits beside an array of single ones, and overflow beside whole numbers. */
 final class BitsPropertyTest {
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  static LongStream seeds() {
+    return Seeds.range(5);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void countFindReadAndWriteAreThoseOfSingleBits(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     for (int round = 0; round < 2000; round++) {
@@ -65,8 +73,9 @@ final class BitsPropertyTest {
     return -1;
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {6, 7, 8})
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void overflowIsThatOfWholeNumbers(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     for (int round = 0; round < 20_000; round++) {

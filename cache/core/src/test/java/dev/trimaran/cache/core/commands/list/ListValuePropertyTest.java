@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.store.packed.View;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random steps on a list and on the plainest list there is give the same elements. */
 class ListValuePropertyTest {
@@ -19,11 +22,16 @@ class ListValuePropertyTest {
   private final ListValue list = new ListValue();
   private final View view = new View();
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  static LongStream seeds() {
+    return Seeds.range(5);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void sameElements(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
-    int longest = seed == 1 ? 20 : 3000;
+    int longest = seed % 5 == 1 ? 20 : 3000;
     for (int step = 0; step < STEPS; step++) {
       step(random, longest);
       assertThat(list.size()).as("seed %d, step %d", seed, step).isEqualTo(model.size());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.packed.View;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,16 +22,14 @@ class SetValuePropertyTest {
   private final View member = new View();
 
   @ParameterizedTest
-  @CsvSource({
-    "1, 50, true",
-    "2, 5000, true",
-    "3, 50, false",
-    "4, 5000, false",
-    "5, 300, true",
-    "6, 120, false"
-  })
+  @CsvSource({"50, true", "5000, true", "50, false", "5000, false", "300, true", "120, false"})
   @Tag("long")
-  void behavesAsASet(long seed, int names, boolean integers) {
+  @Tag("seeded")
+  void behavesAsASet(int names, boolean integers) {
+    Seeds.forEach(1, seed -> compare(seed, names, integers));
+  }
+
+  private void compare(long seed, int names, boolean integers) {
     SeededRandomness random = new SeededRandomness(seed);
     SetValue set = new SetValue(seed);
     Set<String> model = new HashSet<>();
@@ -55,7 +54,8 @@ class SetValuePropertyTest {
   private static void assertSame(SetValue set, Set<String> model) {
     List<String> found = new ArrayList<>();
     set.forEach((m, none) -> found.add(new String(m.copy(), StandardCharsets.UTF_8)));
-    assertThat(found).hasSize(model.size()).containsAll(model);
+    assertThat(found).hasSize(model.size());
+    assertThat(new HashSet<>(found)).isEqualTo(model);
     assertThat(set.size()).isEqualTo(model.size());
   }
 

@@ -10,19 +10,22 @@ import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
 import dev.trimaran.cache.core.store.rdb.RdbOutput;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random steps on a stream and on sorted maps give the same entries and pending entries. */
 class StreamValuePropertyTest {
 
-  private static final int STEPS = Integer.getInteger("steps", 5000);
+  private static final int STEPS = 5000;
   private static final Name GROUP = new Name(new byte[] {'g'});
 
   private final TreeMap<StreamId, List<String>> entries = new TreeMap<>();
@@ -31,11 +34,16 @@ class StreamValuePropertyTest {
   private StreamValue stream = new StreamValue();
   private SeededRandomness random = new SeededRandomness(0);
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  static LongStream seeds() {
+    return Seeds.range(6);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void sameAsTheModel(long seed) {
     random = new SeededRandomness(seed);
-    limits.streamChunkEntries(seed * seed * seed - 1);
+    limits.streamChunkEntries(List.of(215, 0, 7, 26, 63, 124).get(Math.floorMod(seed, 6)));
     stream.addGroup(GROUP);
     for (int step = 0; step < STEPS; step++) {
       try {

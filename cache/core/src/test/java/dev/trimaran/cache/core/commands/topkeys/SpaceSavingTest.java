@@ -3,12 +3,14 @@ package dev.trimaran.cache.core.commands.topkeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Seeds;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SpaceSavingTest {
@@ -51,30 +53,35 @@ class SpaceSavingTest {
 
   /** The theorem of the paper: every count is the truth, or more by at most total/capacity. */
   @Test
+  @Tag("seeded")
   void noCountIsOffByMoreThanItsPart() {
-    Random random = new Random(11);
-    for (int round = 0; round < 20; round++) {
-      int keys = 50 + random.nextInt(5000);
-      long[] truth = new long[keys];
-      SpaceSaving sketch = new SpaceSaving(64);
-      for (int i = 0; i < 20_000; i++) {
-        int key = (int) (keys * Math.pow(random.nextDouble(), 1 + round % 5));
-        truth[key]++;
-        add(sketch, Integer.toString(key), 1);
-      }
-      Set<Integer> found = new HashSet<>();
-      for (KeyCount each : sketch.counts()) {
-        int key = Integer.parseInt(text(each));
-        found.add(key);
-        assertThat(each.count()).isBetween(truth[key], truth[key] + each.error());
-        assertThat(each.error()).isLessThanOrEqualTo(20_000 / 64);
-      }
-      for (int key = 0; key < keys; key++) {
-        if (truth[key] > 20_000 / 64) {
-          assertThat(found).contains(key);
-        }
-      }
-    }
+    Seeds.forEach(
+        1,
+        seed -> {
+          Random random = new Random(seed);
+          for (int round = 0; round < 20; round++) {
+            int keys = 50 + random.nextInt(5000);
+            long[] truth = new long[keys];
+            SpaceSaving sketch = new SpaceSaving(64);
+            for (int i = 0; i < 20_000; i++) {
+              int key = (int) (keys * Math.pow(random.nextDouble(), 1 + round % 5));
+              truth[key]++;
+              add(sketch, Integer.toString(key), 1);
+            }
+            Set<Integer> found = new HashSet<>();
+            for (KeyCount each : sketch.counts()) {
+              int key = Integer.parseInt(text(each));
+              found.add(key);
+              assertThat(each.count()).isBetween(truth[key], truth[key] + each.error());
+              assertThat(each.error()).isLessThanOrEqualTo(20_000 / 64);
+            }
+            for (int key = 0; key < keys; key++) {
+              if (truth[key] > 20_000 / 64) {
+                assertThat(found).contains(key);
+              }
+            }
+          }
+        });
   }
 
   @Test

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is seen of requests before they are read. */
@@ -105,22 +107,28 @@ final class LookaheadTest {
 
   /** Whatever is there, each end of it and each byte of it that is another. */
   @Test
+  @Tag("seeded")
   void nothingUpsetsIt() {
-    byte[] whole = (GET_A + SET_B + GET_C).getBytes(ISO_8859_1);
-    Random random = new Random(11);
-    for (int round = 0; round < 20_000; round++) {
-      byte[] bytes = whole.clone();
-      for (int i = random.nextInt(4); i > 0; i--) {
-        bytes[random.nextInt(bytes.length)] = (byte) "*$\r\n0129-a".charAt(random.nextInt(10));
-      }
-      input.reset();
-      input.add(bytes, 0, random.nextInt(bytes.length + 1));
-      assertThat(lookahead.scan(input)).isPositive();
-      for (Arguments seen : List.of(lookahead.keys(), lookahead.members())) {
-        for (int i = 0; i < seen.count(); i++) {
-          assertThat(seen.offset(i) + seen.length(i)).isLessThanOrEqualTo(input.end() - 2);
-        }
-      }
-    }
+    Seeds.forEach(
+        1,
+        seed -> {
+          byte[] whole = (GET_A + SET_B + GET_C).getBytes(ISO_8859_1);
+          Random random = new Random(seed);
+          for (int round = 0; round < 20_000; round++) {
+            byte[] bytes = whole.clone();
+            for (int i = random.nextInt(4); i > 0; i--) {
+              bytes[random.nextInt(bytes.length)] =
+                  (byte) "*$\r\n0129-a".charAt(random.nextInt(10));
+            }
+            input.reset();
+            input.add(bytes, 0, random.nextInt(bytes.length + 1));
+            assertThat(lookahead.scan(input)).isPositive();
+            for (Arguments seen : List.of(lookahead.keys(), lookahead.members())) {
+              for (int i = 0; i < seen.count(); i++) {
+                assertThat(seen.offset(i) + seen.length(i)).isLessThanOrEqualTo(input.end() - 2);
+              }
+            }
+          }
+        });
   }
 }

@@ -4,14 +4,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * However a stream is cut into pieces, the parser finds what {@link SlowParser} finds in the whole.
- * A failure names its seed; {@code -Dresp.seed=N} replays it alone.
  */
+@Tag("seeded")
 final class RequestParserPropertyTest {
 
   private static final int STREAMS = 20_000;
@@ -20,15 +22,14 @@ final class RequestParserPropertyTest {
 
   @Test
   void findsWhatTheSlowParserFinds() {
-    Long only = Long.getLong("resp.seed");
-    long first = only == null ? 1 : only;
-    long last = only == null ? STREAMS : only;
-    for (long seed = first; seed <= last; seed++) {
-      SeededRandomness random = new SeededRandomness(seed);
-      byte[] stream = stream(random);
-      SlowParser.Parsed expected = SlowParser.parse(stream, LIMITS);
-      assertThat(inPieces(stream, random)).as("-Dresp.seed=%d", seed).isEqualTo(expected);
-    }
+    Seeds.forEach(
+        STREAMS,
+        seed -> {
+          SeededRandomness random = new SeededRandomness(seed);
+          byte[] stream = stream(random);
+          SlowParser.Parsed expected = SlowParser.parse(stream, LIMITS);
+          assertThat(inPieces(stream, random)).isEqualTo(expected);
+        });
   }
 
   private static SlowParser.Parsed inPieces(byte[] stream, SeededRandomness random) {

@@ -3,8 +3,10 @@ package dev.trimaran.cache.core.protocol.text;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Seeds;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,14 +38,24 @@ class NumbersTest {
         agrees(power * 9 + near);
       }
     }
-    Random random = new Random(5);
-    for (int i = 0; i < 10_000; i++) {
-      agrees(random.nextLong() >> random.nextInt(64));
-    }
+
     agrees(Long.MAX_VALUE);
     agrees(Long.MIN_VALUE);
     agrees(1_000_000_000_000_000_000L);
     agrees(-1_000_000_000_000_000_000L);
+  }
+
+  @Test
+  @Tag("seeded")
+  void randomIntegersMatchTheJdk() {
+    Seeds.forEach(
+        1,
+        seed -> {
+          Random random = new Random(seed);
+          for (int i = 0; i < 10_000; i++) {
+            agrees(random.nextLong() >> random.nextInt(64));
+          }
+        });
   }
 
   @ParameterizedTest

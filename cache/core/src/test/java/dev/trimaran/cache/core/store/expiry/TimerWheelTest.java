@@ -3,8 +3,10 @@ package dev.trimaran.cache.core.store.expiry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.testsupport.Seeds;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The wheel beside a map of due times. */
@@ -81,32 +83,35 @@ class TimerWheelTest {
 
   /** Arms, moves and disarms at random; the time goes on, leaps by months, and goes back. */
   @Test
+  @Tag("seeded")
   void aWheelIsAMap() {
-    for (long seed = 1; seed <= 20; seed++) {
-      SeededRandomness dice = new SeededRandomness(seed);
-      long now = 1_700_000_000_000L;
-      TimerWheel wheel = new TimerWheel(now);
-      Map<Integer, Long> model = new HashMap<>();
-      for (int step = 0; step < 20_000; step++) {
-        int timer = dice.nextInt(300);
-        switch (dice.nextInt(6)) {
-          case 0, 1, 2 -> {
-            long due = now - 50 + (1L << dice.nextInt(40)) + dice.nextInt(100);
-            wheel.arm(timer, due);
-            model.put(timer, due);
+    Seeds.forEach(
+        20,
+        seed -> {
+          SeededRandomness dice = new SeededRandomness(seed);
+          long now = 1_700_000_000_000L;
+          TimerWheel wheel = new TimerWheel(now);
+          Map<Integer, Long> model = new HashMap<>();
+          for (int step = 0; step < 20_000; step++) {
+            int timer = dice.nextInt(300);
+            switch (dice.nextInt(6)) {
+              case 0, 1, 2 -> {
+                long due = now - 50 + (1L << dice.nextInt(40)) + dice.nextInt(100);
+                wheel.arm(timer, due);
+                model.put(timer, due);
+              }
+              case 3 -> {
+                wheel.disarm(timer);
+                model.remove(timer);
+              }
+              default -> {
+                now += dice.nextInt(20) == 0 ? -dice.nextInt(5_000) : 1L << dice.nextInt(30);
+                drain(wheel, model, now);
+              }
+            }
+            assertThat(wheel.armed()).isEqualTo(model.size());
           }
-          case 3 -> {
-            wheel.disarm(timer);
-            model.remove(timer);
-          }
-          default -> {
-            now += dice.nextInt(20) == 0 ? -dice.nextInt(5_000) : 1L << dice.nextInt(30);
-            drain(wheel, model, now);
-          }
-        }
-        assertThat(wheel.armed()).isEqualTo(model.size());
-      }
-    }
+        });
   }
 
   private static void drain(TimerWheel wheel, Map<Integer, Long> model, long now) {

@@ -3,6 +3,7 @@ package dev.trimaran.cache.core.store.packed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,10 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A table behaves as a map does, whatever is done to it, and knows what it holds. */
 class PackedTablePropertyTest {
@@ -21,8 +23,13 @@ class PackedTablePropertyTest {
   private final View key = new View();
   private final View value = new View();
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  static LongStream seeds() {
+    return Seeds.range(3);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   @Tag("long")
   void behavesAsAMap(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
@@ -73,8 +80,13 @@ class PackedTablePropertyTest {
     assertThat(found).isEqualTo(model);
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {11, 12, 13, 14})
+  static LongStream scanSeeds() {
+    return Seeds.range(4);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("scanSeeds")
+  @Tag("seeded")
   @Tag("long")
   void scanMeetsWhatIsThereThroughout(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
@@ -112,7 +124,7 @@ class PackedTablePropertyTest {
     } while (cursor != 0 && calls < 100_000);
     assertThat(cursor).isZero();
     for (int i = 0; i < 3_000; i++) {
-      assertThat(met).contains("stays" + i);
+      assertThat(met.contains("stays" + i)).as("the scan returns stays%d", i).isTrue();
     }
   }
 

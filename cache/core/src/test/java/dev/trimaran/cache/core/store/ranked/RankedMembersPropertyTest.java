@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.store.packed.View;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,21 +30,26 @@ class RankedMembersPropertyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, 100, 20",
-    "2, 20000, 1000000",
-    "3, 20000, 3",
-    "4, 20000, 1",
-    "5, 400, 50",
-    "6, 50000, 9"
+    "100, 20, false",
+    "20000, 1000000, false",
+    "20000, 3, false",
+    "20000, 1, false",
+    "400, 50, false",
+    "50000, 9, true"
   })
-  void behaveAsASortedSet(long seed, int names, int scores) {
+  @Tag("seeded")
+  void behaveAsASortedSet(int names, int scores, boolean ascending) {
+    Seeds.forEach(1, seed -> compare(seed, names, scores, ascending));
+  }
+
+  private void compare(long seed, int names, int scores, boolean ascending) {
     SeededRandomness random = new SeededRandomness(seed);
     RankedMembers ranked = new RankedMembers(seed);
     Map<String, Double> byName = new HashMap<>();
     TreeSet<Element> inOrder = new TreeSet<>(ORDER);
     for (int step = 0; step < 150_000; step++) {
       String name = "m" + random.nextInt(names) + (step % 97 == 0 ? "x".repeat(500) : "");
-      double score = seed == 6 ? step : random.nextInt(scores) - scores / 3;
+      double score = ascending ? step : random.nextInt(scores) - scores / 3;
       Double before = byName.get(name);
       if (random.nextInt(100) < (step / 25_000 % 2 == 0 ? 20 : 75)) {
         assertThat(ranked.remove(view(name))).isEqualTo(before != null);

@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.store.packed.View;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A tree knows how many bytes its nodes hold. */
 class TreeBytesTest {
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  static LongStream seeds() {
+    return Seeds.range(3);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void isWhatACountOfTheNodesTells(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     RankedMembers members = new RankedMembers(seed);
