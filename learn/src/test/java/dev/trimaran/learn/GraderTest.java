@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Right solutions pass, and each wrong one fails at the step that is meant to find it. */
@@ -59,7 +60,7 @@ class GraderTest {
   void theRightSolutionPasses(int week) throws ClassNotFoundException {
     Class<?> solution =
         Class.forName("dev.trimaran.learn.solutions." + Course.week(week).exercise());
-    assertThat(Lab.steps(week)).doesNotHaveDuplicates();
+    assertThat(Lab.steps(week)).isNotEmpty().doesNotHaveDuplicates();
     Lab.steps(week).forEach(step -> Lab.check(week, step, solution));
   }
 
@@ -76,6 +77,7 @@ class GraderTest {
   }
 
   private static Stream<DynamicTest> judged(Predicate<Variant> which) {
+    assertThat(VARIANTS).anyMatch(which);
     return VARIANTS.stream()
         .filter(which)
         .map(variant -> DynamicTest.dynamicTest(variant.title(), () -> judge(variant)));
@@ -103,21 +105,20 @@ class GraderTest {
 
   /** Examples find these first. Random faults must find them too. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "votes for everybody",
-        "counts a repeated vote twice",
-        "counts votes of an earlier term",
-        "forgets its vote when it hears the leader",
-        "starts without its vote",
-        "asks for votes before it saves",
-        "compares only the lengths of logs",
-        "does not compare prevLogTerm",
-        "truncates at an entry that matches",
-        "commits an old entry by its copies",
-        "never goes back after a refusal"
-      })
-  void theSeedsAloneFind(String title) throws ClassNotFoundException {
+  @CsvSource({
+    "votes for everybody, One Vote",
+    "counts a repeated vote twice, Majority Vote",
+    "counts votes of an earlier term, Majority Vote",
+    "forgets its vote when it hears the leader, One Vote",
+    "starts without its vote, One Vote",
+    "asks for votes before it saves, Durable Before Sent",
+    "compares only the lengths of logs, Election Restriction",
+    "does not compare prevLogTerm, Log Matching",
+    "truncates at an entry that matches, No Exception",
+    "commits an old entry by its copies, Commit in Own Term",
+    "never goes back after a refusal, Commands Are Committed"
+  })
+  void theSeedsAloneFind(String title, String rule) throws ClassNotFoundException {
     Variant wrong =
         VARIANTS.stream().filter(v -> v.title().equals(title)).findFirst().orElseThrow();
     Step step =
@@ -127,6 +128,7 @@ class GraderTest {
             .orElseThrow();
     Verdict verdict = Grader.grade(step, loader.loadClass(wrong.className()), OptionalLong.empty());
     assertThat(verdict).isInstanceOf(Verdict.Failed.class);
+    assertThat(((Verdict.Failed) verdict).rule().name()).isEqualTo(rule);
     List<String> text = ((Verdict.Failed) verdict).explain(false);
     assertThat(text).filteredOn(line -> line.contains(" ms  ")).hasSizeBetween(1, 15);
   }

@@ -28,9 +28,12 @@ class OptionalExercisesTest {
   private static void checkReference(int week, boolean seeds) throws ClassNotFoundException {
     Class<?> solution =
         Class.forName("dev.trimaran.learn.solutions." + Course.week(week).exercise());
-    Course.week(week).steps().stream()
-        .filter(step -> (step.gate() == Gate.SEEDS) == seeds)
-        .forEach(step -> Lab.check(week, step.name(), solution));
+    List<Step> steps =
+        Course.week(week).steps().stream()
+            .filter(step -> (step.gate() == Gate.SEEDS) == seeds)
+            .toList();
+    assertThat(steps).isNotEmpty();
+    steps.forEach(step -> Lab.check(week, step.name(), solution));
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.trimaran.learn.grader.Verdict;
 import dev.trimaran.learn.project.Compilation;
 import dev.trimaran.learn.solutions.MyRaft;
 import dev.trimaran.learn.week.Course;
+import dev.trimaran.testsupport.Soak;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,10 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The grader never flakes. */
 @Tag("long")
+@Tag("soak")
 class SameVerdictTest {
 
   @Test
-  void aHundredChecksGiveOneVerdict(@TempDir Path directory) throws Exception {
+  void repeatedChecksGiveTheSameVerdict(@TempDir Path directory) throws Exception {
     Files.createDirectory(directory.resolve("lab"));
     Files.writeString(
         directory.resolve("lab/MyRaft.java"),
@@ -33,7 +35,7 @@ class SameVerdictTest {
     Set<List<String>> failures = new HashSet<>();
     try (URLClassLoader loader =
         Compilation.compile(directory, directory.resolve("classes"), List.of("lab.MyRaft"))) {
-      for (int i = 0; i < 100; i++) {
+      for (int i = 0; i < Soak.size(2, 100); i++) {
         Lab.check(4, step.name(), MyRaft.class);
         Verdict verdict = Grader.grade(step, loader.loadClass("lab.MyRaft"), OptionalLong.empty());
         failures.add(((Verdict.Failed) verdict).explain(true));

@@ -6,11 +6,13 @@ import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.grader.Story;
 import dev.trimaran.learn.simulator.RaftRules;
 import dev.trimaran.raft.core.model.PlantedBug;
+import dev.trimaran.testsupport.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each puzzle shows its bug, and nothing else. */
@@ -29,30 +31,36 @@ class HuntsTest {
           PlantedBug.COMMIT_EARLIER_TERM_BY_COUNTING, RaftRules.OWN_TERM);
 
   @Test
+  @Tag("seeded")
   void eachBugBreaksItsRuleInAShortStory() {
     assertThat(Hunts.ALL)
         .extracting(Hunt::bug)
         .containsExactlyInAnyOrderElementsOf(BROKEN.keySet());
     for (Hunt hunt : Hunts.ALL) {
-      for (long seed = 1; seed <= 20; seed++) {
+      for (long seed : Seeds.range(20).toArray()) {
         Hunt.RecordedRun played = hunt.play(seed);
         assertThat(played.finding().map(finding -> Hunt.CHOICES.get(Hunt.answer(finding))))
             .as("%s, seed %d%n%s", hunt.title(), seed, String.join("\n", played.story().lines()))
             .contains(BROKEN.get(hunt.bug()));
-        assertThat(played.story().lines()).hasSizeLessThan(45);
+        assertThat(played.story().lines())
+            .as("%s, seed %d", hunt.title(), seed)
+            .hasSizeLessThan(45);
       }
     }
   }
 
   @Test
+  @Tag("seeded")
   void everyReplyFollowsItsRequest() {
+    int replies = 0;
     var reply = Pattern.compile("(n\\d) gets (\\w+Reply\\(.*?\\)) from (n\\d)");
     for (Hunt hunt : Hunts.ALL) {
-      for (long seed = 1; seed <= 20; seed++) {
+      for (long seed : Seeds.range(20).toArray()) {
         List<String> lines = hunt.play(seed).story().lines();
         for (int i = 0; i < lines.size(); i++) {
           Matcher received = reply.matcher(lines.get(i));
           if (received.find()) {
+            replies++;
             assertThat(lines.subList(0, i))
                 .as("%s, seed %d: %s", hunt.title(), seed, lines.get(i))
                 .anyMatch(line ->
@@ -61,6 +69,7 @@ class HuntsTest {
         }
       }
     }
+    assertThat(replies).as("replies that match the pattern").isPositive();
   }
 
   @Test
@@ -79,10 +88,13 @@ class HuntsTest {
   }
 
   @Test
+  @Tag("seeded")
   void withoutTheBugNoRuleBreaks() {
     for (Hunt hunt : Hunts.ALL) {
-      for (long seed = 1; seed <= 20; seed++) {
-        assertThat(hunt.play(seed, Set.of()).finding()).as(hunt.title()).isEmpty();
+      for (long seed : Seeds.range(20).toArray()) {
+        assertThat(hunt.play(seed, Set.of()).finding())
+            .as("%s, seed %d", hunt.title(), seed)
+            .isEmpty();
       }
     }
   }

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>{@code -Dmutate.gate=STORIES} omits the random seeds, which take most of the time.
  * </ul>
  */
-@Tag("long")
+@Tag("mutants")
 class MutationTest {
 
   private static final String RERUN = System.getProperty("mutate.rerun", "all");
