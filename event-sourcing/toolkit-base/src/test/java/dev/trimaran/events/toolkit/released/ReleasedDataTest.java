@@ -26,10 +26,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Applications go on with all that they have kept when they are brought to this release. */
 class ReleasedDataTest {
+
+  /** The commits of releases 0.1.0, 0.2.0 and 0.3.0. */
+  static final List<String> RELEASES = List.of("94553e1", "6d71989", "528c051");
 
   private static final BigDecimal SUM = new BigDecimal("6.023456789012345678");
 
@@ -46,7 +49,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"94553e1", "6d71989"})
+  @FieldSource("RELEASES")
   void eventsAreAsTheyWere(String release) throws Exception {
     List<Object> read =
         EventStore.over(ReleasedData.log(release), JsonEvents.of(Event.class)).read("samples");
@@ -59,13 +62,14 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"94553e1", "6d71989"})
+  @FieldSource("RELEASES")
   void eventsGoThroughNewSteps(String release) throws Exception {
     JsonEvents json = JsonEvents.of(Event.class);
     for (Event event : Samples.ALL) {
       json = json.changed(event.getClass().getSimpleName(), 1, data -> data.put("seen", true));
     }
     List<Object> read = EventStore.over(ReleasedData.log(release), json).read("samples");
+    assertThat(read).hasSameSizeAs(Samples.ALL);
     for (int i = 0; i < read.size(); i++) {
       assertThat(read.get(i))
           .usingRecursiveComparison()
@@ -76,7 +80,7 @@ class ReleasedDataTest {
   // ---- snapshots
 
   @ParameterizedTest
-  @ValueSource(strings = {"94553e1", "6d71989"})
+  @FieldSource("RELEASES")
   void aSnapshotIsUsedAndOneThatHasChangedAmountsIsNot(String release) throws Exception {
     MemoryEventLog log = ReleasedData.log(release);
     EventStore store = History.store(log);
@@ -97,7 +101,7 @@ class ReleasedDataTest {
   // ---- processes
 
   @ParameterizedTest
-  @ValueSource(strings = {"94553e1", "6d71989"})
+  @FieldSource("RELEASES")
   void aDeadlineThatWasSetExpires(String release) throws Exception {
     EventStore store = History.store(ReleasedData.log(release));
     var clock = new ManualClock(Instant.parse("2100-01-01T00:00:00Z"));
@@ -112,7 +116,7 @@ class ReleasedDataTest {
   // ---- read models
 
   @ParameterizedTest
-  @ValueSource(strings = {"94553e1", "6d71989"})
+  @FieldSource("RELEASES")
   void aReadModelGoesOn(String release) throws Exception {
     MemoryEventLog log = ReleasedData.log(release);
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("readmodel.db"));
