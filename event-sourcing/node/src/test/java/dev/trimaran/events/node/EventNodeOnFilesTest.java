@@ -14,25 +14,17 @@ import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
-import dev.trimaran.io.RealWorld;
-import dev.trimaran.io.RealWorldConfig;
-import dev.trimaran.io.net.NetworkLimits;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.RaftException;
-import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,39 +36,11 @@ class EventNodeOnFilesTest {
 
   private static final int LARGEST = EventLimits.DEFAULTS.eventBytes();
 
-  /** A frame holds one of the largest events, not two. */
-  private static final NetworkLimits NETWORK = NetworkLimits.DEFAULT.withSizes(20 << 20, 64 << 20);
-
   @TempDir private Path directory;
 
-  private record Running(RealWorld real, RaftGroups groups, EventNode node)
-      implements AutoCloseable {
-    @Override
-    public void close() {
-      groups.close();
-      node.close();
-      real.close();
-    }
-  }
-
-  private Running start(NodeId id, Set<NodeId> voters, Map<NodeId, InetSocketAddress> known)
-      throws IOException {
-    InetSocketAddress listen =
-        known.getOrDefault(id, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    Map<NodeId, InetSocketAddress> peers = new TreeMap<>(known);
-    peers.remove(id);
-    Path own = directory.resolve("n" + id);
-    RealWorld real = RealWorld.open(new RealWorldConfig(id, 9, own, listen, peers, NETWORK));
-    known.put(id, real.address());
-    RaftGroups groups = RaftGroups.open(real.world());
-    EventNodeConfig config = EventNodeConfig.of(RaftNodeConfig.of(id, 9, voters));
-    return new Running(real, groups, EventNode.start(groups, real.world(), config));
-  }
-
-  private static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      LockSupport.parkNanos(5_000_000);
-    }
+  private NodeOnFiles start(NodeId id, Map<NodeId, InetSocketAddress> members) throws IOException {
+    EventNodeConfig config = EventNodeConfig.of(RaftNodeConfig.of(id, 9, members.keySet()));
+    return NodeOnFiles.start(directory.resolve("n" + id), config, members);
   }
 
   private static ProposedEvent event(long id, int bytes) {
@@ -108,13 +72,13 @@ class EventNodeOnFilesTest {
   void theLargestEventsGoThroughAFollower() throws IOException {
     NodeId one = new NodeId(1);
     NodeId two = new NodeId(2);
-    Set<NodeId> voters = Set.of(one, two);
-    Map<NodeId, InetSocketAddress> known = new TreeMap<>();
-    try (Running first = start(one, voters, known);
-        Running second = start(two, voters, known)) {
-      first.real().peer(two, second.real().address());
+    var members = NodeOnFiles.addresses(one, two);
+    try (NodeOnFiles first = start(one, members);
+        NodeOnFiles second = start(two, members)) {
       List<EventNode> nodes = List.of(first.node(), second.node());
-      await(() -> nodes.stream().anyMatch(node -> node.raft().view().role() == Role.LEADER));
+      Await.until(
+          "a leader is elected",
+          () -> nodes.stream().anyMatch(node -> node.raft().view().role() == Role.LEADER));
       EventNode follower =
           nodes.getFirst().raft().view().role() == Role.LEADER ? nodes.getLast() : nodes.getFirst();
       List<CompletableFuture<CommandResult>> all = new ArrayList<>();
@@ -130,10 +94,11 @@ class EventNodeOnFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void moreThanTheLargestIsRefusedAndTheSmallestComeByTheHundredThousand() throws IOException {
     NodeId one = new NodeId(1);
     int many = EventLimits.DEFAULTS.appendEvents();
-    try (Running running = start(one, Set.of(one), new TreeMap<>())) {
+    try (NodeOnFiles running = start(one, NodeOnFiles.addresses(one))) {
       EventNode node = running.node();
       assertThatThrownBy(() -> node.writer().write(append("a-1", List.of(event(1, LARGEST + 1)))))
           .isInstanceOf(IllegalArgumentException.class)
@@ -143,16 +108,16 @@ class EventNodeOnFilesTest {
         events.add(event(i, 0));
       }
       EventCommand command = append("a-1", events);
-      assertThat(node.writer().write(command).join()).isInstanceOf(CommandResult.Written.class);
-      CommandResult again = node.writer().write(command).join();
+      assertThat(written(node, command).join()).isInstanceOf(CommandResult.Written.class);
+      CommandResult again = written(node, command).join();
       assertThat(((CommandResult.Written) again).repeated()).isTrue();
       assertThat(node.reader().nextPosition()).isEqualTo(many);
       events.add(event(many, 0));
       assertThatThrownBy(() -> node.writer().write(append("a-1", events)))
           .hasMessageContaining("appendEvents allows " + many);
     }
-    try (Running again = start(one, Set.of(one), new TreeMap<>())) {
-      await(() -> again.node().reader().nextPosition() == many);
+    try (NodeOnFiles again = start(one, NodeOnFiles.addresses(one))) {
+      Await.until("the log is replayed", () -> again.node().reader().nextPosition() == many);
       assertThat(again.node().reader().state("a-1").revision()).isEqualTo(many - 1);
     }
   }

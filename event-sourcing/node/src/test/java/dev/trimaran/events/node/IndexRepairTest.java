@@ -15,23 +15,17 @@ import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.node.storage.IndexConfig;
-import dev.trimaran.io.RealWorld;
-import dev.trimaran.io.RealWorldConfig;
-import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.DamagedFileException;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -99,15 +93,10 @@ class IndexRepairTest {
 
   @Test
   void aSegmentThatRotsIsMadeAgainWhileTheNodeRuns() throws Exception {
-    NodeId id = new NodeId(1);
-    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    try (RealWorld real = RealWorld.open(new RealWorldConfig(id, 9, directory, any, Map.of()));
-        RaftGroups groups = RaftGroups.open(real.world());
-        EventNode node = EventNode.start(groups, real.world(), config(id))) {
+    try (var running = NodeOnFiles.start(directory, config(new NodeId(1)))) {
+      EventNode node = running.node();
       write(node);
-      while (files().size() < FULL_SEGMENTS) {
-        LockSupport.parkNanos(5_000_000);
-      }
+      Await.until("the full segments are sealed", () -> files().size() >= FULL_SEGMENTS);
       List<RecordedEvent> expected = all(node);
       assertThat(expected).hasSize(FULL_SEGMENTS * SEGMENT_EVENTS + 10);
       List<Path> damaged = new ArrayList<>(List.of(files().get(1), files().get(3)));
@@ -115,14 +104,10 @@ class IndexRepairTest {
         flip(file);
       }
       assertThatThrownBy(() -> all(node)).isInstanceOf(DamagedFileException.class);
-      List<RecordedEvent> again = List.of();
-      while (again.isEmpty()) {
-        try {
-          again = all(node);
-        } catch (DamagedFileException e) {
-          LockSupport.parkNanos(5_000_000);
-        }
-      }
+      List<RecordedEvent> again =
+          Await.that("the index is repaired")
+              .ignoreExceptionsInstanceOf(DamagedFileException.class)
+              .until(() -> all(node), events -> !events.isEmpty());
       assertThat(again).usingRecursiveComparison().isEqualTo(expected);
       assertThat(files()).hasSize(FULL_SEGMENTS);
     }

@@ -12,20 +12,14 @@ import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.node.machine.EventMachine;
 import dev.trimaran.events.node.scavenge.ScavengeConfig;
-import dev.trimaran.io.RealWorld;
-import dev.trimaran.io.RealWorldConfig;
-import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,24 +37,20 @@ final class StoppedWithinBatchTest {
 
   @Test
   void whoeverWaitsForTheBatchGoesOnWhenTheNodeStops() throws IOException {
-    InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
     var restless = new ScavengeConfig(0, Duration.ofMillis(1), "");
-    try (RealWorld real =
-            RealWorld.open(new RealWorldConfig(NODE, 9, directory, listen, Map.of()));
-        RaftGroups groups = RaftGroups.open(real.world())) {
-      EventNodeConfig config = EventNodeConfig.of(RaftNodeConfig.of(NODE, 9, Set.of(NODE)));
-      EventNode node = EventNode.start(groups, real.world(), config.withScavenge(restless));
+    EventNodeConfig config = EventNodeConfig.of(RaftNodeConfig.of(NODE, 9, Set.of(NODE)));
+    try (var running = NodeOnFiles.start(directory, config.withScavenge(restless))) {
+      EventNode node = running.node();
       node.scavenging().startAsync().join();
-      while (node.heads().head("$scavenges").state().revision() < NOTES - 1) {
-        LockSupport.parkNanos(1_000_000); // the applier's own batches would end this one
-      }
+      // The applier's own batches would end the batch that this test begins.
+      Await.until(
+          "the scavenge has recorded its end",
+          () -> node.heads().head("$scavenges").state().revision() >= NOTES - 1);
       beginBatch(node);
-      while (!scavengerWaits()) {
-        LockSupport.parkNanos(1_000_000);
-      }
+      Await.until("the scavenger waits for the batch", StoppedWithinBatchTest::scavengerWaits);
       node.raft().shutdown(); // as after a fault: nobody waits for the end
       assertThat(node.heads().streamCount()).isPositive();
-      node.close();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.trimaran.events.client.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +12,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Row 20 for backups: torn, damaged, missing and foreign files are recognized. */
 class BackupTest {
@@ -82,15 +86,21 @@ class BackupTest {
     assertThat(read()).isEqualTo(40);
   }
 
-  @Test
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   @Tag("slow")
-  void eachFlippedBitAndEachTearIsFound() throws IOException {
+  void eachFlippedBitAndEachTearIsFound(long seed) throws IOException {
     add(30, true);
-    long seed = new Random().nextLong();
+
     Random random = new Random(seed);
     List<Path> parts = new ArrayList<>();
     try (var files = Files.list(directory)) {
-      files.filter(file -> file.toString().endsWith(".part")).forEach(parts::add);
+      files.filter(file -> file.toString().endsWith(".part")).sorted().forEach(parts::add);
     }
     for (int i = 0; i < 100; i++) {
       Path part = parts.get(random.nextInt(parts.size()));

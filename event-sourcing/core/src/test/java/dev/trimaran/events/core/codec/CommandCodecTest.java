@@ -17,12 +17,17 @@ import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class CommandCodecTest {
 
@@ -135,14 +140,20 @@ final class CommandCodecTest {
     }
   }
 
-  @Test
-  void garbledBytesAreToldAndNothingElse() {
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void corruptBytesCauseOnlyDecodeExceptions(long seed) {
     byte[] good = CommandCodec.encode(append());
     for (int length = 0; length < good.length; length++) {
       ByteBuffer cut = ByteBuffer.wrap(good, 0, length).slice();
       assertThatThrownBy(() -> CommandCodec.decode(cut)).isInstanceOf(DecodeException.class);
     }
-    var random = new SplittableRandom(3);
+    var random = new SplittableRandom(seed);
     for (int i = 0; i < 50_000; i++) {
       byte[] bad = good.clone();
       for (int flips = 1 + random.nextInt(3); flips > 0; flips--) {

@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.core.model.StreamMetadata;
+import dev.trimaran.testsupport.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class MetadataJsonTest {
@@ -59,9 +63,15 @@ final class MetadataJsonTest {
     assertThat(read("{\"a\":" + "[".repeat(100_000))).isEqualTo(StreamMetadata.NONE);
   }
 
-  @Test
-  void randomBytesDoNoHarm() {
-    var random = new SplittableRandom(7);
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void randomBytesDoNoHarm(long seed) {
+    var random = new SplittableRandom(seed);
     for (int i = 0; i < 20_000; i++) {
       byte[] bytes = new byte[random.nextInt(40)];
       String alphabet = "{}[]\":,\\u0n1 $tb";

@@ -9,13 +9,15 @@ import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.stream.SipHash;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class TaggedEventsTest {
 
@@ -55,8 +57,13 @@ final class TaggedEventsTest {
     assertThat(tagged.checkpoint().get().remaining()).isLessThan(200_000);
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  static LongStream seeds() {
+    return Seeds.range(6);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   @Tag("slow")
   void answersAsAWalkThroughAllEventsWould(long seed) throws DecodeException {
     var random = new SplittableRandom(seed);

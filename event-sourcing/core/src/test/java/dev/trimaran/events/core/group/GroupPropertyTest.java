@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.PlantedBug;
-import java.util.ArrayList;
+import dev.trimaran.testsupport.Seeds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,12 +30,8 @@ final class GroupPropertyTest {
 
   private long consumers = 100;
 
-  static List<Long> seeds() {
-    List<Long> seeds = new ArrayList<>();
-    for (long seed = 1; seed <= SEEDS; seed++) {
-      seeds.add(seed);
-    }
-    return seeds;
+  static LongStream seeds() {
+    return Seeds.range(SEEDS);
   }
 
   private static GroupSettings settings(SplittableRandom random) {
@@ -54,8 +52,9 @@ final class GroupPropertyTest {
         strategies[random.nextInt(strategies.length)]);
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("seeded")
   void nothingIsLostAndNobodyHasTooMany(long seed) {
     play(seed);
   }
@@ -71,6 +70,7 @@ final class GroupPropertyTest {
       try {
         play(seed, PlantedBug.CHECKPOINT_BEFORE_HANDLED);
       } catch (AssertionError e) {
+        assertThat(e).hasMessageContaining("is lost at checkpoint");
         found++;
       }
     }

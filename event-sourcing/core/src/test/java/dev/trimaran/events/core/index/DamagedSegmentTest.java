@@ -5,19 +5,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Row 20 of the failure catalogue, the bytes' side: torn, flipped, another's. */
 final class DamagedSegmentTest {
 
   private final SampleLog log = new SampleLog(11, 100, 3000, 40);
 
-  @Test
-  void everyFlippedBitIsFoundWhenItIsRead() {
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void everyFlippedBitIsFoundWhenItIsRead(long seed) {
     byte[] sound = bytes();
-    SeededRandomness random = new SeededRandomness(5);
+    SeededRandomness random = new SeededRandomness(seed);
     for (int round = 0; round < 150; round++) {
       byte[] flipped = sound.clone();
       int bit = 12 * 8 + random.nextInt((sound.length - 12) * 8);

@@ -9,12 +9,14 @@ import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Matches of open and sealed segments beside a list of events that are each asked. */
 @Tag("slow")
@@ -22,8 +24,13 @@ final class MatchesPropertyTest {
 
   private static final int SIZE = 6000;
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  static LongStream seeds() {
+    return Seeds.range(6);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void matchesAreThoseOfTheList(long seed) throws Exception {
     var random = new SeededRandomness(seed);
     long first = random.nextInt(3) * 65_536L;

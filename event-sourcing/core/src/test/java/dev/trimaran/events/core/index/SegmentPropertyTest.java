@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,15 +24,20 @@ final class SegmentPropertyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, 0, 1, 1",
-    "2, 5, 300, 3",
-    "3, 1000, 5000, 20",
-    "4, 65536, 20000, 1",
-    "5, 9, 20000, 15000",
-    "6, 7000000000, 65536, 400",
-    "7, 0, 65536, 65536"
+    "0, 1, 1",
+    "5, 300, 3",
+    "1000, 5000, 20",
+    "65536, 20000, 1",
+    "9, 20000, 15000",
+    "7000000000, 65536, 400",
+    "0, 65536, 65536"
   })
-  void answersAreThoseOfTheList(long seed, long first, int size, int streams) throws Exception {
+  @Tag("seeded")
+  void agreesWithALinearSearch(long first, int size, int streams) {
+    Seeds.forEach(1, seed -> compare(seed, first, size, streams));
+  }
+
+  private static void compare(long seed, long first, int size, int streams) throws Exception {
     SampleLog log = new SampleLog(seed, first, size, streams);
     OpenSegment again = Journal.replay(ByteBuffer.wrap(log.open.journal()), size, ~seed);
     SealedSegment<DecodeException> sealed = seal(log.open);

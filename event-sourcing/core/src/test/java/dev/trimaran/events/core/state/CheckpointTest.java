@@ -8,14 +8,17 @@ import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.stream.SipHash;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A checkpoint is of one moment, whenever its pieces are asked for. */
 final class CheckpointTest {
@@ -48,8 +51,13 @@ final class CheckpointTest {
     return drained;
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  static LongStream seeds() {
+    return Seeds.range(3);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void whatIsAppliedMeanwhileDoesNotShow(long seed) {
     var random = new SplittableRandom(seed);
     for (int round = 0; round < 8; round++) {

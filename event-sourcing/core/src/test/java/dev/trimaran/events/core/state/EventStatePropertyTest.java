@@ -8,20 +8,23 @@ import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random commands against a model of maps and lists, which remembers every event. */
 final class EventStatePropertyTest {
 
   private static final int STREAMS = 6;
-  private static final int SEEDS_A_BUG = 20;
+  private static final int SEEDS = 20;
 
   /** A stream as the model has it. */
   private static final class Model {
@@ -68,34 +71,39 @@ final class EventStatePropertyTest {
     };
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  static LongStream seeds() {
+    return Seeds.range(SEEDS);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void decidesAsTheModel(long seed) {
     play(seed, new StateHarness());
   }
 
   /** The same with each known bug, which the comparison finds. */
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {
-        "CHECKPOINT_BEFORE_HANDLED",
-        "HANDOVER_WITH_GAP",
-        "TRUNCATED_AWAITED",
-        "SCAVENGED_BY_THE_PRESENT"
-      })
-  void findsEachPlantedBug(PlantedBug bug) {
+  @CsvSource({
+    "CHECK_NOT_ATOMIC, acceptance of",
+    "POSITION_BEFORE_ORDER, is out of order",
+    "REPEATED_BY_ID_ALONE, the same ids for another stream",
+    "IDS_FORGOTTEN, sent again",
+    "DELETIONS_FORGOTTEN, state of|acceptance of|revisions must increase"
+  })
+  void findsEachPlantedBug(PlantedBug bug, String check) {
     int found = 0;
-    for (long seed = 1; seed <= SEEDS_A_BUG; seed++) {
+    for (long seed = 1; seed <= SEEDS; seed++) {
       model.clear();
       nextId = 1;
       try {
         play(seed, new StateHarness(bug));
       } catch (AssertionError | InvariantViolation e) {
+        assertThat(e).as("seed %d", seed).hasMessageFindingMatch(check);
         found++;
       }
     }
-    assertThat(found).as("seeds that find it").isGreaterThanOrEqualTo(SEEDS_A_BUG * 95 / 100);
+    assertThat(found).as("seeds that find it").isGreaterThanOrEqualTo(SEEDS * 95 / 100);
   }
 
   private void play(long seed, StateHarness story) {
@@ -120,7 +128,7 @@ final class EventStatePropertyTest {
       int before = story.log.size();
       CommandResult result = story.append(writes.toArray(StreamAppend[]::new));
       assertThat(result instanceof CommandResult.Written)
-          .as("seed %d step %d %s", seed, step, writes)
+          .as("seed %d step %d: acceptance of %s", seed, step, writes)
           .isEqualTo(good);
       if (good) {
         note(writes);
@@ -160,8 +168,7 @@ final class EventStatePropertyTest {
     List<StreamAppend> same = List.of(new StreamAppend(other, ExpectedRevision.ANY, some.events()));
     assertThat(story.append(same.getFirst()))
         .as("seed %d, the same ids for another stream", seed)
-        .isInstanceOfSatisfying(
-            CommandResult.Written.class, other0 -> assertThat(other0.repeated()).isFalse());
+        .matches(it -> it instanceof CommandResult.Written written && !written.repeated());
     note(same);
   }
 
@@ -192,7 +199,7 @@ final class EventStatePropertyTest {
     model.forEach((name, it) -> {
       long revision = it.kind == StreamState.Kind.TOMBSTONED ? Long.MAX_VALUE : it.ids.size() - 1;
       assertThat(story.state.state(name))
-          .as("seed %d step %d %s", seed, step, name)
+          .as("seed %d step %d: state of %s", seed, step, name)
           .isEqualTo(new StreamState(it.kind, revision));
       List<String> recorded =
           story.log.stream().filter(line -> line.startsWith(name + "@")).toList();

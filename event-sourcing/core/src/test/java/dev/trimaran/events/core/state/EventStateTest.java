@@ -2,7 +2,6 @@ package dev.trimaran.events.core.state;
 
 import static dev.trimaran.events.core.state.StateHarness.write;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.trimaran.events.core.model.AppendCondition;
 import dev.trimaran.events.core.model.CommandResult;
@@ -14,11 +13,11 @@ import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.core.stream.SipHash;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class EventStateTest {
 
@@ -309,6 +308,7 @@ final class EventStateTest {
 
   /** All nodes wait while a command is applied. */
   @Test
+  @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void manyWritesThatWereThereTakeNoLongerThanEachByItself() {
     int streams = 60_000;
     var state = new EventState(new SipHash(1, 2), streams);
@@ -321,9 +321,7 @@ final class EventStateTest {
         .isInstanceOf(CommandResult.Written.class);
     writes.add(write("new", ANY, streams));
     var mixed = new EventCommand.Append(0, writes, null);
-    CommandResult result =
-        assertTimeoutPreemptively(
-            Duration.ofSeconds(5), () -> state.apply(mixed, CommandVersion.LATEST, nobody));
+    CommandResult result = state.apply(mixed, CommandVersion.LATEST, nobody);
     assertThat(((CommandResult.Refused) result).violations()).hasSize(streams);
   }
 

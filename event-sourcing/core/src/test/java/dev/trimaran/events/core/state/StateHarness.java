@@ -93,7 +93,8 @@ final class StateHarness {
           version,
           (position, number, stream, revision, event) -> {
             if (position != log.size()) {
-              throw new AssertionError("position " + position + " after " + log.size());
+              throw new AssertionError(
+                  "position " + position + " is out of order; expected " + log.size());
             }
             log.add(stream + "@" + revision + "#" + event.id().low());
           });

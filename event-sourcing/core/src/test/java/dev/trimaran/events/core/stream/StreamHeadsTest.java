@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +14,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class StreamHeadsTest {
 
@@ -77,12 +82,18 @@ final class StreamHeadsTest {
     assertThat(few.count()).isEqualTo(1_000);
   }
 
-  @Test
-  void aCheckpointIsOfItsMoment() throws DecodeException {
-    var random = new SplittableRandom(11);
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void aCheckpointIsOfItsMoment(long seed) throws DecodeException {
+    var random = new SplittableRandom(seed);
     Map<String, Long> model = new HashMap<>();
     for (int i = 0; i < 20_000; i++) {
-      String name = "s" + random.nextInt(5_000);
+      String name = i == 0 ? "s1" : "s" + random.nextInt(5_000);
       append(name, model.merge(name, 0L, (a, b) -> a + 1));
     }
     describe("s1", "{\"$maxAge\":60}");

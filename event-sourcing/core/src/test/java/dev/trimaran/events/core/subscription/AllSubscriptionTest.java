@@ -7,12 +7,15 @@ import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class AllSubscriptionTest {
 
@@ -118,9 +121,14 @@ final class AllSubscriptionTest {
     assertThat(received.getLast()).isEqualTo("live " + AllSubscription.MAX_LIVE_LAG);
   }
 
+  static LongStream seeds() {
+    return Seeds.range(8);
+  }
+
   /** Row 2: from history to live under load, pages of any size: nothing lost, nothing twice. */
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void fromHistoryToLiveUnderLoad(long seed) {
     var random = new SplittableRandom(seed);
     append(random.nextInt(300), "other");

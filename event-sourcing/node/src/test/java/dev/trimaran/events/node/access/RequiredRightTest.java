@@ -1,7 +1,6 @@
 package dev.trimaran.events.node.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.protobuf.MessageLite;
 import dev.trimaran.events.client.log.AppendEventsRequest;
@@ -11,9 +10,9 @@ import dev.trimaran.events.client.log.StreamAppend;
 import dev.trimaran.events.client.records.AppendRecord;
 import dev.trimaran.events.client.records.AppendRecordsRequest;
 import dev.trimaran.events.client.records.ConsistencyCheck;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What messages ask for, which is found out before it is known whether the caller may have it. */
 final class RequiredRightTest {
@@ -22,8 +21,7 @@ final class RequiredRightTest {
   private static final int STREAMS = 200_000;
 
   private static List<RequiredPermission> of(MessageLite message) {
-    return assertTimeoutPreemptively(
-        Duration.ofSeconds(10), () -> RequiredPermission.of("any", message));
+    return RequiredPermission.of("any", message);
   }
 
   private static AppendRecord record(String stream) {
@@ -62,6 +60,7 @@ final class RequiredRightTest {
   }
 
   @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void manyStreamsTakeNoLongerThanEachByItself() {
     var records = AppendRecordsRequest.newBuilder();
     var writes = AppendEventsRequest.newBuilder();

@@ -1,9 +1,11 @@
 package dev.trimaran.events.node.api;
 
+import dev.trimaran.testsupport.Await;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -36,15 +38,8 @@ final class Answers<T> implements StreamObserver<T> {
   }
 
   private Answer<T> take() {
-    try {
-      Answer<T> answer = answers.poll(20, TimeUnit.SECONDS);
-      if (answer == null) {
-        throw new AssertionError("no answer");
-      }
-      return answer;
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    return Await.value(
+        "a response arrives", () -> Optional.ofNullable(answers.poll(1, TimeUnit.SECONDS)));
   }
 
   T next() {

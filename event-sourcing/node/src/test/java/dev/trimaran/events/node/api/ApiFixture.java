@@ -7,6 +7,7 @@ import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
+import dev.trimaran.events.node.NodeOnFiles;
 import dev.trimaran.events.node.access.Access;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
 import dev.trimaran.events.node.cluster.NodeAddress;
@@ -21,14 +22,12 @@ import dev.trimaran.events.node.storage.IndexConfig;
 import dev.trimaran.events.node.write.IdempotentWriter;
 import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.events.node.write.UndeletingWriter;
-import dev.trimaran.io.RealWorld;
-import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.model.Retention;
-import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.wal.WalConfig;
+import dev.trimaran.testsupport.Await;
 import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -50,7 +49,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -67,8 +65,7 @@ final class ApiFixture implements AutoCloseable {
   private static final NodeId OTHER = new NodeId(2);
 
   private final EventLimits limits;
-  private final RealWorld real;
-  private final RaftGroups groups;
+  private final NodeOnFiles running;
   private final EventNode node;
   private final PersistentGroups persistent;
   private final MemberDiscovery members;
@@ -106,9 +103,8 @@ final class ApiFixture implements AutoCloseable {
   ApiFixture(Path directory, ScavengeConfig scavenge, EventLimits limits) throws IOException {
     this.limits = limits;
     InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    real = RealWorld.open(new RealWorldConfig(NODE, 9, directory, listen, Map.of()));
-    groups = RaftGroups.open(real.world());
-    node = EventNode.start(groups, real.world(), config(limits).withScavenge(scavenge));
+    running = NodeOnFiles.start(directory, config(limits).withScavenge(scavenge));
+    node = running.node();
     EventServices services = services();
     persistent = PersistentGroups.start(ports());
     members = new MemberDiscovery(node.raft(), new NodeAddress("127.0.0.1", 1));
@@ -117,6 +113,7 @@ final class ApiFixture implements AutoCloseable {
     others.add(backup());
     server =
         NettyServerBuilder.forAddress(listen)
+            .addListenAddress(listen)
             .maxInboundMessageSize(17 << 20)
             .permitKeepAliveTime(5, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
@@ -140,14 +137,7 @@ final class ApiFixture implements AutoCloseable {
             .withWal(new WalConfig(8 << 20, 1 << 20, 1, 0))
             .withLimits(
                 new NodeLimits(
-                    5 << 20,
-                    1000,
-                    1000,
-                    5000,
-                    5000,
-                    4096,
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(2)));
+                    5 << 20, 1000, 1000, 5000, 5000, 4096, Await.TIMEOUT, Duration.ofSeconds(2)));
     var index = new IndexConfig(3, 256, 1 << 16, 4, 64 << 10, Hashes::stream);
     return new EventNodeConfig(raft, limits, () -> new SipHash(1, 2), index);
   }
@@ -166,7 +156,7 @@ final class ApiFixture implements AutoCloseable {
           return node.raft().readIndex();
         },
         new View(),
-        real.world().clock(),
+        running.real().world().clock(),
         new SeededRandomness(1),
         limits,
         CallThreads.ANY,
@@ -179,7 +169,7 @@ final class ApiFixture implements AutoCloseable {
             node.reader(),
             node.writer(),
             node.raft()::readIndex,
-            real.world().clock(),
+            running.real().world().clock(),
             new SeededRandomness(4));
     return Access.open(outside).services(node.raft(), members, persistent, node.scavenging());
   }
@@ -214,7 +204,7 @@ final class ApiFixture implements AutoCloseable {
         command -> writing.apply(node.writer()).write(command),
         node.raft()::readIndex,
         new View(),
-        real.world().clock(),
+        running.real().world().clock(),
         new SeededRandomness(2),
         limits.eventBytes(),
         node.raft()::fail);
@@ -244,7 +234,7 @@ final class ApiFixture implements AutoCloseable {
     public List<Member> members() {
       return List.of(
           new Member(NODE, "127.0.0.1", port(), leads ? Role.LEADER : Role.FOLLOWER),
-          new Member(OTHER, "127.0.0.2", 2, leads ? Role.FOLLOWER : Role.LEADER));
+          new Member(OTHER, "127.0.0.1", otherPort(), leads ? Role.FOLLOWER : Role.LEADER));
     }
 
     @Override
@@ -254,7 +244,14 @@ final class ApiFixture implements AutoCloseable {
   }
 
   int port() {
-    return server.getPort();
+    return ((InetSocketAddress) server.getListenSockets().getFirst()).getPort();
+  }
+
+  /**
+   * Returns the other member's port. This server listens on it, because clients follow redirects.
+   */
+  int otherPort() {
+    return ((InetSocketAddress) server.getListenSockets().getLast()).getPort();
   }
 
   EventNode node() {
@@ -277,8 +274,6 @@ final class ApiFixture implements AutoCloseable {
     }
     persistent.close();
     members.close();
-    node.close();
-    groups.close();
-    real.close();
+    running.close();
   }
 }

@@ -214,10 +214,12 @@ final class AppendRecordsTest {
       NotLeaderNodeErrorDetails.NodeInfo leader =
           details(failure, Code.FAILED_PRECONDITION, NotLeaderNodeErrorDetails.class)
               .getCurrentLeader();
-      assertThat(leader.getHost()).isEqualTo("127.0.0.2");
-      assertThat(leader.getPort()).isEqualTo(2);
+      assertThat(leader.getHost()).isEqualTo("127.0.0.1");
+      assertThat(leader.getPort()).isEqualTo(fixture.node.otherPort());
       assertThat(Answers.trailer(failure, "exception")).isEqualTo("not-leader");
-      assertThat(Answers.trailer(failure, "leader-endpoint-port")).isEqualTo("2");
+      assertThat(Answers.trailer(failure, "leader-endpoint-port"))
+          .asInt()
+          .isEqualTo(fixture.node.otherPort());
     }
   }
 }

@@ -55,10 +55,11 @@ final class AppendsInFlightTest {
   }
 
   @Test
+  @Tag("slow")
   void anEarlierDeadlineTakesTheTimerAndALaterOneNeedsNone() throws InterruptedException {
-    OpenAppend late = within(2_000);
     OpenAppend early = within(50);
-    OpenAppend later = within(4_000);
+    OpenAppend late = within(2_000);
+    OpenAppend later = within(600_000);
     appends.add(late);
     appends.add(early);
     appends.add(later);

@@ -30,6 +30,7 @@ import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.node.EntrySource;
 import dev.trimaran.raft.node.LogReader;
 import dev.trimaran.raft.node.LogRewriter;
+import dev.trimaran.testsupport.Await;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +43,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -213,10 +213,10 @@ class BackupServiceTest {
   private static void truncateAndScavenge(EventNode node) {
     metadata(node, 2, "{\"$acl\":{\"$r\":\"ann\"},\"$maxCount\":1}");
     String id = node.scavenging().start().id();
-    while (!node.scavenging().status().id().equals(id)
-        || node.scavenging().status().state() != ScavengeStatus.State.COMPLETED) {
-      LockSupport.parkNanos(1_000_000);
-    }
+    Await.that("the scavenge completes")
+        .until(
+            node.scavenging()::status,
+            status -> status.id().equals(id) && status.state() == ScavengeStatus.State.COMPLETED);
   }
 
   @Test

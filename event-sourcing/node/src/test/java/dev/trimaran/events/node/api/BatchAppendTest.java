@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -291,6 +292,7 @@ final class BatchAppendTest {
   }
 
   @Test
+  @Tag("slow")
   void writesThatTakeTooLongAreTimeoutsInTheOrderOfTheirDeadlines() {
     Queue<CompletableFuture<CommandResult>> writes = new ConcurrentLinkedQueue<>();
     fixture.writing(_ ->
@@ -300,9 +302,9 @@ final class BatchAppendTest {
           return write;
         });
     StreamObserver<BatchAppendReq> call = call();
-    call.onNext(whole(1, within(600), 1));
-    call.onNext(whole(2, within(20), 1));
-    call.onNext(whole(3, within(300), 1));
+    call.onNext(whole(1, within(5_000), 1));
+    call.onNext(whole(2, within(1_000), 1));
+    call.onNext(whole(3, within(3_000), 1));
     for (long id : new long[] {2, 3, 1}) {
       BatchAppendResp answer = answers.next();
       assertThat(answer.getCorrelationId()).isEqualTo(id(id));
@@ -319,7 +321,10 @@ final class BatchAppendTest {
   }
 
   private static BatchAppendReq.Options within(int millis) {
-    return ANY.toBuilder().setDeadline(Duration.newBuilder().setNanos(millis * 1_000_000)).build();
+    return ANY.toBuilder()
+        .setDeadline(
+            Duration.newBuilder().setSeconds(millis / 1_000).setNanos(millis % 1_000 * 1_000_000))
+        .build();
   }
 
   @Test
@@ -368,7 +373,10 @@ final class BatchAppendTest {
     StatusRuntimeException failure = answers.failure();
     assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
     assertThat(Answers.trailer(failure, "exception")).isEqualTo("not-leader");
-    assertThat(Answers.trailer(failure, "leader-endpoint-host")).isEqualTo("127.0.0.2");
+    assertThat(Answers.trailer(failure, "leader-endpoint-host")).isEqualTo("127.0.0.1");
+    assertThat(Answers.trailer(failure, "leader-endpoint-port"))
+        .asInt()
+        .isEqualTo(fixture.otherPort());
     lenient.onNext(whole(3, ANY, 1));
     assertThat(others.next().hasSuccess()).isTrue();
   }

@@ -8,11 +8,11 @@ import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import dev.trimaran.events.core.index.SealedSegment;
 import dev.trimaran.events.node.LiveFiles;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,9 +31,9 @@ final class DamagedIndexTest {
     try (GroupClients clients = new GroupClients(directory)) {
       clients.append("s", SEGMENTS * 256 + 1);
       var segments = clients.node.node().index();
-      while (!(segments.view().segments().get(SEGMENTS - 1) instanceof SealedSegment)) {
-        LockSupport.parkNanos(1_000_000);
-      }
+      Await.until(
+          "the full segments are sealed",
+          () -> segments.view().segments().get(SEGMENTS - 1) instanceof SealedSegment);
       Files.delete(
           LiveFiles.below(directory).keySet().stream()
               .filter(file -> file.toString().endsWith(".idx"))

@@ -8,18 +8,18 @@ import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written by hand is what protobuf's own classes read and would have written. */
 class EventEncoderTest {
-
-  private static final long SEED = 11;
 
   private static RecordedEvent event(SplittableRandom random) {
     String[] streams = {"s", "träger-1", "x".repeat(300)};
@@ -70,8 +70,13 @@ class EventEncoderTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void eventsAndLinksAreReadAsProtobufWouldHaveWrittenThem(boolean structured) throws Exception {
-    var random = new SplittableRandom(SEED);
+  @Tag("seeded")
+  void eventsAndLinksAreReadAsProtobufWouldHaveWrittenThem(boolean structured) {
+    Seeds.forEach(1, seed -> compare(seed, structured));
+  }
+
+  private static void compare(long seed, boolean structured) throws Exception {
+    var random = new SplittableRandom(seed);
     var encoder = new EventEncoder(structured);
     var buffer = new ReplyBuffer(PackMark.NONE);
     List<ReadResp> expected = new ArrayList<>();
@@ -81,7 +86,7 @@ class EventEncoderTest {
       encoder.write(event, link, buffer);
       expected.add(expected(event, link, structured));
     }
-    assertThat(messages(buffer)).as("seed %d", SEED).isEqualTo(expected);
+    assertThat(messages(buffer)).isEqualTo(expected);
   }
 
   private static List<ReadResp> messages(ReplyBuffer buffer) throws Exception {

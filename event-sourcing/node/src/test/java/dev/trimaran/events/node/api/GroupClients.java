@@ -23,6 +23,7 @@ import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.testsupport.Await;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -155,14 +156,7 @@ final class GroupClients implements AutoCloseable {
 
   /** Asks until it is so. */
   SubscriptionInfo until(String stream, Predicate<SubscriptionInfo> so) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (true) {
-      SubscriptionInfo info = info(stream);
-      if (so.test(info)) {
-        return info;
-      }
-      assertThat(System.nanoTime()).as("still %s", info).isLessThan(end);
-    }
+    return Await.that("the group reaches the expected state").until(() -> info(stream), so);
   }
 
   /** A consumer. */

@@ -177,7 +177,9 @@ final class HonestAnswersTest {
     assertNotReady(this::list);
     assertNotReady(() -> groups.info("s"));
     var failure = catchThrowableOfType(StatusRuntimeException.class, this::list);
-    assertThat(Answers.trailer(failure, "leader-endpoint-port")).isEqualTo("2");
+    assertThat(Answers.trailer(failure, "leader-endpoint-port"))
+        .asInt()
+        .isEqualTo(groups.node.otherPort());
   }
 
   @Test

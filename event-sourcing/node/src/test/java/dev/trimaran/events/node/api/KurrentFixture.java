@@ -3,6 +3,7 @@ package dev.trimaran.events.node.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import io.kurrent.dbclient.AppendToStreamOptions;
 import io.kurrent.dbclient.EventData;
 import io.kurrent.dbclient.KurrentDBClient;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -57,23 +59,23 @@ final class KurrentFixture implements AutoCloseable {
   /** What a call gives, soon. */
   static <T> T get(CompletableFuture<T> future) {
     try {
-      return future.get(30, TimeUnit.SECONDS);
+      return future.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      throw new AssertionError(e);
+      throw new CompletionException(e);
     }
   }
 
   /** With what a call fails. */
   static <E extends Throwable> E failure(CompletableFuture<?> future, Class<E> type) {
     try {
-      Object given = future.get(30, TimeUnit.SECONDS);
+      Object given = future.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       throw new AssertionError("it gave " + given);
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNull(e.getCause());
       assertThat(cause).isInstanceOf(type);
       return type.cast(cause);
     } catch (InterruptedException | TimeoutException e) {
-      throw new AssertionError(e);
+      throw new CompletionException(e);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.trimaran.events.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import io.grpc.StatusRuntimeException;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToAllOptions;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToStreamOptions;
@@ -21,6 +22,7 @@ import io.kurrent.dbclient.UpdatePersistentSubscriptionToStreamOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -72,15 +74,8 @@ final class KurrentGroupsTest {
     }
 
     ReceivedEvent next() {
-      try {
-        ReceivedEvent next = received.poll(20, TimeUnit.SECONDS);
-        if (next == null) {
-          throw new AssertionError("no event");
-        }
-        return next;
-      } catch (InterruptedException e) {
-        throw new AssertionError(e);
-      }
+      return Await.value(
+          "an event arrives", () -> Optional.ofNullable(received.poll(1, TimeUnit.SECONDS)));
     }
   }
 
@@ -113,15 +108,8 @@ final class KurrentGroupsTest {
 
   private PersistentSubscriptionToStreamInfo until(
       String stream, Predicate<PersistentSubscriptionToStreamInfo> so) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (true) {
-      PersistentSubscriptionToStreamInfo info =
-          KurrentFixture.get(groups.getInfoToStream(stream, GROUP)).orElseThrow();
-      if (so.test(info)) {
-        return info;
-      }
-      assertThat(System.nanoTime()).as("still %s", info.getStats()).isLessThan(end);
-    }
+    return Await.that("the group reaches the expected state")
+        .until(() -> KurrentFixture.get(groups.getInfoToStream(stream, GROUP)).orElseThrow(), so);
   }
 
   @Test

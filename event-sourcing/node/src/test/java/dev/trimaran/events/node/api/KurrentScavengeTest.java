@@ -13,6 +13,7 @@ import dev.trimaran.events.node.LiveFiles;
 import dev.trimaran.events.node.model.ScavengeStatus;
 import dev.trimaran.events.node.model.Scavenging;
 import dev.trimaran.events.node.scavenge.ScavengeConfig;
+import dev.trimaran.testsupport.Await;
 import io.grpc.StatusRuntimeException;
 import io.kurrent.dbclient.AppendToStreamOptions;
 import io.kurrent.dbclient.EventData;
@@ -30,7 +31,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -78,12 +78,6 @@ final class KurrentScavengeTest {
         .toList();
   }
 
-  private static void await(java.util.function.BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      LockSupport.parkNanos(5_000_000);
-    }
-  }
-
   @Test
   @Tag("long")
   void spaceComesBackWhileClientsGoOn() throws IOException {
@@ -118,7 +112,7 @@ final class KurrentScavengeTest {
           .isLessThan(before - (EVENTS - KEPT) * (BYTES - 300L) + (16 << 20));
 
       long end = fixture.node.node().reader().nextPosition(); // the first event is at 1
-      await(() -> followed.contains(end));
+      Await.until("the subscriber has caught up", () -> followed.contains(end));
       List<Long> positions = new ArrayList<>(followed);
       assertThat(positions).isSorted().doesNotHaveDuplicates();
       assertThat(positions)

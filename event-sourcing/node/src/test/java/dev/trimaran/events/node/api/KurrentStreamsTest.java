@@ -313,7 +313,7 @@ final class KurrentStreamsTest extends KurrentCase {
     fixture.node.leads = false;
     NotLeaderException failure =
         failure(fixture.append("a", StreamState.any(), 1, 2), NotLeaderException.class);
-    assertThat(failure.getLeaderEndpoint().getPort()).isEqualTo(2);
+    assertThat(failure.getLeaderEndpoint().getPort()).isEqualTo(fixture.node.otherPort());
     AppendToStreamOptions anywhere = AppendToStreamOptions.get().notRequireLeader();
     try (KurrentFixture.SecondClient second = fixture.second("&nodePreference=random")) {
       get(second.client().appendToStream("a", anywhere, events(2, 3).iterator()));

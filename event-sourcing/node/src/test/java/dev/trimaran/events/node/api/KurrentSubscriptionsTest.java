@@ -6,6 +6,7 @@ import static dev.trimaran.events.node.api.KurrentFixture.get;
 import static dev.trimaran.events.node.api.KurrentFixture.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.kurrent.dbclient.DeleteStreamOptions;
@@ -20,6 +21,7 @@ import io.kurrent.dbclient.SubscriptionListener;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Catch-up subscriptions of KurrentDB's Java client. */
@@ -66,15 +69,8 @@ final class KurrentSubscriptionsTest extends KurrentCase {
     }
 
     private static <T> T next(BlockingQueue<T> queue) {
-      try {
-        T next = queue.poll(30, TimeUnit.SECONDS);
-        if (next == null) {
-          throw new AssertionError("no more events were received");
-        }
-        return next;
-      } catch (InterruptedException e) {
-        throw new AssertionError(e);
-      }
+      return Await.value(
+          "a message arrives", () -> Optional.ofNullable(queue.poll(1, TimeUnit.SECONDS)));
     }
 
     ResolvedEvent event() {
@@ -203,6 +199,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
 
   /** Row 2 of the failure catalogue, as a client sees it. */
   @Test
+  @Tag("slow")
   void fromHistoryToLiveUnderLoadNothingIsLostOrToldTwice() {
     int history = 2_000;
     int live = 3_000;

@@ -1,7 +1,9 @@
 package dev.trimaran.events.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -14,20 +16,20 @@ final class MemoryBudgetTest {
   @Test
   void whoIsRefusedTakesNoRoomFromOthers() {
     MemoryBudget held = new MemoryBudget(MAX);
-    Thread greedy =
-        Thread.ofPlatform()
-            .start(() -> {
-              MemoryBudget.Reservation share = held.newReservation();
-              for (int i = 0; i < 1_000_000; i++) {
-                share.tryReserve(MAX + 1);
-              }
-            });
+    var greedy =
+        CompletableFuture.runAsync(() -> {
+          MemoryBudget.Reservation share = held.newReservation();
+          for (int i = 0; i < 1_000_000; i++) {
+            assertFalse(share.tryReserve(MAX + 1));
+          }
+        });
     int refused = 0;
     MemoryBudget.Reservation share = held.newReservation();
-    while (greedy.isAlive()) {
+    do {
       refused += share.tryReserve(MAX) ? 0 : 1;
       share.releaseAll();
-    }
+    } while (!greedy.isDone());
+    greedy.join();
     assertThat(refused).isZero();
   }
 }

@@ -143,6 +143,7 @@ final class OtherMachinesTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatListensOnAnAddressOfItsNetworkIsServedFromItsOwnMachine() {
     to = "192.0.2.1";
     served("192.0.2.1", "admin:changeit");

@@ -10,6 +10,7 @@ import dev.trimaran.events.client.streams.AppendResp;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
+import dev.trimaran.testsupport.Await;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -26,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -143,14 +145,12 @@ final class SlowClientsTest {
     return call;
   }
 
-  private Status next() throws InterruptedException {
-    Status status = ended.poll(60, TimeUnit.SECONDS);
-    assertThat(status).isNotNull();
-    return status;
+  private Status next() {
+    return Await.value("a call ends", () -> Optional.ofNullable(ended.poll(1, TimeUnit.SECONDS)));
   }
 
   @Test
-  void readersThatTakeNothingAreBounded() throws InterruptedException {
+  void readersThatTakeNothingAreBounded() {
     GroupClients groups = new GroupClients(node);
     for (int i = 0; i < 4; i++) {
       groups.append("large", 1, "{}", "x".repeat(LARGE));
@@ -173,12 +173,17 @@ final class SlowClientsTest {
     calls.forEach(call -> call.cancel("it has seen enough", null));
     next();
     next();
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (events.get() < 4) { // the node may hear of the cancellations a moment later
-      assertThat(System.nanoTime()).isLessThan(end);
-      subscribe(100);
-      ended.poll(200, TimeUnit.MILLISECONDS);
-    }
+    subscribe(100);
+    Await.until(
+        "a new subscriber receives the events",
+        () -> {
+          // The node rejects subscribers until it has noticed the cancellations.
+          if (ended.poll() != null) {
+            events.set(0);
+            subscribe(100);
+          }
+          return events.get() >= 4;
+        });
   }
 
   // ---- appends
@@ -225,7 +230,7 @@ final class SlowClientsTest {
   }
 
   @Test
-  void appendsThatAreNotFinishedAreBounded() throws InterruptedException {
+  void appendsThatAreNotFinishedAreBounded() {
     List<StreamObserver<AppendReq>> calls = List.of(append(LARGE), append(LARGE), append(LARGE));
     Status refused = next();
     assertThat(refused.getCode()).isEqualTo(Code.UNAVAILABLE);

@@ -12,16 +12,19 @@ import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.testsupport.Await;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,13 +65,10 @@ final class SlowReaderTest {
     @Override
     public void onCompleted() {}
 
-    private ReadResp next() throws InterruptedException {
+    private ReadResp next() {
       call.join().request(1);
-      ReadResp message = messages.poll(20, TimeUnit.SECONDS);
-      if (message == null) {
-        throw new AssertionError("nothing comes");
-      }
-      return message;
+      return Await.value(
+          "a message arrives", () -> Optional.ofNullable(messages.poll(1, TimeUnit.SECONDS)));
     }
   }
 
@@ -110,15 +110,10 @@ final class SlowReaderTest {
 
   /** How much was sent when no more is. */
   private static int awaitStandstill(ApiFixture fixture) {
-    int still = 0;
-    int last = -1;
-    while (still < 20) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-      int now = fixture.sent.get();
-      still = now > 0 && now == last ? still + 1 : 0;
-      last = now;
-    }
-    return last;
+    var previous = new AtomicInteger();
+    return Await.that("the node stops sending")
+        .during(Duration.ofMillis(200))
+        .until(fixture.sent::get, sent -> previous.getAndSet(sent) == sent && sent > 1);
   }
 
   private static void append(ApiFixture fixture, int events) throws IOException {

@@ -3,12 +3,16 @@ package dev.trimaran.events.node.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Seeds;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class NameExpressionTest {
@@ -83,14 +87,20 @@ final class NameExpressionTest {
     }
   }
 
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
   /** Pieces of expressions in any order: what is taken is right, what is refused says why. */
-  @Test
-  void whatIsTakenIsRight() {
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void whatIsTakenIsRight(long seed) {
     List<String> pieces =
         List.of(
             "^", "$", "(?!", "(?=", "(?<!", "(?<=", "(", "(?:", ")", ")", ")", "|", "*", "?", "+",
             "a", "b", ".", "[ab]", "\\w", "{2}");
-    long seed = new Random().nextLong();
+
     var random = new Random(seed);
     int taken = 0;
     for (int i = 0; i < 50_000; i++) {

@@ -16,28 +16,23 @@ import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.stream.SipHash;
-import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
+import dev.trimaran.events.node.NodeOnFiles;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventReader.AllPage;
 import dev.trimaran.events.node.storage.IndexConfig;
-import dev.trimaran.io.RealWorld;
-import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.model.Retention;
-import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.wal.WalConfig;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -64,43 +59,29 @@ final class ReaderOnFilesTest {
   /** Keys of names: another each time that the directory has none. */
   private int drawn;
 
-  private record Running(RealWorld real, RaftGroups groups, EventNode node)
-      implements AutoCloseable {
-    EventReader reader() {
-      return node.reader();
+  private static CommandResult append(NodeOnFiles running, String stream, long id, int count) {
+    List<ProposedEvent> events = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      events.add(
+          new ProposedEvent(
+              new EventId(id, i),
+              "happened",
+              ContentType.JSON,
+              ("{\"n\":" + i + "}").getBytes(UTF_8),
+              new byte[0],
+              List.of("id:" + id)));
     }
-
-    CommandResult append(String stream, long id, int count) {
-      List<ProposedEvent> events = new ArrayList<>();
-      for (int i = 0; i < count; i++) {
-        events.add(
-            new ProposedEvent(
-                new EventId(id, i),
-                "happened",
-                ContentType.JSON,
-                ("{\"n\":" + i + "}").getBytes(UTF_8),
-                new byte[0],
-                List.of("id:" + id)));
-      }
-      return node.writer()
-          .write(
-              new EventCommand.Append(
-                  id, List.of(new StreamAppend(stream, ExpectedRevision.ANY, events)), null))
-          .join();
-    }
-
-    @Override
-    public void close() {
-      node.close();
-      groups.close();
-      real.close();
-    }
+    return running
+        .node()
+        .writer()
+        .write(
+            new EventCommand.Append(
+                id, List.of(new StreamAppend(stream, ExpectedRevision.ANY, events)), null))
+        .join();
   }
 
-  private Running start(long recentBytes) throws IOException {
-    InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    RealWorld real = RealWorld.open(new RealWorldConfig(NODE, 9, directory, listen, Map.of()));
-    RaftGroups groups = RaftGroups.open(real.world());
+  private NodeOnFiles start(long recentBytes) throws IOException {
+
     RaftNodeConfig raft =
         RaftNodeConfig.of(NODE, 9, Set.of(NODE))
             .withGroup(EventNodeConfig.GROUP)
@@ -118,12 +99,8 @@ final class ReaderOnFilesTest {
                     Duration.ofSeconds(20),
                     Duration.ofSeconds(2)));
     IndexConfig index = new IndexConfig(3, 256, 1 << 16, 4, recentBytes, Hashes::stream);
-    EventNode node =
-        EventNode.start(
-            groups,
-            real.world(),
-            new EventNodeConfig(raft, LIMITS, () -> new SipHash(1, drawn++), index));
-    return new Running(real, groups, node);
+    return NodeOnFiles.start(
+        directory, new EventNodeConfig(raft, LIMITS, () -> new SipHash(1, drawn++), index));
   }
 
   /** Row 22 of the failure catalogue. */
@@ -145,40 +122,36 @@ final class ReaderOnFilesTest {
             "a/b?c#d",
             "n".repeat(64 << 10),
             "n".repeat((64 << 10) - 1));
-    try (Running running = start(0)) {
+    try (NodeOnFiles running = start(0)) {
       for (int i = 0; i < names.size(); i++) {
-        running.append(names.get(i), i, i + 1);
+        append(running, names.get(i), i, i + 1);
       }
       verifyNames(running, names);
     }
-    try (Running running = start(1 << 20)) {
-      running.reader();
+    try (NodeOnFiles running = start(1 << 20)) {
+      running.node().reader();
       awaitEvents(running, names.size() * (names.size() + 1L) / 2);
       verifyNames(running, names);
     }
   }
 
-  private static void verifyNames(Running running, List<String> names) throws IOException {
+  private static void verifyNames(NodeOnFiles running, List<String> names) throws IOException {
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);
       List<RecordedEvent> events =
-          running.reader().readStream(name, 0, Direction.FORWARDS, 100, 1 << 20).events();
+          running.node().reader().readStream(name, 0, Direction.FORWARDS, 100, 1 << 20).events();
       assertThat(events).hasSize(i + 1);
       for (RecordedEvent event : events) {
         assertThat(event.stream().equals(name)).isTrue();
         assertThat(event.event().id().high()).isEqualTo(i);
       }
-      assertThat(running.reader().event(name, i)).isNotNull();
-      assertThat(running.reader().event(name, i + 1)).isNull();
+      assertThat(running.node().reader().event(name, i)).isNotNull();
+      assertThat(running.node().reader().event(name, i + 1)).isNull();
     }
   }
 
-  private static void awaitEvents(Running running, long count) throws IOException {
-    try {
-      assertThat(running.reader().awaitBeyond(count - 1, Duration.ofSeconds(60))).isTrue();
-    } catch (InterruptedException e) {
-      throw new IOException(e);
-    }
+  private static void awaitEvents(NodeOnFiles running, long count) {
+    Await.until("the log is replayed", () -> running.node().reader().nextPosition() >= count);
   }
 
   /** Row 2, the reader's side: whoever waits at the end sees each event once, in order. */
@@ -188,12 +161,12 @@ final class ReaderOnFilesTest {
     int writers = 4;
     int appends = 300;
     long expected = (long) writers * appends * 2;
-    try (Running running = start(recentBytes);
+    try (NodeOnFiles running = start(recentBytes);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Long>> followers = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         int page = 1 + i * 50;
-        followers.add(threads.submit(() -> follow(running.reader(), expected, page)));
+        followers.add(threads.submit(() -> follow(running.node().reader(), expected, page)));
       }
       List<CompletableFuture<Void>> writing = new ArrayList<>();
       for (int i = 0; i < writers; i++) {
@@ -202,7 +175,7 @@ final class ReaderOnFilesTest {
             CompletableFuture.runAsync(
                 () -> {
                   for (int n = 0; n < appends; n++) {
-                    running.append("stream-" + writer, (long) writer * appends + n, 2);
+                    append(running, "stream-" + writer, (long) writer * appends + n, 2);
                   }
                 },
                 threads));
@@ -241,9 +214,9 @@ final class ReaderOnFilesTest {
   @Tag("slow")
   void anIndexIsMadeAgainFromTheLog(String damage) throws Exception {
     int appends = 1000;
-    try (Running running = start(0)) {
+    try (NodeOnFiles running = start(0)) {
       for (int i = 0; i < appends; i++) {
-        running.append("stream-" + i % 10, i, 2);
+        append(running, "stream-" + i % 10, i, 2);
       }
     }
     List<Path> files;
@@ -270,19 +243,20 @@ final class ReaderOnFilesTest {
       }
       default -> Files.write(files.get(2), new byte[] {1, 2, 3});
     }
-    try (Running running = start(0)) {
+    try (NodeOnFiles running = start(0)) {
       awaitEvents(running, appends * 2L);
-      assertThat(follow(running.reader(), appends * 2L, 77)).isEqualTo(appends * 2L);
+      assertThat(follow(running.node().reader(), appends * 2L, 77)).isEqualTo(appends * 2L);
       for (int i = 0; i < 10; i++) {
         assertThat(
                 running
+                    .node()
                     .reader()
                     .readStream("stream-" + i, 0, Direction.FORWARDS, 1000, 1 << 20)
                     .events())
             .hasSize(appends / 5);
       }
-      running.append("stream-0", appends, 1);
-      assertThat(running.reader().nextPosition()).isEqualTo(appends * 2L + 1);
+      append(running, "stream-0", appends, 1);
+      assertThat(running.node().reader().nextPosition()).isEqualTo(appends * 2L + 1);
     }
   }
 }

@@ -22,6 +22,7 @@ import dev.trimaran.events.node.model.LinkReader.Link;
 import dev.trimaran.events.node.model.LinkReader.LinkPage;
 import dev.trimaran.events.node.model.LinkTarget;
 import dev.trimaran.events.node.model.QueryReader.MatchPage;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,9 +31,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random commands, read in every way, beside the list of all events. */
 @Tag("slow")
@@ -62,8 +64,13 @@ final class ReaderPropertyTest {
 
   private final Set<Long> scavenged = new HashSet<>();
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  static LongStream seeds() {
+    return Seeds.range(10);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void everyReadIsThatOfTheList(long seed) throws IOException {
     random = new SeededRandomness(seed);
     int segment = 1 + random.nextInt(120);

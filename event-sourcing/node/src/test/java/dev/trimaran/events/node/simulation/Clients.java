@@ -86,8 +86,9 @@ final class Clients {
   private void guarded(Runnable check) {
     try {
       check.run();
-    } catch (AssertionError e) {
-      broken = e;
+    } catch (AssertionError | RuntimeException e) {
+      // The future that runs the check would swallow the failure.
+      broken = broken == null ? e : broken;
     }
   }
 
@@ -110,9 +111,13 @@ final class Clients {
   private void written(Attempt attempt, EventNode node, Written written) {
     Written lost = attempt.lost;
     if (lost != null) {
-      assertThat(written.repeated()).as("sent again").isTrue();
-      assertThat(written.position()).as("the first result again").isEqualTo(lost.position());
-      assertThat(gaveEvents(written)).isEqualTo(gaveEvents(lost));
+      assertThat(written.repeated()).as("a retry is recognized").isTrue();
+      assertThat(written.position())
+          .as("a retry returns the first position")
+          .isEqualTo(lost.position());
+      assertThat(gaveEvents(written))
+          .as("a retry returns the first revisions")
+          .isEqualTo(gaveEvents(lost));
       repeated++;
     }
     boolean append = attempt.command instanceof EventCommand.Append;

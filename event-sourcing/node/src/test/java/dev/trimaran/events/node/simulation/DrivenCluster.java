@@ -21,36 +21,36 @@ import org.jspecify.annotations.Nullable;
  */
 final class DrivenCluster {
 
-  private final ClusterStory story = new ClusterStory(1);
+  private final EventCluster cluster = EventCluster.started(1);
 
   /** What a call gave, when it has given it. */
   synchronized <T> CompletableFuture<T> drive(Supplier<CompletableFuture<T>> call) {
     CompletableFuture<T> future = call.get();
-    story.await(future::isDone);
+    cluster.await(future::isDone);
     return future;
   }
 
   synchronized NodeId leader() {
-    return story.leader().raft().view().self();
+    return cluster.leader().raft().view().self();
   }
 
   synchronized NodeId follower() {
-    return story.follower();
+    return cluster.follower();
   }
 
   EventNode node(NodeId id) {
-    return story.node(id);
+    return cluster.node(id);
   }
 
   synchronized CommandResult write(EventCommand command) {
-    return story.write(command);
+    return cluster.write(command);
   }
 
   /** Another node leads from now on, and both know it. */
   synchronized void lead(NodeId next) {
     NodeId before = leader();
     drive(() -> node(before).raft().transferLeadership(next)).join();
-    story.await(() -> next.equals(node(before).raft().view().leader()));
+    cluster.await(() -> next.equals(node(before).raft().view().leader()));
     drive(node(next).raft()::readIndex).join();
   }
 

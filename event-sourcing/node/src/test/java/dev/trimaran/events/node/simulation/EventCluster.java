@@ -1,15 +1,27 @@
 package dev.trimaran.events.node.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.ContentType;
+import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.EventLimits;
+import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.PlantedBug;
+import dev.trimaran.events.core.model.ProposedEvent;
+import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.ScavengePoint;
+import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.PlantedEventNode;
+import dev.trimaran.events.node.model.ScavengeStatus;
+import dev.trimaran.events.node.model.Scavenging;
 import dev.trimaran.events.node.scavenge.ScavengeConfig;
 import dev.trimaran.events.node.storage.IndexConfig;
 import dev.trimaran.raft.core.model.RaftLimits;
@@ -29,8 +41,11 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +88,13 @@ final class EventCluster {
             () -> new SipHash(3, 4),
             new IndexConfig(9, 64, 16 << 10, 4, 2000, name -> name.length() % 3),
             new ScavengeConfig(0, Duration.ofMillis(500), "here:2113"));
+  }
+
+  /** Returns a running cluster without planted bugs. */
+  static EventCluster started(long seed) {
+    var cluster = new EventCluster(new Simulation(seed), Set.of());
+    cluster.startAll();
+    return cluster;
   }
 
   void startAll() {
@@ -120,15 +142,11 @@ final class EventCluster {
     return nodes.values().stream().filter(node -> !node.raft().stopped().isDone()).toList();
   }
 
-  @Nullable EventNode leader() {
-    return leader(Set.of());
-  }
-
-  /** A leader, but none of those. */
-  @Nullable EventNode leader(Set<NodeId> except) {
+  /** Returns a leader other than the given nodes, without waiting for one. */
+  @Nullable EventNode currentLeader(NodeId... except) {
     for (EventNode node : running()) {
       View view = node.raft().view();
-      if (view.role() == Role.LEADER && !except.contains(view.self())) {
+      if (view.role() == Role.LEADER && !List.of(except).contains(view.self())) {
         return node;
       }
     }
@@ -141,7 +159,7 @@ final class EventCluster {
     switch (random.nextInt(17)) {
       case 0, 1 -> crash(victim);
       case 2 -> {
-        EventNode leader = leader();
+        EventNode leader = currentLeader();
         if (leader != null) {
           crash(leader.raft().view().self());
         }
@@ -201,9 +219,105 @@ final class EventCluster {
   /** All nodes run, also those that stop late, and have applied the same. */
   boolean settled() {
     startAll();
-    return leader() != null
+    return currentLeader() != null
         && nodes.values().stream()
             .allMatch(node -> node.raft().applied() == node.raft().view().lastIndex())
         && nodes.values().stream().mapToLong(node -> node.raft().applied()).distinct().count() == 1;
+  }
+
+  // ---- scripted steps, which run the simulation until they are complete
+
+  void await(BooleanSupplier condition) {
+    assertThat(simulation.runUntil(condition, Duration.ofSeconds(60))).isTrue();
+    assertThat(simulation.failures().all()).isEmpty();
+  }
+
+  <T> T get(CompletableFuture<T> future) {
+    await(future::isDone);
+    return future.join();
+  }
+
+  /** A leader that may be written to. */
+  EventNode leader() {
+    await(() -> currentLeader() != null);
+    return Objects.requireNonNull(currentLeader());
+  }
+
+  EventNode node(NodeId id) {
+    return Objects.requireNonNull(nodes.get(id));
+  }
+
+  NodeId follower() {
+    NodeId leader = leader().raft().view().self();
+    return IDS.stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
+  }
+
+  /** An event of 1000 bytes for a stream. */
+  static EventCommand event(String stream, long id) {
+    return event(stream, id, 1000);
+  }
+
+  static EventCommand event(String stream, long id, int bytes) {
+    return append(stream, new EventId(0, id), "happened", new byte[bytes]);
+  }
+
+  static EventCommand metadata(String stream, long id, String json) {
+    return append("$$" + stream, new EventId(1, id), "$metadata", json.getBytes(UTF_8));
+  }
+
+  private static EventCommand append(String stream, EventId id, String type, byte[] data) {
+    var event = new ProposedEvent(id, type, ContentType.JSON, data, new byte[0], List.of());
+    return new EventCommand.Append(
+        0, List.of(new StreamAppend(stream, ExpectedRevision.ANY, List.of(event))), null);
+  }
+
+  CommandResult write(EventCommand command) {
+    return get(leader().writer().write(command));
+  }
+
+  /** Writes events with ids from one to before another. */
+  void write(String stream, long from, long to) {
+    for (long id = from; id < to; id++) {
+      write(event(stream, id));
+    }
+  }
+
+  Scavenging.Run scavenge() {
+    Scavenging.Run run = get(leader().scavenging().startAsync());
+    assertThat(run.started()).isTrue();
+    return run;
+  }
+
+  /** A node has gone through all of its log that lies before the latest point. */
+  static boolean isDone(EventNode node, String run) {
+    ScavengeStatus status = node.scavenging().status();
+    return status.id().equals(run) && status.state() == ScavengeStatus.State.COMPLETED;
+  }
+
+  void awaitScavenged(Scavenging.Run run) {
+    await(() ->
+        nodes.size() == IDS.size()
+            && nodes.values().stream().allMatch(node -> isDone(node, run.id())));
+  }
+
+  /** Positions of what a node shows of a stream in {@code $all}. */
+  static List<Long> positions(EventNode node, String stream) {
+    return Follower.all(node).stream()
+        .filter(event -> event.stream().equals(stream))
+        .map(RecordedEvent::position)
+        .toList();
+  }
+
+  /** Bytes of the log of a node that belong to full segments. */
+  long logBytes(NodeId id) {
+    return simulation.disk(id).paths().stream()
+        .filter(path -> path.endsWith(".wal"))
+        .mapToLong(path -> simulation.disk(id).size(path))
+        .sum();
+  }
+
+  /** Whether an event is one that scavenges themselves write. */
+  static boolean isOfScavenges(RecordedEvent event) {
+    return event.stream().startsWith("$scavenges") || event.stream().equals(ScavengePoint.STREAM);
   }
 }

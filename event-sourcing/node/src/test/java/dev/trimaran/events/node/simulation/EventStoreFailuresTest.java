@@ -10,7 +10,6 @@ import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
-import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -36,8 +34,8 @@ class EventStoreFailuresTest {
 
   private static final String STREAM = "orders-1";
 
-  private final Simulation simulation = new Simulation(1);
-  private final EventCluster cluster = new EventCluster(simulation, Set.<PlantedBug>of());
+  private final EventCluster cluster = EventCluster.started(1);
+  private final Simulation simulation = cluster.simulation;
 
   private static EventCommand append(ExpectedRevision expected, long... ids) {
     List<ProposedEvent> events =
@@ -54,29 +52,18 @@ class EventStoreFailuresTest {
     return new EventCommand.Append(0, List.of(new StreamAppend(STREAM, expected, events)), null);
   }
 
-  private void await(BooleanSupplier condition) {
-    assertThat(simulation.runUntil(condition, Duration.ofSeconds(30))).isTrue();
-    assertThat(simulation.failures().all()).isEmpty();
-  }
-
   private CommandResult write(EventNode node, EventCommand command) {
-    CompletableFuture<CommandResult> future = node.writer().write(command);
-    await(future::isDone);
-    return future.join();
+    return cluster.get(node.writer().write(command));
   }
 
   /** A leader of those that are not cut off. */
   private EventNode leader(NodeId... except) {
-    await(() -> leading(except) != null);
-    EventNode leader = leading(except);
-    if (leader == null) {
-      throw new AssertionError("nobody leads");
-    }
-    return leader;
+    cluster.await(() -> leading(except) != null);
+    return Objects.requireNonNull(leading(except));
   }
 
   private @Nullable EventNode leading(NodeId... except) {
-    EventNode found = cluster.leader(Set.of(except));
+    EventNode found = cluster.currentLeader(except);
     return found == null || found.raft().view().committed() == 0 ? null : found;
   }
 
@@ -89,21 +76,20 @@ class EventStoreFailuresTest {
 
   private void converge() {
     cluster.heal();
-    await(cluster::settled);
-    await(() ->
+    cluster.await(cluster::settled);
+    cluster.await(() ->
         cluster.nodes.values().stream().map(EventStoreFailuresTest::ids).distinct().count() == 1);
   }
 
   /** Row 10: the leader takes an append, is lost before it answers, and the client tries again. */
   @Test
   void anAppendThatTimedOutAndIsSentToTheNewLeaderIsThereOnce() {
-    cluster.startAll();
     EventNode old = leader();
     write(old, append(ExpectedRevision.NO_STREAM, 1));
     EventCommand command = append(ExpectedRevision.exactly(0), 2, 3);
     old.writer().write(command);
     long entry = old.raft().view().lastIndex() + 1;
-    await(() ->
+    cluster.await(() ->
         cluster.nodes.values().stream()
             .anyMatch(node -> node != old && node.raft().view().durable() >= entry));
     cluster.crash(old.raft().view().self());
@@ -119,7 +105,6 @@ class EventStoreFailuresTest {
   /** Row 21: what a leader without a majority took is never seen, there or elsewhere. */
   @Test
   void theUncommittedTailOfACutOffLeaderIsNeverRead() {
-    cluster.startAll();
     EventNode old = leader();
     NodeId cutOff = old.raft().view().self();
     write(old, append(ExpectedRevision.NO_STREAM, 1));
@@ -138,7 +123,6 @@ class EventStoreFailuresTest {
   /** Row 21: a directory of another cluster is refused. */
   @Test
   void theLogOfAnotherClusterIsRefused() {
-    cluster.startAll();
     EventNode leader = leader();
     write(leader, append(ExpectedRevision.ANY, 1));
     EventCluster.IDS.forEach(cluster::crash);
@@ -151,12 +135,11 @@ class EventStoreFailuresTest {
   /** Row 27: a follower that is cut off reads what it has; who asks for the newest waits. */
   @Test
   void aStaleFollowerReadsThePastAndNeverClaimsThatItIsTheLatest() {
-    cluster.startAll();
     EventNode leader = leader();
     EventNode stale =
         cluster.nodes.values().stream().filter(node -> node != leader).findFirst().orElseThrow();
     write(leader, append(ExpectedRevision.NO_STREAM, 1));
-    await(() -> ids(stale).size() == 1);
+    cluster.await(() -> ids(stale).size() == 1);
     simulation.network().isolate(stale.raft().view().self());
     write(leader, append(ExpectedRevision.exactly(0), 2));
 
@@ -168,20 +151,19 @@ class EventStoreFailuresTest {
 
     simulation.network().heal();
     CompletableFuture<Long> healed = stale.raft().readIndex();
-    await(healed::isDone);
+    cluster.await(healed::isDone);
     assertThat(ids(stale)).containsExactly(1L, 2L);
   }
 
   /** Row 27: after the leader is lost, what it acknowledged is read from the next one. */
   @Test
   void ownWritesAreReadAfterAFailover() {
-    cluster.startAll();
     EventNode old = leader();
     write(old, append(ExpectedRevision.NO_STREAM, 1));
     cluster.crash(old.raft().view().self());
     EventNode next = leader();
     CompletableFuture<Long> latest = next.raft().readIndex();
-    await(latest::isDone);
+    cluster.await(latest::isDone);
     assertThat(ids(next)).containsExactly(1L);
     assertThat(next.reader().state(STREAM).revision()).isZero();
   }
@@ -189,7 +171,6 @@ class EventStoreFailuresTest {
   /** A node that lost its directory has all events again, and its index, from the log of others. */
   @Test
   void aNodeThatLostItsDirectoryComesBackWithEveryEvent() {
-    cluster.startAll();
     EventNode leader = leader();
     for (long id = 0; id < 300; id++) {
       write(leader, append(ExpectedRevision.ANY, id));
@@ -210,14 +191,13 @@ class EventStoreFailuresTest {
   /** Row 19: a node whose disk does not force what it wrote stops, and answers no more. */
   @Test
   void aNodeThatCannotForceItsLogStops() {
-    cluster.startAll();
     EventNode old = leader();
     NodeId id = old.raft().view().self();
     write(old, append(ExpectedRevision.NO_STREAM, 1));
     simulation.disk(id).settings(DiskSettings.HEALTHY.withFailures(0, 1));
     EventCommand command = append(ExpectedRevision.exactly(0), 2);
     CompletableFuture<CommandResult> future = old.writer().write(command);
-    await(() -> old.raft().stopped().isDone());
+    cluster.await(() -> old.raft().stopped().isDone());
     assertThat(old.raft().stopped()).isCompletedExceptionally();
     assertThat(future).isCompletedExceptionally();
     assertThatThrownBy(() -> old.reader().awaitBeyond(100, Duration.ofSeconds(1)))

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 /** Row 19: what a node keeps beside its log cannot be forced: it stops, and says why. */
 class FailedForcesTest {
 
-  private final ClusterStory story = new ClusterStory(1);
-  private final NodeId victim = story.follower();
+  private final EventCluster cluster = EventCluster.started(1);
+  private final NodeId victim = cluster.follower();
 
   private void awaitStopBy(String path) {
-    EventNode node = story.node(victim);
-    story.await(() -> node.raft().stopped().isDone());
+    EventNode node = cluster.node(victim);
+    cluster.await(() -> node.raft().stopped().isDone());
     assertThat(node.raft().stopped()).isCompletedExceptionally();
     assertThat(node.raft().stopped().exceptionNow())
         .isInstanceOf(IOException.class)
@@ -24,24 +24,24 @@ class FailedForcesTest {
 
   @Test
   void theIndex() {
-    story.simulation.disk(victim).failSyncsOf("events/index");
-    story.write("orders-1", 0, 100);
+    cluster.simulation.disk(victim).failSyncsOf("events/index");
+    cluster.write("orders-1", 0, 100);
     awaitStopBy("events/index/sealing.tmp");
   }
 
   @Test
   void theProgressOfAScavenge() {
-    story.simulation.disk(victim).failSyncsOf("events/scavenge");
-    var unused = story.scavenge();
+    cluster.simulation.disk(victim).failSyncsOf("events/scavenge");
+    var unused = cluster.scavenge();
     awaitStopBy("events/scavenge/progress");
   }
 
   @Test
   void theKeyOfNames() {
-    story.cluster.crash(victim);
-    story.simulation.disk(victim).wipe();
-    story.simulation.disk(victim).failSyncsOf("events/names");
-    story.cluster.start(victim, true);
+    cluster.crash(victim);
+    cluster.simulation.disk(victim).wipe();
+    cluster.simulation.disk(victim).failSyncsOf("events/names");
+    cluster.start(victim, true);
     awaitStopBy("events/names");
   }
 }

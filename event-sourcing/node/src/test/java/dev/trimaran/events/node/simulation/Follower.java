@@ -107,6 +107,7 @@ final class Follower implements SubscriptionSink {
                 .filter(position -> position < last)
                 .filter(position -> !log.gone().contains(position) || got.contains(position))
                 .toList())
+        .as("a subscriber receives all events in order")
         .isEqualTo(got);
     for (Mark mark : marks) {
       assertThat(got.stream().filter(position -> position <= mark.position()).count())

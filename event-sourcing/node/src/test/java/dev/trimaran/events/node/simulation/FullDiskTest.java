@@ -16,11 +16,11 @@ class FullDiskTest {
 
   private static final String STREAM = "orders-1";
 
-  private final ClusterStory story = new ClusterStory(1);
+  private final EventCluster cluster = EventCluster.started(1);
 
   private void aWhile() {
-    story.simulation.run(Duration.ofSeconds(10));
-    assertThat(story.simulation.failures().all()).isEmpty();
+    cluster.simulation.run(Duration.ofSeconds(10));
+    assertThat(cluster.simulation.failures().all()).isEmpty();
   }
 
   /**
@@ -30,30 +30,31 @@ class FullDiskTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 2_000, 4_000, 6_000, 8_000, 66_000, 70_000, 140_000, 200_000, 270_000})
   void theNodeReadsOnAndStartsAndHasTheRestLater(int room) {
-    story.write(STREAM, 0, 100);
-    story.write(ClusterStory.metadata(STREAM, 0, "{\"$maxCount\":90}"));
-    NodeId full = story.follower();
+    cluster.write(STREAM, 0, 100);
+    cluster.write(EventCluster.metadata(STREAM, 0, "{\"$maxCount\":90}"));
+    NodeId full = cluster.follower();
     long used =
-        story.simulation.disk(full).paths().stream()
-            .mapToLong(path -> story.simulation.disk(full).size(path))
+        cluster.simulation.disk(full).paths().stream()
+            .mapToLong(path -> cluster.simulation.disk(full).size(path))
             .sum();
-    story.simulation.disk(full).settings(DiskSettings.HEALTHY.withCapacity(used + room));
-    story.write(STREAM, 100, 300);
-    Scavenging.Run run = story.scavenge();
+    cluster.simulation.disk(full).settings(DiskSettings.HEALTHY.withCapacity(used + room));
+    cluster.write(STREAM, 100, 300);
+    Scavenging.Run run = cluster.scavenge();
     aWhile();
     for (int life = 0; life < 3; life++) {
-      assertThat(story.node(full).raft().stopped()).isNotDone();
-      assertThat(ClusterStory.positions(story.node(full), STREAM)).hasSizeGreaterThanOrEqualTo(90);
-      story.cluster.crash(full);
-      story.cluster.start(full);
+      assertThat(cluster.node(full).raft().stopped()).isNotDone();
+      assertThat(EventCluster.positions(cluster.node(full), STREAM))
+          .hasSizeGreaterThanOrEqualTo(90);
+      cluster.crash(full);
+      cluster.start(full);
       aWhile();
     }
-    story.simulation.disk(full).settings(DiskSettings.HEALTHY);
+    cluster.simulation.disk(full).settings(DiskSettings.HEALTHY);
     aWhile();
-    assertThat(story.node(full).raft().stopped()).isNotDone();
-    story.write("other-1", 0, 70);
-    story.awaitScavenged(run);
+    assertThat(cluster.node(full).raft().stopped()).isNotDone();
+    cluster.write("other-1", 0, 70);
+    cluster.awaitScavenged(run);
     List<Long> last = LongStream.range(211, 301).boxed().toList();
-    assertThat(ClusterStory.positions(story.node(full), STREAM)).isEqualTo(last);
+    assertThat(EventCluster.positions(cluster.node(full), STREAM)).isEqualTo(last);
   }
 }

@@ -18,7 +18,7 @@ class GroupsAcrossLeadersTest {
     NodeId first = cluster.leader();
     NodeId second = cluster.follower();
     for (int id = 0; id < 4; id++) {
-      cluster.write(ClusterStory.event("s", id, 10));
+      cluster.write(EventCluster.event("s", id, 10));
     }
     try (var here = new GroupsOnNode(cluster, first);
         var there = new GroupsOnNode(cluster, second)) {

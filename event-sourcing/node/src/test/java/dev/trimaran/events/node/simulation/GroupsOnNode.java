@@ -1,7 +1,5 @@
 package dev.trimaran.events.node.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.events.core.group.ConsumerStrategy;
@@ -20,7 +18,9 @@ import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.testsupport.Await;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -86,15 +86,12 @@ final class GroupsOnNode implements AutoCloseable {
   }
 
   GroupInfo info(String stream) throws Exception {
-    return groups.info(key(stream)).get(20, TimeUnit.SECONDS);
+    return groups.info(key(stream)).get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Asks until it is so. */
-  void until(String stream, Predicate<GroupInfo> so) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    for (GroupInfo info = info(stream); !so.test(info); info = info(stream)) {
-      assertThat(System.nanoTime()).as("still %s", info).isLessThan(end);
-    }
+  void until(String stream, Predicate<GroupInfo> so) {
+    Await.that("the group reaches the expected state").until(() -> info(stream), so);
   }
 
   /** A consumer that takes one message at a time. */
@@ -129,18 +126,17 @@ final class GroupsOnNode implements AutoCloseable {
     }
 
     /** Takes the next message, and gives its place. */
-    long take() throws InterruptedException {
-      GroupEvent event = events.poll(20, TimeUnit.SECONDS);
-      if (event == null) {
-        throw new AssertionError("no message in time");
-      }
+    long take() {
+      GroupEvent event =
+          Await.value(
+              "a message arrives", () -> Optional.ofNullable(events.poll(1, TimeUnit.SECONDS)));
       connection.join().ack(List.of(event.id()), () -> {});
       return event.place();
     }
 
     /** Why the call ended. */
     CloseReason end() throws Exception {
-      return end.get(20, TimeUnit.SECONDS);
+      return end.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 

@@ -13,40 +13,40 @@ class IdleDiskTest {
   /** In which the scavengers look for full segments more than a hundred times. */
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private final ClusterStory story = new ClusterStory(1);
+  private final EventCluster cluster = EventCluster.started(1);
 
   private List<Long> operations() {
-    return EventCluster.IDS.stream().map(id -> story.simulation.disk(id).operations()).toList();
+    return EventCluster.IDS.stream().map(id -> cluster.simulation.disk(id).operations()).toList();
   }
 
   private void nothingIsAskedOfTheDisks() {
-    story.simulation.run(LONG); // what the last writes left to do
+    cluster.simulation.run(LONG); // what the last writes left to do
     List<Long> before = operations();
     assertThat(before).allMatch(count -> count > 0);
-    story.simulation.run(LONG);
+    cluster.simulation.run(LONG);
     assertThat(operations()).isEqualTo(before);
   }
 
   @Test
   void beforeAnyScavenge() {
-    story.write("orders-1", 0, 100);
+    cluster.write("orders-1", 0, 100);
     nothingIsAskedOfTheDisks();
   }
 
   /** The segment with the scavenge's point is not full, so the nodes wait for that. */
   @Test
   void afterAScavengeWhoseRestIsStillToBeFilled() {
-    story.write("orders-1", 0, 100);
-    story.write(ClusterStory.metadata("orders-1", 0, "{\"$maxCount\":10}"));
-    Scavenging.Run run = story.scavenge();
-    story.awaitScavenged(run);
-    int shown = ClusterStory.positions(story.leader(), "orders-1").size();
+    cluster.write("orders-1", 0, 100);
+    cluster.write(EventCluster.metadata("orders-1", 0, "{\"$maxCount\":10}"));
+    Scavenging.Run run = cluster.scavenge();
+    cluster.awaitScavenged(run);
+    int shown = EventCluster.positions(cluster.leader(), "orders-1").size();
     assertThat(shown).isGreaterThan(10);
     nothingIsAskedOfTheDisks();
 
-    story.write("other-1", 0, 100);
-    story.await(() ->
-        story.cluster.nodes.values().stream()
-            .allMatch(node -> ClusterStory.positions(node, "orders-1").size() == 10));
+    cluster.write("other-1", 0, 100);
+    cluster.await(() ->
+        cluster.nodes.values().stream()
+            .allMatch(node -> EventCluster.positions(node, "orders-1").size() == 10));
   }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Imports keep their revisions and times through restarts, scavenges and the loss of a disk. */
 class ImportTest {
 
-  private final ClusterStory story = new ClusterStory(1);
+  private final EventCluster cluster = EventCluster.started(1);
 
   private static ImportedEvent event(String stream, long revision) {
     return event(stream, revision, "x".repeat(1000));
@@ -55,8 +55,8 @@ class ImportTest {
   }
 
   private void checkEveryNode() throws IOException {
-    story.await(story.cluster::settled);
-    for (EventNode node : story.cluster.nodes.values()) {
+    cluster.await(cluster::settled);
+    for (EventNode node : cluster.nodes.values()) {
       assertThat(read(node, "gaps-1", Direction.FORWARDS))
           .extracting(RecordedEvent::revision, RecordedEvent::created)
           .containsExactly(tuple(9_001L, 7_001L), tuple(9_002L, 7_002L), tuple(9_003L, 0L));
@@ -72,48 +72,48 @@ class ImportTest {
 
   @Test
   void importedStreamsSurviveRestartsScavengesAndAReplacedNode() throws IOException {
-    story.write(command(event("gaps-1", 3), event("gone-1", 0), event("gaps-1", 9_001)));
-    story.write(
+    cluster.write(command(event("gaps-1", 3), event("gone-1", 0), event("gaps-1", 9_001)));
+    cluster.write(
         command(
             event("soft-1", 4),
             event("$$soft-1", 2, "{\"$tb\":" + Long.MAX_VALUE + "}"),
             event("gone-1", ExpectedRevision.TOMBSTONE),
             event("gaps-1", 9_002)));
-    story.write(ClusterStory.event("gaps-1", 1));
-    story.write(ClusterStory.metadata("gaps-1", 1, "{\"$tb\":0}"));
-    story.write("other-1", 0, 300);
+    cluster.write(EventCluster.event("gaps-1", 1));
+    cluster.write(EventCluster.metadata("gaps-1", 1, "{\"$tb\":0}"));
+    cluster.write("other-1", 0, 300);
     checkEveryNode();
 
-    story.awaitScavenged(story.scavenge());
-    assertThat(ClusterStory.positions(story.leader(), "gone-1")).containsExactly(5L);
-    assertThat(ClusterStory.positions(story.leader(), "soft-1")).isEmpty();
+    cluster.awaitScavenged(cluster.scavenge());
+    assertThat(EventCluster.positions(cluster.leader(), "gone-1")).containsExactly(5L);
+    assertThat(EventCluster.positions(cluster.leader(), "soft-1")).isEmpty();
     checkEveryNode();
 
-    EventCluster.IDS.forEach(story.cluster::crash);
-    story.cluster.startAll();
-    story.write(ClusterStory.event("other-1", 300));
+    EventCluster.IDS.forEach(cluster::crash);
+    cluster.startAll();
+    cluster.write(EventCluster.event("other-1", 300));
     checkEveryNode();
 
-    story.cluster.replace(story.follower());
-    story.write(ClusterStory.event("other-1", 301));
+    cluster.replace(cluster.follower());
+    cluster.write(EventCluster.event("other-1", 301));
     checkEveryNode();
   }
 
   @Test
   void oneRevisionThatDoesNotIncreaseRejectsTheWholeImport() {
-    story.write(command(event("a", 5), event("gone", ExpectedRevision.TOMBSTONE)));
+    cluster.write(command(event("a", 5), event("gone", ExpectedRevision.TOMBSTONE)));
     CommandResult result =
-        story.write(
+        cluster.write(
             command(event("b", 0), event("a", 5), event("b", 0), event("gone", 1), event("a", 6)));
     assertThat(((CommandResult.Refused) result).violations())
         .extracting(CommandResult.Violation::index)
         .containsExactly(1, 2, 3);
-    assertThat(story.leader().reader().nextPosition()).isEqualTo(2);
+    assertThat(cluster.leader().reader().nextPosition()).isEqualTo(2);
   }
 
   @Test
   void invalidEventsAreNamed() {
-    EventWriter writer = story.leader().writer();
+    EventWriter writer = cluster.leader().writer();
     for (ImportedEvent invalid :
         List.of(
             event("a", -1),
@@ -128,32 +128,32 @@ class ImportTest {
 
   @Test
   void theFirstImportRequiresEveryMemberToReadIt() throws IOException {
-    NodeId follower = story.follower();
-    story
+    NodeId follower = cluster.follower();
+    cluster
         .node(follower)
         .raft()
         .onAsk((_, _) -> CompletableFuture.completedFuture(new byte[] {'v', 2}));
     checkRejected();
-    story.cluster.crash(follower);
+    cluster.crash(follower);
     checkRejected();
 
-    story.cluster.start(follower);
-    story.simulation.run(Duration.ofSeconds(5));
-    story.write(command(event("a", 0)));
+    cluster.start(follower);
+    cluster.simulation.run(Duration.ofSeconds(5));
+    cluster.write(command(event("a", 0)));
     assertThat(lastVersion()).isEqualTo(CommandVersion.IMPORT);
-    story.write(ClusterStory.event("a", 1));
+    cluster.write(EventCluster.event("a", 1));
     assertThat(lastVersion()).isEqualTo(CommandVersion.LATEST_FOR_APPENDS);
-    story.cluster.crash(story.follower());
-    assertThat(story.write(command(event("a", 2)))).isInstanceOf(CommandResult.Written.class);
+    cluster.crash(cluster.follower());
+    assertThat(cluster.write(command(event("a", 2)))).isInstanceOf(CommandResult.Written.class);
   }
 
   private void checkRejected() {
-    assertThatThrownBy(() -> story.write(command(event("a", 0))))
+    assertThatThrownBy(() -> cluster.write(command(event("a", 0))))
         .hasCauseInstanceOf(OlderMemberException.class);
   }
 
   private int lastVersion() throws IOException {
-    LogReader log = story.leader().raft().log();
+    LogReader log = cluster.leader().raft().log();
     return CommandCodec.version(LogReader.command(log.read(log.lastIndex())));
   }
 }

@@ -12,11 +12,11 @@ class RottenLogTest {
 
   private static final int EVENTS = 200;
 
-  private final ClusterStory story = new ClusterStory(1);
+  private final EventCluster cluster = EventCluster.started(1);
 
   private boolean isWhole(NodeId id) {
     try {
-      return story
+      return cluster
               .node(id)
               .reader()
               .readStream("orders-1", 0, Direction.FORWARDS, EVENTS, 1 << 20)
@@ -31,20 +31,20 @@ class RottenLogTest {
 
   @Test
   void row20EventsThatCannotBeReadAreAskedOfTheOtherNodes() {
-    story.write("orders-1", 0, EVENTS);
-    NodeId victim = story.follower();
-    story.cluster.crash(victim); // it has the latest events in memory
+    cluster.write("orders-1", 0, EVENTS);
+    NodeId victim = cluster.follower();
+    cluster.crash(victim); // it has the latest events in memory
     String segment =
-        story.simulation.disk(victim).paths().stream()
+        cluster.simulation.disk(victim).paths().stream()
             .filter(path -> path.endsWith(".wal"))
             .findFirst()
             .orElseThrow();
     for (int position = 5_000; position < 40_000; position += 5_000) {
-      story.simulation.disk(victim).flipBit(segment, position, 3);
+      cluster.simulation.disk(victim).flipBit(segment, position, 3);
     }
-    story.cluster.start(victim);
-    story.await(() -> story.node(victim).reader().isReady());
+    cluster.start(victim);
+    cluster.await(() -> cluster.node(victim).reader().isReady());
     assertThat(isWhole(victim)).isFalse();
-    story.await(() -> isWhole(victim));
+    cluster.await(() -> isWhole(victim));
   }
 }

@@ -45,7 +45,9 @@ final class StreamFollower implements SubscriptionSink {
         subscription.page(page.events(), page.next(), page.end(), last, this);
       }
     } while (!page.end() && subscription.next() > from);
-    assertThat(received).as("a subscriber is told all that " + stream + " shows").isEqualTo(shown);
+    assertThat(received)
+        .as("a subscriber receives all visible events of " + stream)
+        .isEqualTo(shown);
   }
 
   private StreamPage page(EventNode node, int max) {

@@ -12,14 +12,17 @@ import dev.trimaran.events.core.index.Segment;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Row 20 of the failure catalogue, the index's files: torn, flipped, missing, stale. */
@@ -34,8 +37,13 @@ final class EventIndexSimulationTest {
 
   private final List<IOException> failures = new ArrayList<>();
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  static LongStream seeds() {
+    return Seeds.range(12);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   @Tag("slow")
   void aCrashAtAnyTimeLeavesWhatTheCheckpointSays(long seed) throws IOException {
     Simulation simulation = new Simulation(seed);

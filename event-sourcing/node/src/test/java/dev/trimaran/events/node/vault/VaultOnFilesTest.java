@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.node.LiveFiles;
+import dev.trimaran.events.node.NodeOnFiles;
 import dev.trimaran.io.RealWorld;
-import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -24,8 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +38,7 @@ class VaultOnFilesTest {
   private static final String OLD = "0a".repeat(32);
   private static final String NEW = "0b".repeat(32);
 
-  private final Map<NodeId, InetSocketAddress> known = new TreeMap<>();
+  private final Map<NodeId, InetSocketAddress> members = NodeOnFiles.addresses(ONE, TWO);
 
   @TempDir private Path directory = Path.of("");
 
@@ -52,20 +50,9 @@ class VaultOnFilesTest {
     }
   }
 
-  private RealWorld open(NodeId id) throws IOException {
-    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    Map<NodeId, InetSocketAddress> peers = new TreeMap<>(known);
-    peers.remove(id);
-    Path own = directory.resolve("n" + id);
-    RealWorld real =
-        RealWorld.open(new RealWorldConfig(id, 9, own, known.getOrDefault(id, any), peers));
-    known.put(id, real.address());
-    return real;
-  }
-
   /** One of two nodes. */
   private Running start(NodeId id, Duration timeout, String... masterKeys) throws IOException {
-    RealWorld real = open(id);
+    RealWorld real = NodeOnFiles.openWorld(directory.resolve("n" + id), id, members);
     RaftGroups groups = RaftGroups.open(real.world());
     var limits =
         new NodeLimits(4096, 1000, 1000, 5000, 5000, 4096, timeout, Duration.ofMillis(200));
@@ -88,12 +75,6 @@ class VaultOnFilesTest {
     return false;
   }
 
-  private void awaitErased(WrappedKey key) throws IOException {
-    while (isOnDisk(key)) {
-      LockSupport.parkNanos(20_000_000);
-    }
-  }
-
   /** With millions of subjects the next snapshot is due after hundreds of megabytes. */
   @Test
   void aForgottenKeyLeavesTheDiskThoughNoSnapshotIsDue() throws IOException {
@@ -105,14 +86,14 @@ class VaultOnFilesTest {
     KeyId id = new KeyId(1, 2);
     DataKey drawn = new DataKey(id, AesGcm.key(AesGcm.random(32)));
     WrappedKey key = MasterKeys.parse(List.of(OLD)).wrap(drawn);
-    try (RealWorld real = open(ONE);
+    try (RealWorld real = NodeOnFiles.openWorld(directory, ONE, NodeOnFiles.addresses(ONE));
         RaftNode raft = RaftNode.start(real.world(), config, machine)) {
       erasure.run(raft);
       raft.propose(new KeyCommand.Assign("anna", key).encode()).join();
       raft.takeSnapshot().join();
       assertThat(isOnDisk(key)).isTrue();
       raft.propose(new KeyCommand.Erase("anna").encode()).join();
-      awaitErased(key);
+      Await.until("the key is erased", () -> !isOnDisk(key));
       assertThat(machine.isDeleted(id)).isTrue();
     }
   }
@@ -125,7 +106,6 @@ class VaultOnFilesTest {
     WrappedKey before;
     try (Running first = start(ONE, timeout, OLD);
         Running second = start(TWO, timeout, OLD)) {
-      first.real().peer(TWO, second.real().address());
       anna = first.vault().keyFor("anna");
       before = second.vault().export().getFirst().getValue();
       assertThat(isOnDisk(before)).isTrue();
@@ -135,7 +115,7 @@ class VaultOnFilesTest {
       assertThatThrownBy(() -> first.vault().keyFor("bert"))
           .hasCauseInstanceOf(RaftException.class);
       try (Running second = start(TWO, timeout, NEW, OLD)) {
-        awaitErased(before);
+        Await.until("the key is erased", () -> !isOnDisk(before));
         assertThat(second.vault().keyFor("anna").key()).isEqualTo(anna.key());
       }
     }
