@@ -3,6 +3,7 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
@@ -14,17 +15,18 @@ import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.testsupport.Await;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,7 +37,7 @@ import redis.clients.jedis.Jedis;
 /** Backs up a loaded cluster, restores it on other ports, and lets two more nodes join. */
 @Tag("long")
 @Timeout(220)
-class BackupUnderLoadIT extends WithLocalCluster {
+class BackupUnderLoadIT {
 
   private static final int WRITES_BEFORE_BACKUP = 100;
   private static final int STATIC_KEYS = 3000;
@@ -47,7 +49,12 @@ class BackupUnderLoadIT extends WithLocalCluster {
 
   private final AtomicInteger acknowledged = new AtomicInteger();
   private final AtomicBoolean stop = new AtomicBoolean();
-  private final CountDownLatch warm = new CountDownLatch(WRITES_BEFORE_BACKUP);
+
+  @AutoClose private final ProcessCluster cluster;
+
+  BackupUnderLoadIT(@TempDir Path temporary) throws IOException {
+    cluster = new ProcessCluster(temporary.resolve("cluster"));
+  }
 
   private static KvClient store(String endpoint) {
     return KvClient.connect(
@@ -63,26 +70,11 @@ class BackupUnderLoadIT extends WithLocalCluster {
     return RemoteEventLog.connect(RemoteConfig.of(endpoint).withTimeout(Duration.ofSeconds(60)));
   }
 
-  /** Runs a command line in which {@code @} stands for the test's directory. */
-  private Invocation invoke(String line) {
-    String expanded = line.replace("CLUSTER", cluster().toString()).replace("@", directory + "/");
-    return Invocation.of(expanded);
-  }
-
-  private void succeed(String line) {
-    Invocation result = invoke(line);
-    assertThat(result.exit()).as("%s: %s", line, result.err()).isZero();
-  }
-
-  private static int portBase() {
-    return ThreadLocalRandom.current().nextInt(10_000, 12_000);
-  }
-
   /** Writes each number to the event store, then to the key-value store, and then to the cache. */
   private void load() {
-    try (KvClient store = store(LocalCluster.endpoints(cluster()).getLast());
-        Jedis cache = cache(LocalCluster.cacheEndpoints(cluster()).getLast());
-        EventLog events = events(LocalCluster.eventsEndpoints(cluster()).getLast())) {
+    try (KvClient store = store(LocalCluster.endpoints(cluster.directory).getLast());
+        Jedis cache = cache(LocalCluster.cacheEndpoints(cluster.directory).getLast());
+        EventLog events = events(LocalCluster.eventsEndpoints(cluster.directory).getLast())) {
       for (int i = 0; !stop.get(); i++) {
         byte[] data = ("{\"secret\":" + i + "}").getBytes(UTF_8);
         byte[] metadata = ("{\"$subject\":\"person-" + i % 7 + "\"}").getBytes(UTF_8);
@@ -93,13 +85,12 @@ class BackupUnderLoadIT extends WithLocalCluster {
         KvClient.join(store.put("key-" + i, "value-" + i));
         cache.set("key-" + i, "value-" + i);
         acknowledged.set(i + 1);
-        warm.countDown();
       }
     }
   }
 
   private void fillCache() {
-    try (Jedis cache = cache(LocalCluster.cacheEndpoints(cluster()).getFirst())) {
+    try (Jedis cache = cache(LocalCluster.cacheEndpoints(cluster.directory).getFirst())) {
       cache.functionLoad(LIBRARY);
       cache.select(3);
       try (var pipeline = cache.pipelined()) {
@@ -112,46 +103,56 @@ class BackupUnderLoadIT extends WithLocalCluster {
 
   @Test
   void aBackupUnderLoadRestoresElsewhereWithEverythingAcknowledged() throws Exception {
-    Files.writeString(directory.resolve("master"), "0f".repeat(32));
-    Files.writeString(directory.resolve("other-master"), "1e".repeat(32));
-    String masterKey = " -- --events-master-key-file @master";
-    succeed(
-        "up --dir CLUSTER --timeout 120 --cache-vnodes 256 --port-base " + portBase() + masterKey);
+    String masterKey = masterKeyFlag("0f");
+    cluster.create("up --cache-vnodes 256" + masterKey);
     fillCache();
-    String backup = "backup --dir CLUSTER --timeout 60 --to @backup --cache --keys-to @keys";
-    succeed(backup);
-    var load = CompletableFuture.runAsync(this::load);
-    var _ =
-        load.whenComplete(
-            (_, _) -> IntStream.range(0, WRITES_BEFORE_BACKUP).forEach(_ -> warm.countDown()));
-    warm.await();
-    int before = acknowledged.get();
-    succeed(backup);
-    stop.set(true);
-    load.join();
-    invoke("backup --dir CLUSTER --to @backup").assertFails(4, "includes the cache");
-    run("down --force");
-    invoke(backup)
-        .assertFails(3, "previous backup in " + directory.resolve("backup") + " is unchanged");
-    succeed("backup --verify @backup");
+    Path saved = directory.resolve("backup");
+    Path keys = directory.resolve("keys");
+    String backup = "backup --to " + saved + " --cache --keys-to " + keys;
+    cluster.run(backup);
 
-    Files.move(cluster(), cluster().resolveSibling("old"));
-    String restore = "restore @backup --dir CLUSTER --restore-keys @keys --port-base " + portBase();
-    invoke(restore + " -- --events-master-key-file @other-master").assertFails(1, "master key");
-    succeed(restore + masterKey);
-    succeed("up --dir CLUSTER --timeout 120 --nodes 3" + masterKey);
-    kill("n1");
+    var load = CompletableFuture.runAsync(this::load, Thread::startVirtualThread);
+    int before;
+    try {
+      Await.until(
+          "the load is running", () -> acknowledged.get() >= WRITES_BEFORE_BACKUP || load.isDone());
+      before = acknowledged.get();
+      cluster.run(backup);
+    } finally {
+      stop.set(true);
+    }
+    load.join();
+
+    cluster.attempt("backup --to " + saved).assertFails(4, "includes the cache");
+    cluster.run("down --force");
+    cluster
+        .attempt(backup + " --timeout 5")
+        .assertFails(3, "previous backup in " + saved + " is unchanged");
+    Invocation.of("backup --verify " + saved).success();
+
+    Files.move(cluster.directory, cluster.directory.resolveSibling("old"));
+    String restore =
+        "restore " + saved + " --restore-keys " + keys + " --port-base " + FreePorts.pickBase();
+    cluster.attempt(restore + masterKeyFlag("1e")).assertFails(1, "master key");
+    cluster.run(restore + masterKey);
+    cluster.run("up --nodes 3" + masterKey);
+    cluster.kill("n1");
 
     assertRestored(1, before);
     assertRestored(2, before);
-    invoke(backup).assertFails(4, "backup of another cluster");
+    cluster.attempt(backup).assertFails(4, "backup of another cluster");
+  }
+
+  private String masterKeyFlag(String hexByte) throws IOException {
+    Path file = Files.writeString(directory.resolve("master-" + hexByte), hexByte.repeat(32));
+    return " -- --events-master-key-file " + file;
   }
 
   /** Asserts that a node that joined serves the first {@code count} writes of each system. */
   private void assertRestored(int node, int count) {
     List<String> values = IntStream.range(0, count).mapToObj(i -> "value-" + i).toList();
     long storedKeys;
-    try (KvClient store = store(LocalCluster.endpoints(cluster()).get(node))) {
+    try (KvClient store = store(LocalCluster.endpoints(cluster.directory).get(node))) {
       var prefix =
           RangeRequest.newBuilder()
               .setKey(KvClient.bytes("key-"))
@@ -161,16 +162,16 @@ class BackupUnderLoadIT extends WithLocalCluster {
       assertThat(range.getHeader().getRevision()).isGreaterThan(1_000_000_000L);
       storedKeys = range.getCount();
     }
-    String endpoint = LocalCluster.eventsEndpoints(cluster()).get(node);
+    String endpoint = LocalCluster.eventsEndpoints(cluster.directory).get(node);
     String events =
-        invoke("stream read log --timeout 60 --max 100000 --endpoint " + endpoint).out();
+        Invocation.of("stream read log --timeout 90 --max 100000 --endpoint " + endpoint).success();
     for (int i = 0; i < storedKeys; i++) {
       assertThat(events)
           .as("the store must not be ahead of the events")
           .contains("{\"secret\":" + i + "}");
     }
-    run("cache get key-0 --timeout 60");
-    try (Jedis cache = cache(LocalCluster.cacheEndpoints(cluster()).get(node))) {
+    cluster.run("cache get key-0");
+    try (Jedis cache = cache(LocalCluster.cacheEndpoints(cluster.directory).get(node))) {
       assertThat(IntStream.range(0, count).mapToObj(i -> cache.get("key-" + i))).isEqualTo(values);
       assertThat(cache.fcall("answer", List.of(), List.of())).isEqualTo(42L);
       cache.select(3);

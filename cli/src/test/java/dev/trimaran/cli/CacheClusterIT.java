@@ -5,22 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.cli.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
-/** The cache of a local cluster of real processes, by the verbs that a user has. */
-class CacheClusterIT extends WithLocalCluster {
+/** The cache of a local cluster of real processes, operated with the CLI. */
+@Timeout(300)
+class CacheClusterIT {
 
   private static final int TIMEOUT_MILLIS = 60_000;
   private static final String[] KEYS =
       IntStream.range(0, 300).mapToObj(i -> "key:" + i).toArray(String[]::new);
 
+  @AutoClose private final ProcessCluster cluster;
+
+  CacheClusterIT(@TempDir Path temporary) throws IOException {
+    cluster = new ProcessCluster(temporary.resolve("cluster"));
+  }
+
   private Jedis client(int index) {
-    HostAndPort at = HostAndPort.from(LocalCluster.cacheEndpoints(cluster()).get(index));
+    HostAndPort at = HostAndPort.from(LocalCluster.cacheEndpoints(cluster.directory).get(index));
     return new Jedis(at.getHost(), at.getPort(), TIMEOUT_MILLIS);
   }
 
@@ -32,51 +43,53 @@ class CacheClusterIT extends WithLocalCluster {
     }
   }
 
-  private void assertAllIsAt(int index) {
+  private void assertServesAllKeys(int index) {
     try (Jedis client = client(index)) {
       assertThat(client.mget(KEYS)).containsExactly(KEYS);
     }
   }
 
   @Test
-  void aWholeClusterOutlivesItsPrimary() throws IOException {
-    up(" --no-events");
-    assertThat(Files.getPosixFilePermissions(cluster().resolve("cache-secret")))
+  void anUnshardedClusterSurvivesTheLossOfItsPrimary() throws IOException {
+    cluster.create("up --no-events");
+    assertThat(Files.getPosixFilePermissions(cluster.directory.resolve("cache-secret")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     write(0);
-    assertAllIsAt(2);
+    assertServesAllKeys(2);
 
     String primary =
-        run("ring lookup a -o json").replaceAll("(?s).*\"primary\":\"(n\\d)\".*", "$1");
-    kill(primary);
+        cluster.run("ring lookup a -o json").replaceAll("(?s).*\"primary\":\"(n\\d)\".*", "$1");
+    cluster.kill(primary);
     int next = Integer.parseInt(primary.substring(1)) % 3;
-    assertAllIsAt(next);
-    assertThat(run("cache get key:7 --timeout 60")).isEqualTo("key:7\n");
-    assertThat(run("status --timeout 60")).contains("unreachable", "ring: 2 of 3 nodes alive");
+    assertServesAllKeys(next);
+    assertThat(cluster.run("cache get key:7")).isEqualTo("key:7\n");
+    assertThat(cluster.run("status")).contains("unreachable", "ring: 2 of 3 nodes alive");
 
-    run("up --timeout 120");
-    assertAllIsAt((next + 2) % 3);
-    assertThat(attempt("up --cache-vnodes 256").err()).contains("created with --cache-vnodes 1");
+    cluster.run("up");
+    assertServesAllKeys((next + 2) % 3);
+    assertThat(cluster.attempt("up --cache-vnodes 256").err())
+        .contains("created with --cache-vnodes 1");
   }
 
   @Test
   @Tag("long")
-  void aSpreadClusterGrowsAndShrinks() {
-    up(" --no-events --cache-vnodes 256");
+  void aShardedClusterGrowsAndShrinks() {
+    cluster.create("up --no-events --cache-vnodes 256");
     write(1);
-    assertThat(run("ring plan --add n4")).contains("128 of 512 replicas");
-    assertThat(run("ring add")).contains("added n4", "128 of 256 virtual nodes");
-    assertAllIsAt(3);
+    assertThat(cluster.run("ring plan --add n4")).contains("128 of 512 replicas");
+    assertThat(cluster.run("ring add")).contains("added n4", "128 of 256 virtual nodes");
+    assertServesAllKeys(3);
 
-    assertThat(run("down")).contains("n1, n2, n3, n4");
-    assertThat(run("up --timeout 120")).contains("4 nodes up");
-    assertAllIsAt(0);
+    assertThat(cluster.run("down")).contains("n1, n2, n3, n4");
+    assertThat(cluster.run("up")).contains("4 nodes up");
+    assertServesAllKeys(0);
 
-    assertThat(run("ring remove n2")).contains("keep its process running");
-    assertThat(run("ring remove n4")).contains("removed n4");
-    assertThat(run("ps")).contains("n2").doesNotContain("n4 ");
-    assertThat(run("ring add n2")).contains("added n2");
-    assertThat(run("ring show")).contains("33 %", "0 unavailable, 0 under-replicated, 0 moving");
-    assertAllIsAt(1);
+    assertThat(cluster.run("ring remove n2")).contains("keep its process running");
+    assertThat(cluster.run("ring remove n4")).contains("removed n4");
+    assertThat(cluster.run("ps")).contains("n2").doesNotContain("n4 ");
+    assertThat(cluster.run("ring add n2")).contains("added n2");
+    assertThat(cluster.run("ring show"))
+        .contains("33 %", "0 unavailable, 0 under-replicated, 0 moving");
+    assertServesAllKeys(1);
   }
 }

@@ -19,9 +19,7 @@ class CertCommandTest {
   }
 
   private String succeeds(String words) {
-    Invocation result = cert(words);
-    assertThat(result.exit()).as(result.err()).isZero();
-    return result.out();
+    return cert(words).success();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.output.Console;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,6 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command as a shell sees it: what it prints where, and its exit codes. */
 class CliTest {
+
+  /** Not the default, where the developer may be running a cluster. */
+  private static final int PORT_BASE = FreePorts.pickBase();
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -123,12 +127,8 @@ class CliTest {
   }
 
   @Test
-  void nobodyListens() throws IOException {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
-    String endpoint = "127.0.0.1:" + port;
+  void nobodyListens() {
+    String endpoint = "127.0.0.1:" + FreePorts.pick();
     int exit = run("kv", "get", "k", "--timeout", "30", "--endpoints", endpoint, "-o", "json");
     assertThat(exit).isEqualTo(3);
     assertThat(err()).contains("\"code\":\"UNREACHABLE\"", "\"definite\":true", endpoint);
@@ -145,7 +145,8 @@ class CliTest {
 
   @Test
   void aPortThatIsTakenNamesTheFlagThatMovesIt() throws IOException {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket taken =
+        new ServerSocket(FreePorts.pickBase(), 1, InetAddress.getByName("127.0.0.1"))) {
       int base = taken.getLocalPort();
       String command = "up --nodes 1 --port-base " + base + " --dir " + temporary;
       assertThat(run(command.split(" "))).isEqualTo(1);
@@ -156,24 +157,25 @@ class CliTest {
   @Test
   void anotherLayoutIsRefused() throws IOException {
     Files.writeString(
-        temporary.resolve("cluster.properties"), "nodes=3\nhost=127.0.0.1\nport-base=2379\n");
+        temporary.resolve("cluster.properties"),
+        "nodes=3\nhost=127.0.0.1\nport-base=" + PORT_BASE + "\n");
     assertThat(run("up", "--port-base", "3379", "--dir", temporary.toString())).isEqualTo(4);
-    assertThat(err()).contains("already contains a cluster with --port-base 2379");
+    assertThat(err()).contains("already contains a cluster with --port-base " + PORT_BASE);
   }
 
   @Test
   void shrinkingNeedsAConfirmation() throws IOException {
     Path file = temporary.resolve("cluster.properties");
-    Files.writeString(file, "nodes=3\nport-base=2379\n");
+    Files.writeString(file, "nodes=3\nport-base=" + PORT_BASE + "\n");
     Invocation.of("up --nodes 1 --dir " + temporary).assertFails(1, "n2, n3 will be removed");
-    assertThat(file).hasContent("nodes=3\nport-base=2379\n");
+    assertThat(file).hasContent("nodes=3\nport-base=" + PORT_BASE + "\n");
     assertThat(temporary.resolve("n1")).doesNotExist();
   }
 
   @Test
   void aLayoutOfANewerFormatIsRefusedAndStays() throws IOException {
     Path file = temporary.resolve("cluster.properties");
-    String newer = "\uFEFFformat=4\r\nnodes=3\r\nport-base=2379\r\n";
+    String newer = "\uFEFFformat=4\r\nnodes=3\r\nport-base=" + PORT_BASE + "\r\n";
     Files.writeString(file, newer);
     for (String verb : new String[] {"up", "ps", "down", "kv get k"}) {
       assertThat(run((verb + " --dir " + temporary).split(" "))).isEqualTo(1);
@@ -185,7 +187,8 @@ class CliTest {
   @Test
   void afterAnUnfinishedRestoreNoEmptyClusterIsStarted() throws IOException {
     int port;
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket taken =
+        new ServerSocket(FreePorts.pickBase(), 1, InetAddress.getByName("127.0.0.1"))) {
       port = taken.getLocalPort();
       String restore =
           "stream restore backup --nodes 1 --port-base " + port + " --dir " + temporary;
@@ -201,19 +204,13 @@ class CliTest {
     Files.writeString(
         launcher, "#!/bin/sh\nmkdir \"$5\" && echo >\"$5/log\"\necho no such flag\nexit 2\n");
     assertThat(launcher.toFile().setExecutable(true)).isTrue();
-    // A cluster needs several adjacent ports, which connections may occupy in the ephemeral range.
-    int port = 10_000;
     Path cluster = temporary.resolve("c");
     System.setProperty("trimaran.launcher", launcher.toString());
     try {
       for (String nodes : new String[] {"1", "2"}) {
         String up = "up --no-cache --no-events --nodes " + nodes + " --dir " + cluster;
-        int exit;
-        do {
-          port += 100;
-          err.reset();
-          exit = run((up + " --port-base " + port).split(" "));
-        } while (err().contains("cannot be opened"));
+        err.reset();
+        int exit = run((up + " --port-base " + FreePorts.pickBase()).split(" "));
         assertThat(exit).isEqualTo(1);
         assertThat(err()).contains("n1 exited with code 2", "no such flag");
       }
@@ -236,7 +233,8 @@ class CliTest {
   @Test
   void aNodeThatNeverRanIsStoppedAndOneThatDiedIsDead() throws IOException {
     Files.writeString(
-        temporary.resolve("cluster.properties"), "nodes=3\nhost=127.0.0.1\nport-base=2379\n");
+        temporary.resolve("cluster.properties"),
+        "nodes=3\nhost=127.0.0.1\nport-base=" + PORT_BASE + "\n");
     Files.createDirectories(temporary.resolve("n2"));
     long own = ProcessHandle.current().pid();
     Files.writeString(temporary.resolve("n2/process"), own + "\n2001-01-01T00:00:00Z\n");
@@ -249,7 +247,8 @@ class CliTest {
   @Test
   void aProcessWithARecycledPidIsNotStopped() throws IOException {
     Files.writeString(
-        temporary.resolve("cluster.properties"), "nodes=1\nhost=127.0.0.1\nport-base=2379\n");
+        temporary.resolve("cluster.properties"),
+        "nodes=1\nhost=127.0.0.1\nport-base=" + PORT_BASE + "\n");
     Files.createDirectories(temporary.resolve("n1"));
     long own = ProcessHandle.current().pid();
     Files.writeString(temporary.resolve("n1/process"), own + "\n2001-01-01T00:00:00Z\n");
@@ -260,7 +259,8 @@ class CliTest {
   @Test
   void logsStartBeforeTheEnd() throws IOException {
     Files.writeString(
-        temporary.resolve("cluster.properties"), "nodes=1\nhost=127.0.0.1\nport-base=2379\n");
+        temporary.resolve("cluster.properties"),
+        "nodes=1\nhost=127.0.0.1\nport-base=" + PORT_BASE + "\n");
     Files.createDirectories(temporary.resolve("n1"));
     Files.writeString(temporary.resolve("n1/server.log"), "one\ntwö\nthree\n");
     assertThat(run("logs", "n1", "-n", "2", "--dir", temporary.toString())).isZero();

@@ -15,15 +15,16 @@ import static dev.trimaran.raft.client.KvClient.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.WithLocalCluster.Ran;
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.mvcc.Event;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,11 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Imports from a real etcd into a local cluster, and back. */
 @Tag("long")
 @Timeout(300)
-class EtcdImportIT extends WithLocalCluster {
+class EtcdImportIT {
 
   @TempDir private Path directory = Path.of("");
 
-  private final Random random = new Random(36);
+  private final Random random = new Random(Seeds.first());
   private final ScriptedImport script = new ScriptedImport();
   private final AtomicBoolean isWriting = new AtomicBoolean(true);
 
@@ -56,11 +58,17 @@ class EtcdImportIT extends WithLocalCluster {
   @SuppressWarnings("NullAway.Init")
   private KvClient target;
 
+  @AutoClose private final ProcessCluster cluster;
+
+  EtcdImportIT(@TempDir Path temporary) throws IOException {
+    cluster = new ProcessCluster(temporary.resolve("cluster"));
+  }
+
   private void start(int nodes) throws IOException {
     etcd = EtcdProcess.start(directory);
     source = etcd.client();
-    up(" --nodes " + nodes);
-    target = EtcdProcess.connect(LocalCluster.endpoints(cluster()));
+    cluster.create("up --no-cache --no-events --nodes " + nodes);
+    target = EtcdProcess.connect(LocalCluster.endpoints(cluster.directory));
     join(source.get("ready"));
   }
 
@@ -76,24 +84,31 @@ class EtcdImportIT extends WithLocalCluster {
   }
 
   @Test
+  @Tag("soak")
   void resumesAfterSigkillAndFollowsWritesAcrossAFailoverOfTheTarget() throws IOException {
     start(3);
-    fill(source, "key", 100_000);
+    System.out.println("replay the writes with -Dsim.seed=" + Seeds.first());
+    int keys = Soak.size(30_000, 100_000);
+    String early = KvFixtures.key("key", Soak.size(6_000, 40_000));
+    fill(source, "key", keys);
     var writer =
         CompletableFuture.runAsync(
             this::writeUntilStopped, task -> Thread.ofPlatform().start(task));
-    var progress = awaitEvent(target, "key-040000", Event.EventType.PUT);
-    Process first = command("--follow").redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    CompletableFuture.anyOf(progress, first.onExit()).join();
-    first.destroyForcibly().onExit().join();
+    var progress = awaitEvent(target, early, Event.EventType.PUT);
+    Process first = command("--follow").start();
+    try {
+      CompletableFuture.anyOf(progress, first.onExit()).join();
+    } finally {
+      first.destroyForcibly().onExit().join();
+    }
     assertThat(contents(target))
-        .containsKey(bytes("key-040000"))
-        .doesNotContainKey(bytes("key-099999"));
+        .containsKey(bytes(early))
+        .doesNotContainKey(bytes(KvFixtures.key("key", keys - 1)));
 
     script.beforeCutover =
         () -> {
           try {
-            killTargetLeader();
+            Await.until("the target has a leader", this::killTargetLeader);
             join(source.put("marker", "after the failover"));
             awaitEvent(target, "marker", Event.EventType.PUT).join();
           } finally {
@@ -101,7 +116,7 @@ class EtcdImportIT extends WithLocalCluster {
             writer.join();
           }
         };
-    Ran resumed = importFromEtcd("--follow");
+    Invocation resumed = importFromEtcd("--follow");
     assertSucceeds(resumed);
     assertThat(resumed.err()).contains("resuming");
     assertThat(leases(target)).isNotEmpty();
@@ -121,14 +136,18 @@ class EtcdImportIT extends WithLocalCluster {
           grant(source, 4, 8);
           put(source, bytes("expiring"), bytes("v"), 4);
           var expiry = awaitEvent(source, "expiring", Event.EventType.DELETE);
-          while (!expiry.isDone()) {
-            join(source.keepAlive(3));
-          }
+          Await.until(
+              "the longer lease expires",
+              () -> {
+                join(source.keepAlive(3));
+                return expiry.isDone();
+              });
+          expiry.join();
           assertThat(join(target.get("renewed")).getKvs(0).getVersion()).isOne();
           revoke(source, 2);
           revoke(source, 3);
         };
-    Ran ran = importFromEtcd("--follow");
+    Invocation ran = importFromEtcd("--follow");
     assertSucceeds(ran);
     assertThat(ran.err()).doesNotContain("scanning all keys again");
     assertThat(leases(target)).isEqualTo(Map.of(1L, 600L));
@@ -148,7 +167,7 @@ class EtcdImportIT extends WithLocalCluster {
           delete(source, "key-000001");
           compact(source);
         };
-    Ran compacted = importFromEtcd("");
+    Invocation compacted = importFromEtcd("");
     assertSucceeds(compacted);
     assertThat(compacted.err()).contains("has compacted");
 
@@ -157,7 +176,7 @@ class EtcdImportIT extends WithLocalCluster {
         () ->
             IntStream.range(0, 40)
                 .forEach(i -> put(source, bytes("large-" + i), randomBytes(1 << 20), 0));
-    Ran overflowed = importFromEtcd("--overwrite");
+    Invocation overflowed = importFromEtcd("--overwrite");
     assertSucceeds(overflowed);
     assertThat(overflowed.err()).contains("more changes at once");
   }
@@ -172,7 +191,7 @@ class EtcdImportIT extends WithLocalCluster {
               DeleteRangeRequest.newBuilder().setKey(bytes("many")).setRangeEnd(bytes("manz"));
           join(source.delete(range.build()));
         };
-    Ran replayed = importFromEtcd("--follow");
+    Invocation replayed = importFromEtcd("--follow");
     assertSucceeds(replayed);
     assertThat(replayed.err()).doesNotContain("scanning all keys again");
   }
@@ -193,7 +212,7 @@ class EtcdImportIT extends WithLocalCluster {
           put(target, ZERO, randomBytes(100), 9);
           delete(target, "key-000002");
         };
-    String back = "import etcd://" + LocalCluster.endpoints(cluster()).getFirst() + state();
+    String back = "import etcd://" + LocalCluster.endpoints(cluster.directory).getFirst() + state();
     assertSucceeds(script.run(back + " --follow --overwrite --endpoints " + etcd.address()));
     assertThat(contents(source)).containsKey(ZERO).doesNotContainKey(bytes("key-000002"));
     assertThat(leases(source)).isEqualTo(Map.of(9L, 600L));
@@ -213,12 +232,11 @@ class EtcdImportIT extends WithLocalCluster {
     etcd.etcdctl("user add importer:letmein");
     etcd.etcdctl("user grant-role importer reader");
     etcd.etcdctl("auth enable");
-    Ran anonymous = importFromEtcd("");
+    Invocation anonymous = importFromEtcd("");
     assertThat(anonymous.exit()).isEqualTo(6);
     assertThat(anonymous.err()).contains("--source-user");
 
-    ProcessBuilder login =
-        command("--source-user importer").redirectError(ProcessBuilder.Redirect.INHERIT);
+    ProcessBuilder login = command("--source-user importer");
     login.environment().put("TRIMARAN_SOURCE_PASSWORD", "wrong");
     assertThat(login.start().onExit().join().exitValue()).isEqualTo(6);
     login.environment().put("TRIMARAN_SOURCE_PASSWORD", "letmein");
@@ -228,20 +246,7 @@ class EtcdImportIT extends WithLocalCluster {
 
   /** Returns the import as a process of its own, with a small heap. */
   private ProcessBuilder command(String options) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    command.addAll(
-        List.of(
-            "-Xmx48m",
-            "--enable-native-access=ALL-UNNAMED",
-            "-XX:+UseSerialGC",
-            "-cp",
-            classPath,
-            Main.class.getName()));
-    command.addAll(List.of(line(options).split(" ")));
-    return new ProcessBuilder(command);
+    return Invocation.inChildJvm(line(options), "48m");
   }
 
   private String state() {
@@ -249,37 +254,42 @@ class EtcdImportIT extends WithLocalCluster {
   }
 
   private String line(String options) {
-    return "import etcd://" + etcd.address() + state() + " --dir " + cluster() + " " + options;
+    return "import etcd://"
+        + etcd.address()
+        + state()
+        + " --dir "
+        + cluster.directory
+        + " "
+        + options;
   }
 
-  private Ran importFromEtcd(String options) {
+  private Invocation importFromEtcd(String options) {
     return script.run(line(options));
   }
 
-  private void assertSucceeds(Ran ran) {
+  private void assertSucceeds(Invocation ran) {
     ScriptedImport.assertEqual(ran, source, target);
     assertThat(directory.resolve("state")).doesNotExist();
   }
 
-  private void killTargetLeader() {
-    List<String> endpoints = LocalCluster.endpoints(cluster());
+  private boolean killTargetLeader() throws IOException {
+    List<String> endpoints = LocalCluster.endpoints(cluster.directory);
     for (int i = 0; i < endpoints.size(); i++) {
       try (KvClient node = EtcdProcess.connect(List.of(endpoints.get(i)))) {
         var status = join(node.status());
         if (status.getLeader() == status.getHeader().getMemberId()) {
-          kill("n" + (i + 1));
-          return;
+          cluster.kill("n" + (i + 1));
+          return true;
         }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
       }
     }
-    throw new AssertionError("the target has no leader");
+    return false;
   }
 
   private void writeUntilStopped() {
     while (isWriting.get()) {
       writeAtRandom();
+      Await.pause(Duration.ofMillis(Soak.size(10, 0)));
     }
   }
 

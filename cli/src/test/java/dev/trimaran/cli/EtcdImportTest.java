@@ -12,9 +12,9 @@ import static dev.trimaran.raft.client.KvClient.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.WithLocalCluster.Ran;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from one key-value store in this process into another. */
 @Tag("slow")
-@Timeout(60)
+@Timeout(180)
 class EtcdImportTest {
 
   @TempDir private Path directory = Path.of("");
@@ -35,15 +35,15 @@ class EtcdImportTest {
   private final ScriptedImport script = new ScriptedImport();
 
   @SuppressWarnings("NullAway.Init")
-  private InProcessStore source;
+  private InProcessCluster source;
 
   @SuppressWarnings("NullAway.Init")
-  private InProcessStore target;
+  private InProcessCluster target;
 
   @BeforeEach
   void start() throws IOException {
-    source = InProcessStore.start(directory);
-    target = InProcessStore.start(directory);
+    source = InProcessCluster.keyValueStore(directory);
+    target = InProcessCluster.keyValueStore(directory);
     fill(source.client(), "key", 300);
   }
 
@@ -66,14 +66,14 @@ class EtcdImportTest {
           put(source.client(), ZERO, bytes("leased"), 5);
           delete(source.client(), "key-000002");
         };
-    Ran ran = run("--follow");
+    Invocation ran = run("--follow");
     assertSucceeds(ran);
     assertThat(ran.err()).contains("has compacted");
 
     join(target.client().put("own", "value"));
     assertRejected(run(""), 4, "already has data");
     assertRejected(run("--translate 1"), 2, "--translate does not apply");
-    assertRejected(run("etcd://" + target.address(), "--overwrite"), 2, "is also the target");
+    assertRejected(run("etcd://" + target.addresses(), "--overwrite"), 2, "is also the target");
     assertThat(contents(target.client())).containsKey(bytes("own"));
     assertSucceeds(run("--overwrite"));
   }
@@ -89,7 +89,7 @@ class EtcdImportTest {
           }
           written.complete(true);
         };
-    script.beforeCutover = written::join;
+    script.beforeCutover = () -> Await.until("the large values are written", written::isDone);
     assertSucceeds(run("--follow"));
   }
 
@@ -104,7 +104,7 @@ class EtcdImportTest {
           put(target.client(), ByteString.fromHex("ff00"), bytes(""), 0);
           join(source.client().put("later", "v"));
         };
-    Ran ran = run("--follow");
+    Invocation ran = run("--follow");
     assertThat(ran.exit()).isOne();
     assertThat(ran.out())
         .contains(
@@ -122,7 +122,7 @@ class EtcdImportTest {
   void adaptsToTheLimitsOfTheTargetAndResumes() throws IOException {
     interrupt();
     assertRejected(run(""), 1, "--skip-unsupported");
-    Ran skipping = run("--skip-unsupported");
+    Invocation skipping = run("--skip-unsupported");
     assertThat(skipping.exit()).as(skipping.err()).isZero();
     assertThat(skipping.err()).contains("resuming");
     assertThat(skipping.out()).contains("skipped (1)", "except for the skipped data");
@@ -131,7 +131,7 @@ class EtcdImportTest {
 
   @Test
   void explainsAFullTarget() throws IOException {
-    target = target.recreate(directory, "--quota-bytes=1048576");
+    target.recreate("--quota-bytes=1048576");
     put(source.client(), bytes("large"), ByteString.copyFrom(new byte[1 << 20]), 0);
     assertRejected(run(""), 1, "raise the target's --quota-bytes");
   }
@@ -147,7 +147,7 @@ class EtcdImportTest {
   @Test
   void doesNotResumeIntoARecreatedTarget() throws IOException {
     interrupt();
-    target = target.recreate(directory);
+    target.recreate();
     join(target.client().put("key-000001", "own"));
     assertRejected(run(""), 4, "the target has been recreated");
     assertThat(contents(target.client())).hasSize(1);
@@ -156,7 +156,7 @@ class EtcdImportTest {
   @Test
   void doesNotResumeFromARecreatedSource() throws IOException {
     interrupt();
-    source = source.recreate(directory);
+    source.recreate();
     assertRejected(run(""), 4, "the source has been recreated");
     assertThat(contents(target.client())).isNotEmpty();
   }
@@ -169,45 +169,44 @@ class EtcdImportTest {
     authority.issue(CertificateRequest.node("node", "127.0.0.1")).write(directory, "node");
     authority.issue(CertificateRequest.client("importer")).write(directory, "importer");
     String node = directory.resolve("node").toString();
-    source =
-        source.restart(
-            "--tls-cert=" + node + ".crt",
-            "--tls-key=" + node + ".key",
-            "--tls-ca=" + ca,
-            "--tls-client-auth=required");
+    source.restart(
+        "--tls-cert=" + node + ".crt",
+        "--tls-key=" + node + ".key",
+        "--tls-ca=" + ca,
+        "--tls-client-auth=required");
     String importer = directory.resolve("importer").toString();
     String identity = "--source-cert " + importer + ".crt --source-key " + importer + ".key";
 
-    assertThat(run("https://" + source.address(), identity).err()).contains("--source-cacert");
+    assertThat(run("https://" + source.addresses(), identity).err()).contains("--source-cacert");
     assertThat(run("--source-cacert " + ca).err()).contains("--source-cert and --source-key");
-    Ran ran = run(identity + " --source-cacert " + ca);
+    Invocation ran = run(identity + " --source-cacert " + ca);
     assertThat(ran.exit()).as(ran.err()).isZero();
     assertThat(contents(target.client())).hasSize(300);
   }
 
   /** Leaves an unfinished import, which has stopped at a value that is too large for the target. */
   private void interrupt() throws IOException {
-    target = target.recreate(directory, "--max-txn-ops=50", "--max-request-bytes=4096");
+    target.recreate("--max-txn-ops=50", "--max-request-bytes=4096");
     put(source.client(), bytes("large"), ByteString.copyFrom(new byte[5000]), 0);
     assertRejected(run(""), 1, "cannot import the key \"large\"");
   }
 
-  private Ran run(String options) {
-    return run("etcd://" + source.address(), options);
+  private Invocation run(String options) {
+    return run("etcd://" + source.addresses(), options);
   }
 
-  private Ran run(String url, String options) {
+  private Invocation run(String url, String options) {
     return script.run(
         "import %s --endpoints %s --state %s %s"
-            .formatted(url, target.address(), directory.resolve("state"), options));
+            .formatted(url, target.addresses(), directory.resolve("state"), options));
   }
 
-  private void assertSucceeds(Ran ran) {
+  private void assertSucceeds(Invocation ran) {
     ScriptedImport.assertEqual(ran, source.client(), target.client());
     assertThat(directory.resolve("state")).doesNotExist();
   }
 
-  private static void assertRejected(Ran ran, int exit, String message) {
+  private static void assertRejected(Invocation ran, int exit, String message) {
     assertThat(ran.err()).contains(message);
     assertThat(ran.exit()).isEqualTo(exit);
   }

@@ -4,11 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,13 +16,8 @@ import java.util.List;
 record EtcdProcess(Process process, String address, KvClient client) implements AutoCloseable {
 
   static EtcdProcess start(Path directory) throws IOException {
-    String address;
-    String peer;
-    try (var first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      address = "127.0.0.1:" + first.getLocalPort();
-      peer = "http://127.0.0.1:" + second.getLocalPort();
-    }
+    String address = "127.0.0.1:" + FreePorts.pick();
+    String peer = "http://127.0.0.1:" + FreePorts.pick();
     var command =
         new ProcessBuilder(
             "etcd",
@@ -56,7 +50,9 @@ record EtcdProcess(Process process, String address, KvClient client) implements 
   }
 
   void etcdctl(String line) throws IOException {
-    String[] words = ("etcdctl --endpoints " + address + " " + line).split(" ");
+    String[] words =
+        ("etcdctl --dial-timeout=60s --command-timeout=60s --endpoints " + address + " " + line)
+            .split(" ");
     Process etcdctl = new ProcessBuilder(words).redirectErrorStream(true).start();
     String output = new String(etcdctl.getInputStream().readAllBytes(), UTF_8);
     assertThat(etcdctl.onExit().join().exitValue()).as(output).isZero();

@@ -1,9 +1,8 @@
 package dev.trimaran.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.output.Console;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.AppendResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
@@ -11,13 +10,9 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
 
 /** A node that is there, and refuses writes. */
@@ -44,19 +39,16 @@ class FullEventStoreTest {
   @Test
   void itsReasonIsReportedWhoeverElseIsGone() throws IOException {
     Server node =
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+        NettyServerBuilder.forAddress(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()))
             .addService(new Streams())
             .build()
             .start();
-    try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      closed.close();
-      String endpoints = "127.0.0.1:" + node.getPort() + ",127.0.0.1:" + closed.getLocalPort();
-      var said = new ByteArrayOutputStream();
-      var printed = new PrintStream(said, true, UTF_8);
-      Cli cli = new Cli(new Console(InputStream.nullInputStream(), printed, printed, false));
-      assertThat(cli.run("stream", "append", "s", "T", "{}", "--endpoints", endpoints))
-          .isEqualTo(1);
-      assertThat(said.toString(UTF_8))
+    try {
+      String endpoints = "127.0.0.1:" + node.getPort() + ",127.0.0.1:" + FreePorts.pick();
+      Invocation append = Invocation.of("stream append s T {} --endpoints " + endpoints);
+      assertThat(append.exit()).isEqualTo(1);
+      assertThat(append.failure())
           .contains("the disk is nearly full")
           .doesNotContain("TLS", "cannot reach");
     } finally {

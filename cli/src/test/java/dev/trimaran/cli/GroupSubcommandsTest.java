@@ -1,10 +1,9 @@
 package dev.trimaran.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.output.Console;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.CreateResp;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
@@ -16,10 +15,7 @@ import dev.trimaran.events.client.streams.StreamsGrpc;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -68,7 +64,8 @@ class GroupSubcommandsTest {
   private final List<CreateReq.Options> created = new ArrayList<>();
   private final List<ReplayParkedReq.Options> replays = new ArrayList<>();
   private final Server node =
-      NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+      NettyServerBuilder.forAddress(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()))
           .addService(new Streams())
           .addService(new Groups())
           .build();
@@ -83,13 +80,9 @@ class GroupSubcommandsTest {
     node.shutdownNow();
   }
 
-  private int run(String verb, String... options) {
-    var printed = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
-    var console = new Console(InputStream.nullInputStream(), printed, printed, false);
-    List<String> line = new ArrayList<>(List.of("sub", verb, "order-1", "mail"));
-    line.addAll(List.of("--endpoints", "127.0.0.1:" + node.getPort()));
-    line.addAll(List.of(options));
-    return new Cli(console).run(line.toArray(String[]::new));
+  private int run(String subcommand, String... options) {
+    String line = "sub " + subcommand + " order-1 mail --endpoints 127.0.0.1:" + node.getPort();
+    return Invocation.of(line + " --timeout 30 " + String.join(" ", options)).exit();
   }
 
   @Test

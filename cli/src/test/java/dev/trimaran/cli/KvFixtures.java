@@ -19,10 +19,12 @@ import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.client.mvcc.KeyValue;
+import dev.trimaran.testsupport.Await;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Writes and reads test data through etcd's API. */
@@ -42,13 +44,16 @@ final class KvFixtures {
     join(store.compact(CompactionRequest.newBuilder().setRevision(revision).build()));
   }
 
+  static String key(String prefix, int number) {
+    return String.format(Locale.ROOT, "%s-%06d", prefix, number);
+  }
+
   static void fill(KvClient store, String prefix, int count) {
     for (int first = 0; first < count; first += 128) {
       var transaction = TxnRequest.newBuilder();
       for (int i = first; i < Math.min(count, first + 128); i++) {
         var put = transaction.addSuccessBuilder().getRequestPutBuilder();
-        put.setKey(bytes(String.format(Locale.ROOT, "%s-%06d", prefix, i)))
-            .setValue(bytes("value-" + i));
+        put.setKey(bytes(key(prefix, i))).setValue(bytes("value-" + i));
       }
       join(store.txn(transaction.build()));
     }
@@ -102,6 +107,6 @@ final class KvFixtures {
             seen.completeExceptionally(reason);
           }
         });
-    return seen;
+    return seen.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 }

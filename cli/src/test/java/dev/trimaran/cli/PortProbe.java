@@ -3,7 +3,7 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.trimaran.base.file.PemFile;
-import dev.trimaran.cli.SecureCluster.Port;
+import dev.trimaran.cli.ProcessCluster.Port;
 import dev.trimaran.pki.Credential;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -35,7 +35,7 @@ record PortProbe(Port port, String address, Path authority) {
   private static final int MAX_ATTEMPTS = 20;
   private static final int MAX_REPLY_BYTES = 4_096;
 
-  static PortProbe of(SecureCluster cluster, Port port) {
+  static PortProbe of(ProcessCluster cluster, Port port) {
     var certificates = cluster.certificates();
     Path authority =
         port.isBetweenNodes() ? certificates.peerAuthority() : certificates.authority();

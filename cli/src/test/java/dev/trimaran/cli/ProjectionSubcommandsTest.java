@@ -2,6 +2,7 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.output.Console;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -102,7 +103,7 @@ class ProjectionSubcommandsTest {
       "--db",
       database(),
       "--endpoints",
-      "127.0.0.1:1",
+      "127.0.0.1:" + FreePorts.pick(),
       "--timeout",
       "0.5"
     };

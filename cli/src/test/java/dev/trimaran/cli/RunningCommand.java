@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.testsupport.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** A command that runs on another thread, with a standard input that stays open. */
@@ -35,10 +36,14 @@ public final class RunningCommand {
 
   /** Waits for a condition, and fails if the command exits first. */
   public RunningCommand await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertThat(exit).as(this::err).isNotDone();
-      LockSupport.parkNanos(5_000_000);
-    }
+    Await.until(
+        "the command makes progress",
+        () -> {
+          boolean hasExited = exit.isDone();
+          boolean holds = condition.getAsBoolean();
+          assertThat(holds || !hasExited).as(() -> "the command has exited: " + err()).isTrue();
+          return holds;
+        });
     return this;
   }
 
@@ -54,15 +59,20 @@ public final class RunningCommand {
 
   /** Returns the standard output. */
   public String assertSucceeds() {
-    assertThat(exit.join()).as(() -> out.toString(UTF_8) + err()).isZero();
-    return out.toString(UTF_8);
+    return result().success();
   }
 
   /** Returns the standard output. */
   public String assertFails(int expectedExit, String... messages) {
-    assertThat(exit.join()).as(this::err).isEqualTo(expectedExit);
+    assertThat(result().exit()).as(this::err).isEqualTo(expectedExit);
     assertThat(err()).contains(messages).doesNotContain("Exception");
     return out.toString(UTF_8);
+  }
+
+  /** Waits until the command exits. */
+  public Invocation result() {
+    int code = exit.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    return new Invocation(code, out.toString(UTF_8), err());
   }
 
   public String err() {

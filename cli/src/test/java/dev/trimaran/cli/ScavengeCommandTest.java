@@ -3,6 +3,7 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.events.client.monitoring.MonitoringGrpc;
 import dev.trimaran.events.client.monitoring.StatsReq;
@@ -19,7 +20,6 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,8 @@ class ScavengeCommandTest {
   }
 
   private final Server node =
-      NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+      NettyServerBuilder.forAddress(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()))
           .addService(new Operations())
           .addService(new Monitoring())
           .build();
@@ -66,12 +67,6 @@ class ScavengeCommandTest {
     node.shutdownNow();
   }
 
-  private static int nobodys() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
-
   private int scavenge(String endpoints, String format) {
     var printed = new PrintStream(out, true, UTF_8);
     var console = new Console(InputStream.nullInputStream(), printed, printed, false);
@@ -79,9 +74,9 @@ class ScavengeCommandTest {
   }
 
   @Test
-  void aNodeThatIsDownIsNamed() throws IOException {
+  void aNodeThatIsDownIsNamed() {
     String here = "127.0.0.1:" + node.getPort();
-    String down = "127.0.0.1:" + nobodys();
+    String down = "127.0.0.1:" + FreePorts.pick();
     assertThat(scavenge(here + "," + down, "table")).isZero();
     assertThat(out.toString(UTF_8))
         .contains(here + ": completed, 2.5 MB reclaimed")
@@ -91,7 +86,7 @@ class ScavengeCommandTest {
   }
 
   @Test
-  void nobodyIsThere() throws IOException {
-    assertThat(scavenge("127.0.0.1:" + nobodys(), "table")).isEqualTo(3);
+  void nobodyIsThere() {
+    assertThat(scavenge("127.0.0.1:" + FreePorts.pick(), "table")).isEqualTo(3);
   }
 }

@@ -3,27 +3,29 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.WithLocalCluster.Ran;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.raft.client.KvClient;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs an import on a terminal, whose progress line and input trigger the test's actions. */
 final class ScriptedImport {
 
+  private static final Runnable NOTHING = () -> {};
+
   /** Runs once, when the import has chosen the revision from which it will replay changes. */
-  Runnable beforeCopy = () -> {};
+  Runnable beforeCopy = NOTHING;
 
   /** Runs once on the import's thread, which meanwhile consumes no events of its open watch. */
-  Runnable whileStalled = () -> {};
+  Runnable whileStalled = NOTHING;
 
-  /** Runs while the import follows. The user presses Enter when it returns. */
-  Runnable beforeCutover = () -> {};
+  /** Runs once while the import follows. The user presses Enter when it returns. */
+  Runnable beforeCutover = NOTHING;
 
-  Ran run(String line) {
+  Invocation run(String line) {
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();
     var terminal =
@@ -33,10 +35,10 @@ final class ScriptedImport {
             super.print(text);
             if (text.contains("copying leases")) {
               beforeCopy.run();
-              beforeCopy = () -> {};
+              beforeCopy = NOTHING;
             } else if (text.contains("following: ")) {
               whileStalled.run();
-              whileStalled = () -> {};
+              whileStalled = NOTHING;
             }
           }
         };
@@ -48,6 +50,7 @@ final class ScriptedImport {
             action.completeAsync(
                 () -> {
                   beforeCutover.run();
+                  beforeCutover = NOTHING;
                   return true;
                 },
                 Runnable::run);
@@ -63,13 +66,15 @@ final class ScriptedImport {
         new Cli(new Console(keyboard, new PrintStream(out, true, UTF_8), terminal, true))
             .run(line.split(" "));
     action.getNow(true); // Throws the failure of an action.
-    return new Ran(
+    assertThat(List.of(beforeCopy, whileStalled, beforeCutover))
+        .as("the import has triggered every action: %s", err.toString(UTF_8))
+        .containsOnly(NOTHING);
+    return new Invocation(
         exit, out.toString(UTF_8), err.toString(UTF_8).replaceAll("\r[^\r\n]*(?=\r)", ""));
   }
 
-  static void assertEqual(Ran ran, KvClient source, KvClient target) {
-    assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
-    assertThat(ran.out()).contains("complete: the source and the target are equal");
+  static void assertEqual(Invocation ran, KvClient source, KvClient target) {
+    assertThat(ran.success()).contains("complete: the source and the target are equal");
     assertThat(KvFixtures.contents(target).equals(KvFixtures.contents(source)))
         .as("equal contents")
         .isTrue();

@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.trimaran.cli.SecureCluster.Port;
+import dev.trimaran.cli.ProcessCluster.Port;
 import dev.trimaran.cli.cluster.LocalCredentials;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
+import dev.trimaran.testsupport.Await;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,14 +59,13 @@ class SecureClusterIT {
   private static final CertificateAuthority FOREIGN = CertificateAuthority.create("foreign CA");
 
   @TempDir private static Path temporary;
-  private static SecureCluster cluster;
+  private static ProcessCluster cluster;
   private static String summary;
 
   @BeforeAll
   static void start() throws Exception {
-    WithLocalCluster.installLauncher(temporary);
-    cluster = new SecureCluster(temporary.resolve("cluster"));
-    cluster.create("up --secure --nodes 2 --cache-vnodes 256 --timeout 120");
+    cluster = new ProcessCluster(temporary.resolve("cluster"));
+    cluster.create("up --secure --nodes 2 --cache-vnodes 256");
     summary = cluster.transcript.toString();
     cluster.run("ring add --timeout 120");
     cluster.up("");
@@ -82,12 +83,10 @@ class SecureClusterIT {
   @AfterAll
   static void stop() {
     cluster.close();
-    System.clearProperty("trimaran.launcher");
   }
 
   private static void cert(String line) {
-    Invocation result = Invocation.of("cert " + line + " --dir " + cluster.directory + "/certs");
-    assertThat(result.exit()).as(result.err()).isZero();
+    Invocation.of("cert " + line + " --dir " + cluster.directory + "/certs").success();
   }
 
   private static Credential credential(String name) throws IOException {
@@ -114,11 +113,11 @@ class SecureClusterIT {
   @Test
   @Order(1)
   void theCliFindsItsCredentials() {
-    cluster.run("kv put hello world --timeout 30");
+    cluster.run("kv put hello world");
     assertThat(cluster.run("kv get hello")).contains("world");
     cluster.run("cache set greeting hi");
     assertThat(cluster.run("cache get greeting")).contains("hi");
-    cluster.run("stream append order-1 OrderPlaced {} --timeout 30");
+    cluster.run("stream append order-1 OrderPlaced {}");
     assertThat(cluster.run("stream read order-1")).contains("OrderPlaced");
     assertThat(cluster.run("status")).contains(cluster.addresses(Port.CLIENT));
     for (String line : List.of("ps", "member list", "ring show")) {
@@ -297,12 +296,10 @@ class SecureClusterIT {
   void aRevokedCertificateIsRejected(Port port) throws Exception {
     PortProbe probe = PortProbe.of(cluster, port);
     Credential revoked = toRevoke(port);
-    while (probe.accepts(revoked)) {
-      assertThat(Thread.interrupted()).as("timed out waiting for the reload").isFalse();
-    }
+    Await.until("the node reloads its revocation list", () -> !probe.accepts(revoked));
     assertThat(probe.rejection(revoked)).containsPattern("alert: certificate_(revoked|unknown)");
     Path log = cluster.directory.resolve(port == Port.METRICS ? "n3" : "n1").resolve("server.log");
-    assertThat(log).content().contains("was revoked");
+    Await.asserted(() -> assertThat(log).content().contains("was revoked"));
     assertThat(probe.accepts(credential(port.isBetweenNodes() ? "n1-peer" : "app"))).isTrue();
   }
 
@@ -323,11 +320,15 @@ class SecureClusterIT {
     requireProgram("curl");
     cluster.run("backup --cache --to " + temporary.resolve("backup"));
     String options = cluster.tlsOptions("app") + login("", Password.DASHBOARD);
-    String trace;
-    do { // The dashboard collects the nodes' traces only while a feed is open.
-      cluster.curl(Port.DASHBOARD, "/api/feed", options + " --max-time 2");
-      trace = cluster.curl(Port.DASHBOARD, "/api/trace", options);
-    } while (!trace.contains("n1") || !trace.contains("n2"));
+    // The dashboard collects the nodes' traces only while a feed is open.
+    String trace =
+        Await.value(
+            "the trace covers both members",
+            () -> {
+              cluster.curl(Port.DASHBOARD, "/api/feed", options + " --max-time 2");
+              return Optional.of(cluster.curl(Port.DASHBOARD, "/api/trace", options))
+                  .filter(text -> text.contains("n1") && text.contains("n2"));
+            });
     assertThat(trace).endsWith(" 200");
     assertNoSecret("the trace", trace);
     assertNoSecret("the output of the commands", cluster.transcript.toString());
@@ -363,7 +364,9 @@ class SecureClusterIT {
 
   private static List<Path> filesUnder(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
-      return files.filter(Files::isRegularFile).toList();
+      List<Path> found = files.filter(Files::isRegularFile).toList();
+      assertThat(found).as("the files in %s", directory).isNotEmpty();
+      return found;
     }
   }
 }

@@ -14,21 +14,28 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the client subcommands against a secure cluster, as its owner and as a remote user. */
 @Tag("long")
-class SecureCommandsIT extends WithLocalCluster {
-
-  private static final String PATIENT = " --timeout 30";
+@Timeout(300)
+class SecureCommandsIT {
 
   private final SoftAssertions softly = new SoftAssertions();
 
   @TempDir private Path files = Path.of("");
 
-  private void expect(Ran ran, String line, int exit, String text) {
+  @AutoClose private final ProcessCluster cluster;
+
+  SecureCommandsIT(@TempDir Path temporary) throws IOException {
+    cluster = new ProcessCluster(temporary.resolve("cluster"));
+  }
+
+  private void expect(Invocation ran, String line, int exit, String text) {
     softly
         .assertThat(ran.exit() + " " + ran.out() + ran.err())
         .as(line)
@@ -40,22 +47,21 @@ class SecureCommandsIT extends WithLocalCluster {
   }
 
   private void local(String line, String text) {
-    expect(attempt(line + PATIENT), line, 0, text);
+    expect(cluster.attempt(line), line, 0, text);
   }
 
   /** Runs a command without {@code --dir}, so that it cannot find the cluster's files. */
   private void remote(String line, int exit, String text) {
-    Invocation ran = Invocation.of(line + PATIENT);
-    expect(new Ran(ran.exit(), ran.out(), ran.err()), line, exit, text);
+    expect(Invocation.of(line + " --timeout 30"), line, exit, text);
   }
 
   @Test
   void allSubcommandsWorkAndExplainRejections() throws IOException {
-    up(" --secure --nodes 3");
-    LocalCredentials own = LocalCredentials.in(cluster()).orElseThrow();
-    String store = " --endpoints " + LocalCluster.endpoints(cluster()).getLast();
-    String cache = " --endpoints " + LocalCluster.cacheEndpoints(cluster()).getLast();
-    String events = " --endpoints " + LocalCluster.eventsEndpoints(cluster()).getLast();
+    cluster.create("up --secure --nodes 3");
+    LocalCredentials own = LocalCredentials.in(cluster.directory).orElseThrow();
+    String store = " --endpoints " + LocalCluster.endpoints(cluster.directory).getLast();
+    String cache = " --endpoints " + LocalCluster.cacheEndpoints(cluster.directory).getLast();
+    String events = " --endpoints " + LocalCluster.eventsEndpoints(cluster.directory).getLast();
     Path projection =
         Files.writeString(
             files.resolve("p.sql"),
@@ -68,7 +74,13 @@ class SecureCommandsIT extends WithLocalCluster {
     local("ring show", "n3");
     local("stream append s T {}", "s");
     local("sub list", "");
-    local("proj run " + projection + " --once --db jdbc:sqlite:" + files.resolve("p.db"), "");
+    local(
+        "proj run "
+            + projection
+            + " --once --db jdbc:sqlite:"
+            + files.resolve("p.db")
+            + " --timeout 30",
+        "has processed all events");
     local("member list", "3 voters");
     local("status", "EVENT STORE");
     local("backup --cache --to " + files.resolve("local"), "complete");
@@ -113,7 +125,7 @@ class SecureCommandsIT extends WithLocalCluster {
     }
     assertHandshakeErrors(commands, ca);
     softly.assertAll();
-    assertThat(run("kv get k --print-value-only")).isEqualTo("w\n");
+    assertThat(cluster.run("kv get k --print-value-only")).isEqualTo("w\n");
   }
 
   private void assertHandshakeErrors(List<String> commands, String ca) throws IOException {

@@ -2,7 +2,7 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.SecureCluster.Port;
+import dev.trimaran.cli.ProcessCluster.Port;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,30 +23,23 @@ import org.junit.jupiter.api.io.TempDir;
 class SecureLifecycleIT {
 
   @TempDir private Path temporary;
-  private SecureCluster cluster;
+  @AutoClose private ProcessCluster cluster;
 
   @BeforeEach
   void prepare() throws IOException {
-    WithLocalCluster.installLauncher(temporary);
-    cluster = new SecureCluster(temporary.resolve("cluster"));
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-    System.clearProperty("trimaran.launcher");
+    cluster = new ProcessCluster(temporary.resolve("cluster"));
   }
 
   private void write() {
-    cluster.run("kv put hello world --timeout 30");
-    cluster.run("cache set greeting hi --timeout 30");
-    cluster.run("stream append order-1 OrderPlaced {} --timeout 30");
+    cluster.run("kv put hello world");
+    cluster.run("cache set greeting hi");
+    cluster.run("stream append order-1 OrderPlaced {}");
   }
 
-  private static void assertSecureAndComplete(SecureCluster cluster) throws Exception {
-    assertThat(cluster.run("kv get hello --timeout 30")).contains("world");
-    assertThat(cluster.run("cache get greeting --timeout 30")).contains("hi");
-    assertThat(cluster.run("stream read order-1 --timeout 30")).contains("OrderPlaced");
+  private static void assertSecureAndComplete(ProcessCluster cluster) throws Exception {
+    assertThat(cluster.run("kv get hello")).contains("world");
+    assertThat(cluster.run("cache get greeting")).contains("hi");
+    assertThat(cluster.run("stream read order-1")).contains("OrderPlaced");
     for (Port port : new Port[] {Port.CLIENT, Port.EVENTS, Port.CACHE, Port.PEER}) {
       assertThat(PortProbe.of(cluster, port).rejection(null)).contains("alert");
     }
@@ -62,7 +55,7 @@ class SecureLifecycleIT {
 
   @Test
   void aClearTextClusterIsSecuredAndThenGrowsAndSurvivesFaults() throws Exception {
-    cluster.create("up --nodes 1 --timeout 120");
+    cluster.create("up --nodes 1");
     write();
     cluster.attempt("up --secure").assertFails(4, "already running without --secure");
     cluster.run("down");
@@ -82,7 +75,7 @@ class SecureLifecycleIT {
 
   @Test
   void upRenewsExpiredCertificatesAndKeepsTheData() throws Exception {
-    cluster.create("up --secure --nodes 1 --timeout 120");
+    cluster.create("up --secure --nodes 1");
     write();
     cluster.run("down");
     Path certs = cluster.directory.resolve("certs");
@@ -98,17 +91,17 @@ class SecureLifecycleIT {
   @Test
   void aBackupIsRestoredWithOrWithoutTheOriginalCredentials() throws Exception {
     Path backup = temporary.resolve("backup");
-    cluster.create("up --secure --nodes 1 --timeout 120");
+    cluster.create("up --secure --nodes 1");
     write();
     cluster.run("backup --cache --to " + backup);
     cluster.run("down");
 
-    try (var copy = new SecureCluster(temporary.resolve("copy"))) {
+    try (var copy = new ProcessCluster(temporary.resolve("copy"))) {
       copy.create("restore " + backup + " --credentials-from " + cluster.directory);
       assertThat(copy.up(" --nodes 2").err()).isEmpty();
       assertSecureAndComplete(copy);
     }
-    try (var bare = new SecureCluster(temporary.resolve("bare"))) {
+    try (var bare = new ProcessCluster(temporary.resolve("bare"))) {
       bare.create("restore " + backup);
       assertThat(bare.up("").out()).contains("\"leader\"");
       assertThat(bare.attempt("kv get hello").exit()).as("the users are restored").isEqualTo(6);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.events.client.operations.OperationsGrpc;
@@ -78,7 +79,7 @@ class TlsOptionsTest {
   private int speak(ServerCredentials node, String host, String... flags) throws IOException {
     Server server =
         NettyServerBuilder.forAddress(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), node)
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()), node)
             .addService(new Operations())
             .build()
             .start();
@@ -158,7 +159,8 @@ class TlsOptionsTest {
   }
 
   private int speakToCache(String... flags) throws IOException {
-    try (ServerSocket cache = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket cache =
+        new ServerSocket(FreePorts.pick(), 1, InetAddress.getLoopbackAddress())) {
       Thread.ofVirtual().start(() -> serveCache(cache));
       List<String> words = new ArrayList<>(List.of("cache", "set", "k", "v"));
       words.addAll(List.of("--endpoint", "127.0.0.1:" + cache.getLocalPort()));
@@ -179,7 +181,8 @@ class TlsOptionsTest {
   @Test
   void theStatusOfALocalClusterIsAskedAsItWasStarted() throws IOException {
     HttpsServer node =
-        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpsServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()), 0);
     node.setHttpsConfigurator(new HttpsConfigurator(context()));
     byte[] metrics = "trimaran_events_events 4711.0\n".getBytes(UTF_8);
     node.createContext(
@@ -195,7 +198,8 @@ class TlsOptionsTest {
           directory.resolve("cluster.properties"),
           String.format(
               Locale.ROOT,
-              "nodes=1\nport-base=1\nevents-port=%d\nevents-tls-ca=%s\n",
+              "nodes=1\nport-base=%d\nevents-port=%d\nevents-tls-ca=%s\n",
+              FreePorts.pickBase(),
               node.getAddress().getPort(),
               file("CERTIFICATE")));
       run("status", "--dir", directory.toString());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.persistent.GetInfoReq;
 import dev.trimaran.events.client.persistent.GetInfoResp;
 import dev.trimaran.events.client.persistent.ListReq;
@@ -58,7 +59,8 @@ class TruthfulAnswersTest {
 
   private String serve(BindableService... services) throws IOException {
     var builder =
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        NettyServerBuilder.forAddress(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()));
     List.of(services).forEach(builder::addService);
     Server server = builder.build().start();
     servers.add(server::shutdownNow);
@@ -69,7 +71,7 @@ class TruthfulAnswersTest {
    * A server that answers each chunk of input with the reply to it, or hangs up on an empty reply.
    */
   private String serveText(Function<String, String> replies) throws IOException {
-    var listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+    var listener = new ServerSocket(FreePorts.pick(), 8, InetAddress.getLoopbackAddress());
     servers.add(listener);
     Thread.ofVirtual().start(() -> converse(listener, replies));
     return "127.0.0.1:" + listener.getLocalPort();

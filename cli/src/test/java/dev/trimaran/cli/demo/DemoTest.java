@@ -10,6 +10,7 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.testsupport.Await;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -29,9 +30,7 @@ class DemoTest {
     var log = new MemoryEventLog();
     new DemoOrders(log).write(0);
     try (var _ = new DemoReadModel(log, directory)) {
-      while (!Files.exists(directory.resolve("orders.db-wal")) && !Thread.interrupted()) {
-        Thread.yield();
-      }
+      Await.until("the database is open", () -> Files.exists(directory.resolve("orders.db-wal")));
     } finally {
       System.clearProperty("org.sqlite.tmpdir");
     }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -55,7 +57,8 @@ class EtcdClientTest {
   /** A gateway with one answer to everything. */
   private String gateway(int status, String answer) throws IOException {
     HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()), 0);
     server.createContext(
         "/",
         exchange -> {
@@ -77,7 +80,7 @@ class EtcdClientTest {
   }
 
   private String port(Behavior behavior) throws IOException {
-    ServerSocket server = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
+    ServerSocket server = new ServerSocket(FreePorts.pick(), 9, InetAddress.getLoopbackAddress());
     open.add(server);
     Thread.ofPlatform()
         .daemon()
@@ -93,10 +96,8 @@ class EtcdClientTest {
     return "127.0.0.1:" + server.getLocalPort();
   }
 
-  private static String closedPort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:" + socket.getLocalPort();
-    }
+  private static String closedPort() {
+    return "127.0.0.1:" + FreePorts.pick();
   }
 
   /** Reads the headers and the body of a request, asking for the body where the client waits. */
@@ -104,7 +105,11 @@ class EtcdClientTest {
     InputStream in = connection.getInputStream();
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {
-      head.append((char) in.read());
+      int next = in.read();
+      if (next < 0) {
+        throw new EOFException();
+      }
+      head.append((char) next);
     }
     if (head.indexOf("100-continue") >= 0) {
       connection.getOutputStream().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8));
@@ -153,9 +158,7 @@ class EtcdClientTest {
 
   @Test
   void anEndpointThatIsGoneIsPassedOver() throws IOException {
-    // The gateway starts first, because it could otherwise be assigned the closed port.
-    String gateway = gateway(200, "{}");
-    EtcdClient client = client(closedPort(), gateway);
+    EtcdClient client = client(closedPort(), gateway(200, "{}"));
     client.call(EtcdCall.PUT, PUT);
     client.call(EtcdCall.PUT, PUT);
     assertThat(requests).hasSize(2);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,14 +85,18 @@ class JsonReaderTest {
     assertThatThrownBy(() -> read("[".repeat(100_000))).isInstanceOf(IOException.class);
   }
 
-  /** The seed is fixed; a failure shows the document. */
   @Test
-  void readsWhatIsWritten() throws IOException {
-    Random random = new Random(7);
-    for (int i = 0; i < 2000; i++) {
-      Object tree = tree(random, 4);
-      assertThat(read(Json.write(tree))).as(Json.write(tree)).isEqualTo(tree);
-    }
+  @Tag("seeded")
+  void readsWhatIsWritten() {
+    Seeds.forEach(
+        1,
+        seed -> {
+          Random random = new Random(seed);
+          for (int i = 0; i < 2000; i++) {
+            Object tree = tree(random, 4);
+            assertThat(read(Json.write(tree))).as(Json.write(tree)).isEqualTo(tree);
+          }
+        });
   }
 
   private static Object tree(Random random, int depth) {

@@ -2,6 +2,7 @@ package dev.trimaran.cli.projection;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.output.Console;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +28,8 @@ class RebuildCommandTest {
     Path empty = Files.createFile(directory.resolve("seen.db")); // SQLite's empty database
     String database = "jdbc:sqlite:" + empty;
     new CommandLine(command)
-        .parseArgs(file.toString(), "--db", database, "--endpoints", "127.0.0.1:1");
+        .parseArgs(
+            file.toString(), "--db", database, "--endpoints", "127.0.0.1:" + FreePorts.pick());
 
     assertThatThrownBy(command::run)
         .isInstanceOf(CliError.class)

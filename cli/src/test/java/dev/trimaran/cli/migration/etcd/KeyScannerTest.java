@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
+import dev.trimaran.testsupport.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeyScannerTest {
@@ -53,8 +55,13 @@ class KeyScannerTest {
   }
 
   @Test
+  @Tag("seeded")
   void findsBinaryKeysAtTheEdgesOfPrefixes() {
-    Random random = new Random(1);
+    Seeds.forEach(1, seed -> scanRandomKeys(new Random(seed)));
+  }
+
+  private void scanRandomKeys(Random random) {
+    keys.clear();
     byte[] alphabet = {0, 1, 127, -128, -1};
     while (keys.size() < 20_000) {
       byte[] key = new byte[1 + random.nextInt(9)];

@@ -2,6 +2,9 @@ package dev.trimaran.cli.migration.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cli.InProcessCluster;
+import dev.trimaran.cli.Invocation;
+import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
@@ -10,9 +13,9 @@ import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
-import java.io.PipedInputStream;
-import java.io.PipedOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,18 +29,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from a second Trimaran into three nodes, under writes and with failures. */
 @Tag("long")
+@Tag("soak")
 class EventImportFailuresTest {
 
-  private static final int EVENTS = 100_000;
+  private static final int EVENTS = Soak.size(20_000, 100_000);
 
-  private final TestStore source;
-  private final TestStore target;
+  private final InProcessCluster source;
+  private final InProcessCluster target;
   private final String command;
   private long written;
 
   EventImportFailuresTest(@TempDir Path directory) throws IOException {
-    source = new TestStore(directory.resolve("source"), 1);
-    target = new TestStore(directory.resolve("target"), 3);
+    source = InProcessCluster.eventStore(directory, 1);
+    target = InProcessCluster.eventStore(directory, 3);
     command = "import kurrentdb://" + source.addresses() + "?tls=false";
     while (written < EVENTS) {
       write(500);
@@ -66,12 +70,14 @@ class EventImportFailuresTest {
     source.parts().writer().write(new EventCommand.Append(written, writes, null)).join();
   }
 
-  private void awaitImported(long events) throws IOException, InterruptedException {
-    assertThat(target.parts().reader().awaitBeyond(events, Duration.ofMinutes(2))).isTrue();
+  private void awaitImported(long events) {
+    Await.that("the target has more than " + events + " events")
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> target.parts().reader().awaitBeyond(events, Duration.ofMinutes(2)));
   }
 
   /** Lists a store's events without the importer's code. */
-  private static List<String> events(TestStore store) throws IOException {
+  private static List<String> events(InProcessCluster store) throws IOException {
     List<String> events = new ArrayList<>();
     var reader = store.parts().reader();
     for (long from = 0; from < reader.nextPosition(); ) {
@@ -93,9 +99,9 @@ class EventImportFailuresTest {
     return events;
   }
 
-  private void checkEqual(CliRun run) throws IOException, InterruptedException {
+  private void checkEqual(Invocation run) throws IOException {
     assertThat(run.success()).contains("the source and the target are equal");
-    CliRun.of(target, "stream append last-1 Made {}").success();
+    target.attempt("stream append last-1 Made {}").success();
     awaitImported(written);
     assertThat(events(target).equals(events(source)))
         .as("both sides have the same events")
@@ -103,54 +109,45 @@ class EventImportFailuresTest {
   }
 
   @Test
-  void followsWritesThroughAFailover() throws IOException, InterruptedException {
-    CliRun.of(source, "sub create order-1 mail --from 7").success();
+  void followsWritesThroughAFailover() throws IOException {
+    source.attempt("sub create order-1 mail --from 7").success();
     var stopped = new AtomicBoolean();
     var writer =
         CompletableFuture.runAsync(
             () -> {
               while (!stopped.get()) {
                 write(5);
+                Await.pause(Duration.ofMillis(Soak.size(2, 0)));
               }
             },
             Thread::startVirtualThread);
-    try (var keyboard = new PipedOutputStream();
-        var in = new PipedInputStream(keyboard)) {
-      var run =
-          CompletableFuture.supplyAsync(
-              () -> CliRun.of(target, command + " --follow", in), Thread::startVirtualThread);
-      try {
-        awaitImported(EVENTS / 4);
-        target.stopLeader();
-        awaitImported(source.parts().reader().nextPosition() + 2_000);
-      } finally {
-        stopped.set(true);
-        writer.join();
-        keyboard.write('\n');
-      }
-      checkEqual(run.join());
+    var run = new RunningCommand(command + " --follow --endpoints " + target.addresses());
+    try {
+      awaitImported(EVENTS / 4);
+      target.stopLeader();
+      awaitImported(source.parts().reader().nextPosition() + 2_000);
+    } finally {
+      stopped.set(true);
+      writer.join();
+      run.cutOver();
     }
-    assertThat(CliRun.of(target, "sub list").success()).contains("mail");
+    checkEqual(run.result());
+    assertThat(target.attempt("sub list").success()).contains("mail");
   }
 
   @Test
   void resumesAfterSigkill() throws IOException, InterruptedException {
     long sourceEnd = source.parts().reader().nextPosition();
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    List<String> line =
-        new ArrayList<>(List.of(java, "-Xmx64m", "-cp", classPath, "dev.trimaran.cli.Main"));
-    line.addAll(List.of((command + " --endpoints " + target.addresses()).split(" ")));
-    Process process = new ProcessBuilder(line).start();
+    Process process =
+        Invocation.inChildJvm(command + " --endpoints " + target.addresses(), "64m").start();
     try {
-      awaitImported(EVENTS / 2);
+      awaitImported(EVENTS / Soak.size(5, 2));
     } finally {
       process.destroyForcibly().waitFor();
     }
     assertThat(target.parts().reader().nextPosition()).isLessThan(EVENTS);
 
-    CliRun resumed = CliRun.of(target, command);
+    Invocation resumed = target.attempt(command);
     assertThat(resumed.err()).contains("resuming after");
     checkEqual(resumed);
     assertThat(source.parts().reader().nextPosition()).isEqualTo(sourceEnd);

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.cli.InProcessCluster;
+import dev.trimaran.cli.Invocation;
+import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventLimits;
@@ -13,7 +16,6 @@ import dev.trimaran.events.node.group.GroupDefinition;
 import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,10 +32,10 @@ class EventImportTest {
   private static final String EQUAL = "the source and the target are equal";
 
   private final MockKurrent source = new MockKurrent();
-  private final TestStore target;
+  private final InProcessCluster target;
 
   EventImportTest(@TempDir Path directory) throws IOException {
-    target = new TestStore(directory, 1);
+    target = InProcessCluster.eventStore(directory, 1);
   }
 
   @AfterEach
@@ -43,8 +45,8 @@ class EventImportTest {
     assertThat(source.calls).as("the source is only read").isSubsetOf("Read true", "List true");
   }
 
-  private CliRun run(String options) {
-    return CliRun.of(target, "import " + source.url() + options);
+  private Invocation run(String options) {
+    return target.attempt("import " + source.url() + options);
   }
 
   private List<RecordedEvent> read(String stream) throws IOException {
@@ -113,13 +115,12 @@ class EventImportTest {
         .isEqualTo(new StreamState(StreamState.Kind.SOFT_DELETED, 6));
     assertThat(target.parts().reader().state("hard-1").kind())
         .isEqualTo(StreamState.Kind.TOMBSTONED);
-    assertThat(CliRun.of(target, "stream read favorites").success()).contains("Shipped");
-    assertThat(CliRun.of(target, "stream list").success().lines())
+    assertThat(target.attempt("stream read favorites").success()).contains("Shipped");
+    assertThat(target.attempt("stream list").success().lines())
         .containsExactly("order-1", "favorites", "large-1");
     assertThat(run("").success()).contains(EQUAL).containsPattern("events written +0\n");
   }
 
-  @Tag("long")
   @Test
   void checkpointsAreTranslatedAcrossBatchesAndAFailedRead() throws IOException {
     List<LogPosition> positions = new ArrayList<>();
@@ -130,7 +131,7 @@ class EventImportTest {
     LogPosition internal = source.add("$scavenges", 0, "$scavengeStarted", "{}");
     assertThat(run(" --translate 0").failure()).contains("contains no import");
     source.readsUntilFailure.set(2);
-    CliRun copy = run("");
+    Invocation copy = run("");
     assertThat(copy.success()).contains(EQUAL);
     assertThat(copy.err()).contains("retrying");
 
@@ -232,7 +233,6 @@ class EventImportTest {
     assertThat(imported("order-1", "mail").statistics().parked()).isEqualTo(1);
   }
 
-  @Tag("long")
   @Test
   void whatCannotBeKeptIsNamed() throws IOException {
     source.add("a-1", 0, "Placed", "{}");
@@ -257,7 +257,6 @@ class EventImportTest {
     assertThat(run("").failure()).contains("too old to list them");
   }
 
-  @Tag("long")
   @Test
   void aSkippedEventDoesNotHideItsPredecessors() throws IOException {
     source.add("a-1", 0, "Placed", "{}");
@@ -280,7 +279,6 @@ class EventImportTest {
         .containsExactly("Placed", "$importSkipped", "$importSkipped", "Paid");
   }
 
-  @Tag("long")
   @Test
   void hiddenEventsMayBeScavengedFromTheSourceButTombstonesMayNot() {
     source.add("a-1", 0, "Placed", "{}");
@@ -296,7 +294,6 @@ class EventImportTest {
   }
 
   /** An import is in the same situation after it has lost the response to a batch. */
-  @Tag("long")
   @Test
   void aBatchThatAnotherImportHasWrittenIsNotWrittenAgain() throws IOException {
     source.add("a-1", 0, "Placed", "{}");
@@ -304,20 +301,17 @@ class EventImportTest {
       run("").success();
       source.add("a-1", 1, "Paid", "{}");
     });
-    var cutover = new ByteArrayInputStream(new byte[] {'\n'});
-
-    assertThat(CliRun.of(target, "import " + source.url() + " --follow", cutover).success())
-        .contains(EQUAL);
+    String line = "import " + source.url() + " --follow --endpoints " + target.addresses();
+    assertThat(new RunningCommand(line).cutOver().assertSucceeds()).contains(EQUAL);
     assertThat(read("a-1")).extracting(RecordedEvent::type).containsExactly("Placed", "Paid");
     assertThat(read(ProgressMarker.STREAM)).hasSize(2);
   }
 
-  @Tag("long")
   @Test
   void deletedProgressIsReported() {
     source.add("a-1", 0, "Placed", "{}");
     run("").success();
-    CliRun.of(target, "stream delete " + ProgressMarker.STREAM).success();
+    target.attempt("stream delete " + ProgressMarker.STREAM).success();
 
     assertThat(run(" --overwrite").failure()).contains(ProgressMarker.STREAM + " was deleted");
   }
@@ -341,14 +335,13 @@ class EventImportTest {
         .doesNotContain(EQUAL);
   }
 
-  @Tag("long")
   @Test
   void existingDataIsProtected() throws IOException {
     source.add("a-1", 0, "Placed", "{}");
-    CliRun.of(target, "stream append own-1 Made {}").success();
+    target.attempt("stream append own-1 Made {}").success();
     assertThat(run("").failure()).contains("already has data");
     String alias = target.addresses().replace("127.0.0.1", "localhost");
-    assertThat(CliRun.of(target, "import esdb://" + alias + "?tls=false --overwrite").failure())
+    assertThat(target.attempt("import esdb://" + alias + "?tls=false --overwrite").failure())
         .contains("is also the target");
     assertThat(run(" --overwrite").success()).contains(EQUAL);
 
@@ -357,8 +350,7 @@ class EventImportTest {
     assertThat(read("own-1")).extracting(RecordedEvent::type).containsExactly("Made");
     try (var other = new MockKurrent()) {
       other.add("b-1", 0, "Placed", "{}");
-      assertThat(CliRun.of(target, "import " + other.url()).failure())
-          .contains("only one database");
+      assertThat(target.attempt("import " + other.url()).failure()).contains("only one database");
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.cli.migration.events;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.ListResp;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
@@ -65,7 +66,8 @@ final class MockKurrent implements AutoCloseable {
 
   MockKurrent() throws IOException {
     server =
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+        NettyServerBuilder.forAddress(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()))
             .addService(new Streams())
             .addService(new Groups())
             .intercept(new CallLog())

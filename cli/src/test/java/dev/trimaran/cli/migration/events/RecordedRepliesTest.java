@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
+import dev.trimaran.cli.InProcessCluster;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.core.model.Direction;
@@ -61,9 +62,9 @@ class RecordedRepliesTest {
   @Test
   void theEventIsImportedAndItsCheckpointsAreTranslated(@TempDir Path directory)
       throws IOException {
-    try (var target = new TestStore(directory, 1)) {
+    try (var target = InProcessCluster.eventStore(directory, 1)) {
       String command = "import " + source.url();
-      assertThat(CliRun.of(target, command).success()).containsPattern("events written +1\n");
+      assertThat(target.attempt(command).success()).containsPattern("events written +1\n");
 
       RecordedEvent imported =
           target
@@ -78,13 +79,13 @@ class RecordedRepliesTest {
       assertThat(imported.event().data()).asString(UTF_8).isEqualTo("{\"hello\":\"world\"}");
 
       // Clients see positions that start at 1.
-      assertThat(CliRun.of(target, command + " --translate " + EVENT_OFFSET).success())
+      assertThat(target.attempt(command + " --translate " + EVENT_OFFSET).success())
           .containsPattern("position +" + (imported.position() + 1) + "\n");
-      assertThat(CliRun.of(target, command + " --translate " + DELETION_OFFSET).success())
+      assertThat(target.attempt(command + " --translate " + DELETION_OFFSET).success())
           .containsPattern("position +" + imported.position() + "\n");
-      assertThat(CliRun.of(target, command + " --translate 1949@$streams").success())
+      assertThat(target.attempt(command + " --translate 1949@$streams").success())
           .containsPattern("revision +0\n");
-      assertThat(CliRun.of(target, command + " --translate 254@$et-$deleted").success())
+      assertThat(target.attempt(command + " --translate 254@$et-$deleted").success())
           .contains("subscribe from the start");
     }
   }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.trimaran.cli.cache.InfoFields;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
@@ -50,6 +52,14 @@ final class Client implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       connection.getOne();
     }
+  }
+
+  /** Runs a command for each key in one pipeline, and returns the replies by key. */
+  Map<String, Object> callForEach(String command, List<String> keys) {
+    keys.forEach(key -> send(command, key));
+    Map<String, Object> replies = new TreeMap<>();
+    keys.forEach(key -> replies.put(key, plain(connection.getOne())));
+    return replies;
   }
 
   List<?> list(String... words) {

@@ -18,11 +18,17 @@ final class Contents {
     boolean hasFieldTtls = client.has("hpexpiretime");
     for (String database : InfoFields.of(client.run("INFO keyspace").toString()).keySet()) {
       client.call("SELECT", database.substring("db".length()));
-      for (Object name : client.list("KEYS", "*")) {
-        String key = name.toString();
-        contents.put(
-            database + " " + key,
-            value(client, key, hasFieldTtls) + " expires " + client.call("PEXPIRETIME", key));
+      List<String> keys = client.list("KEYS", "*").stream().map(Object::toString).toList();
+      Map<String, Object> types = client.callForEach("TYPE", keys);
+      Map<String, Object> expiryTimes = client.callForEach("PEXPIRETIME", keys);
+      Map<String, Object> values =
+          client.callForEach(
+              "GET", keys.stream().filter(key -> "string".equals(types.get(key))).toList());
+      for (String key : keys) {
+        String type = String.valueOf(types.get(key));
+        Object value =
+            values.computeIfAbsent(key, _ -> collection(client, key, type, hasFieldTtls));
+        contents.put(database + " " + key, type + " " + value + " expires " + expiryTimes.get(key));
       }
     }
     client.run("SELECT 0");
@@ -33,19 +39,15 @@ final class Contents {
     return contents;
   }
 
-  private static String value(Client client, String key, boolean hasFieldTtls) {
-    String type = client.call("TYPE", key).toString();
-    Object value =
-        switch (type) {
-          case "string" -> client.call("GET", key);
-          case "list" -> client.call("LRANGE", key, "0", "-1");
-          case "set" -> new TreeSet<Object>(client.list("SMEMBERS", key));
-          case "zset" -> sortedSet(client, key);
-          case "hash" -> hash(client, key, hasFieldTtls);
-          case "stream" -> stream(client, key);
-          default -> "unsupported";
-        };
-    return type + " " + value;
+  private static Object collection(Client client, String key, String type, boolean hasFieldTtls) {
+    return switch (type) {
+      case "list" -> client.call("LRANGE", key, "0", "-1");
+      case "set" -> new TreeSet<Object>(client.list("SMEMBERS", key));
+      case "zset" -> sortedSet(client, key);
+      case "hash" -> hash(client, key, hasFieldTtls);
+      case "stream" -> stream(client, key);
+      default -> "unsupported";
+    };
   }
 
   /** Parses the scores, because the servers print them with different numbers of digits. */

@@ -3,10 +3,9 @@ package dev.trimaran.cli.migration.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.trimaran.base.net.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +50,7 @@ final class OriginalServer implements AutoCloseable {
 
   /** Starts a server that loads the dump.rdb in a directory, if there is one. */
   OriginalServer(Release release, Path directory, String... flags) throws IOException {
-    this(release, directory, freePort(), flags);
+    this(release, directory, FreePorts.pick(), flags);
   }
 
   OriginalServer(Release release, Path directory, int port, String... flags) throws IOException {
@@ -72,12 +71,6 @@ final class OriginalServer implements AutoCloseable {
     }
     address = "127.0.0.1:" + port;
     client = new Client(address);
-  }
-
-  static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   /** Runs a program, and returns its output or the reason why it could not be started. */

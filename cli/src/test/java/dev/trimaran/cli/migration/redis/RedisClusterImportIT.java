@@ -2,10 +2,11 @@ package dev.trimaran.cli.migration.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cli.ProcessCluster;
 import dev.trimaran.cli.RunningCommand;
-import dev.trimaran.cli.WithLocalCluster;
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.migration.redis.OriginalServer.Release;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,17 +25,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Moves data from Redis into a cache cluster of real processes, and back. */
 @Tag("long")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class RedisClusterImportIT extends WithLocalCluster {
+class RedisClusterImportIT {
 
   @TempDir private Path directory = Path.of("");
-  private final Random random = new Random(36);
+  private final Random random = SampleData.random();
+
+  @AutoClose private final ProcessCluster cluster;
+
+  RedisClusterImportIT(@TempDir Path temporary) throws IOException {
+    cluster = new ProcessCluster(temporary.resolve("cluster"));
+  }
 
   private OriginalServer redis(String name) throws IOException {
     return new OriginalServer(Release.REDIS_8_8, directory.resolve(name));
   }
 
   private List<String> nodes() {
-    return LocalCluster.cacheEndpoints(cluster());
+    return LocalCluster.cacheEndpoints(cluster.directory);
   }
 
   private RunningCommand importFrom(String address, String flags) throws IOException {
@@ -52,16 +60,18 @@ class RedisClusterImportIT extends WithLocalCluster {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
+  @Tag("soak")
   void theImportSurvivesAFailoverAndTheDataGoesBack(int shards) throws IOException {
-    up(" --no-events --cache-vnodes " + shards);
+    cluster.create("up --no-events --cache-vnodes " + shards);
     try (OriginalServer source = redis("source");
         Client survivor = new Client(nodes().getLast())) {
       SampleData.fill(source.client);
-      source.client.repeat(5000, "SET filler:# #");
+      source.client.repeat(Soak.size(1200, 5000), "SET filler:# #");
       RunningCommand command =
-          importFrom(source.address, "--follow --dir " + cluster()).awaitNote("following changes");
+          importFrom(source.address, "--follow --dir " + cluster.directory)
+              .awaitNote("following changes");
       change(source.client);
-      kill("n1"); // The import is connected to this node.
+      cluster.kill("n1"); // The import is connected to this node.
       change(source.client);
 
       command.awaitNote("reconnecting").cutOver().assertSucceeds();
@@ -69,7 +79,7 @@ class RedisClusterImportIT extends WithLocalCluster {
       assertThat(Contents.of(survivor)).isEqualTo(expected);
 
       Path file = Files.createDirectory(directory.resolve("exported")).resolve("dump.rdb");
-      run("cache export " + file);
+      cluster.run("cache export " + file);
       try (OriginalServer exported = redis("exported")) {
         assertThat(Contents.of(exported.client)).isEqualTo(expected);
       }
@@ -86,12 +96,13 @@ class RedisClusterImportIT extends WithLocalCluster {
 
   @Test
   void aWriteToAnyNodePreventsResuming() throws IOException {
-    up(" --no-events --cache-vnodes 256");
-    String target = "--dir " + cluster();
+    cluster.create("up --no-events --cache-vnodes 256");
+    String target = "--dir " + cluster.directory;
     String key =
         IntStream.range(0, 100)
             .mapToObj(i -> "other:" + i)
-            .filter(name -> run("ring lookup " + name + " -o json").contains("\"primary\":\"n3\""))
+            .filter(name ->
+                cluster.run("ring lookup " + name + " -o json").contains("\"primary\":\"n3\""))
             .findFirst()
             .orElseThrow();
     try (OriginalServer source = redis("source");

@@ -2,19 +2,22 @@ package dev.trimaran.cli.migration.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.cli.Invocation;
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.cli.migration.redis.OriginalServer.Release;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +63,7 @@ class RedisImportIT {
 
   /** Writes from before the first pass until well after it. */
   private static void writeWhileFollowing(RunningCommand command, String address) {
-    Random random = new Random(36);
+    Random random = SampleData.random();
     try (Client writer = new Client(address)) {
       command.await(() -> {
         IntStream.range(0, 50).forEach(_ -> SampleData.change(writer, random));
@@ -77,6 +80,7 @@ class RedisImportIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("soak")
   void everyTypeIsImportedUnderWritesExportedAndLoadedByTheOriginal(Release release)
       throws IOException {
     OriginalServer source = start(release, "source");
@@ -111,6 +115,7 @@ class RedisImportIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("soak")
   void theWayBackWorksLive(Release release) throws IOException {
     OriginalServer original = start(release, "target");
     SampleData.fill(cache.client);
@@ -129,18 +134,15 @@ class RedisImportIT {
   void anImportThatIsKilledResumes() throws IOException {
     OriginalServer source = start(Release.REDIS_7_0, "source");
     source.client.repeat(40_000, "SET key:# #");
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    String classPath = System.getProperty("java.class.path");
-    command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", classPath)));
-    command.add("dev.trimaran.cli.Main");
-    command.addAll(List.of(line(source.address, cache.address).split(" ")));
-    Process process = new ProcessBuilder(command).start();
-    while ((Long) cache.client.run("DBSIZE") < 10_000) {
-      assertThat(process.isAlive()).isTrue();
+    Process process = Invocation.inChildJvm(line(source.address, cache.address), "256m").start();
+    try {
+      Await.that("a quarter of the keys is copied")
+          .pollInterval(Duration.ofMillis(2))
+          .until(() -> (Long) cache.client.run("DBSIZE") >= 10_000 || !process.isAlive());
+    } finally {
+      process.destroyForcibly().onExit().join();
     }
-    process.destroyForcibly().onExit().join();
-    assertThat((Long) cache.client.run("DBSIZE")).isLessThan(40_000);
+    assertThat((Long) cache.client.run("DBSIZE")).isBetween(10_000L, 39_999L);
     source.client.repeat(2000, "DEL key:1#");
     source.client.repeat(2000, "APPEND key:2# changed");
 
@@ -170,7 +172,7 @@ class RedisImportIT {
     authority.writeCertificate(ca);
     authority.issue(CertificateRequest.node("node", "127.0.0.1")).write(directory, "node");
     authority.issue(CertificateRequest.client("importer")).write(directory, "importer");
-    int port = OriginalServer.freePort();
+    int port = FreePorts.pick();
     String flags =
         "--tls-port %s --tls-ca-cert-file %s --tls-cert-file %3$s.crt --tls-key-file %3$s.key"
             .formatted(port, ca, directory.resolve("node"));
@@ -215,7 +217,7 @@ class RedisImportIT {
   void allPrimariesOfARedisClusterAreFollowed() throws IOException {
     List<OriginalServer> nodes = new ArrayList<>();
     for (String slots : List.of("0 8000", "8001 16383")) {
-      String bus = Integer.toString(OriginalServer.freePort());
+      String bus = Integer.toString(FreePorts.pick());
       OriginalServer node =
           start(Release.REDIS_7_0, bus, "--cluster-enabled", "yes", "--cluster-port", bus);
       node.client.run("CLUSTER ADDSLOTSRANGE " + slots);
@@ -224,9 +226,9 @@ class RedisImportIT {
       nodes.add(node);
     }
     for (OriginalServer node : nodes) {
-      while (!node.client.run("CLUSTER INFO").toString().contains("cluster_state:ok")) {
-        LockSupport.parkNanos(10_000_000);
-      }
+      Await.until(
+          "the cluster is formed",
+          () -> node.client.run("CLUSTER INFO").toString().contains("cluster_state:ok"));
     }
     // The hash tags {b} and {a} are in the slots 3300 and 15495.
     nodes.getFirst().client.repeat(100, "SET {b}# #");

@@ -1,5 +1,6 @@
 package dev.trimaran.cli.migration.redis;
 
+import dev.trimaran.testsupport.Seeds;
 import java.util.List;
 import java.util.Random;
 
@@ -45,6 +46,12 @@ final class SampleData {
         "SET int another-database",
         "SELECT 0");
     client.call("FUNCTION", "LOAD", LIBRARY);
+  }
+
+  /** Returns the generator for {@link #change}, and prints its seed. */
+  static Random random() {
+    System.out.println("replay the changes with -Dsim.seed=" + Seeds.first());
+    return new Random(Seeds.first());
   }
 
   /** Makes one random change, in database 0 or 9. */

@@ -3,10 +3,13 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.cluster.LocalCredentials;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.cli.output.JsonReader;
 import dev.trimaran.pki.CertificateDirectory;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.ChildJvm;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,12 +18,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A local cluster that a test secures, and the programs that the test runs against it. */
-final class SecureCluster implements AutoCloseable {
+/** A cluster of real processes that {@code up} manages, and the programs that run against it. */
+public final class ProcessCluster implements AutoCloseable {
 
   /** The ports of a node, named as in the JSON output of {@code up}. */
   enum Port {
@@ -38,46 +41,89 @@ final class SecureCluster implements AutoCloseable {
     }
   }
 
-  final Path directory;
+  /** The commands whose default timeout is too short for an overloaded machine. */
+  private static final Pattern SLOW_COMMANDS =
+      Pattern.compile(
+          "up|kv|cache|stream (?!restore)|sub|status|backup|member list|ring (show|lookup)");
+
+  /** Without the optimizing compiler, each password hash costs a secure node two seconds of CPU. */
+  private static final String OPTIMIZE_HOT_CODE =
+      "-XX:TieredStopAtLevel=4 -XX:Tier4InvocationThreshold=100000"
+          + " -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000"
+          + " -XX:Tier4BackEdgeThreshold=800000";
+
+  public final Path directory;
+  private final Path launcher;
+
+  /** The nodes have sessions of their own, so they would survive a test run that is terminated. */
+  private final Thread exitHook = new Thread(() -> attempt("down --force"));
 
   /** Everything that the commands have printed. */
   final StringBuilder transcript = new StringBuilder();
 
   private Map<?, ?> summary = Map.of();
 
-  SecureCluster(Path directory) {
+  /** Prepares a cluster in a directory that does not exist yet, but starts no node. */
+  public ProcessCluster(Path directory) throws IOException {
     this.directory = directory;
+    launcher = Path.of(directory + ".launcher");
+    String server =
+        ChildJvm.server("512m").stream()
+            .map(word -> "'" + word.replace("'", "'\\''") + "'")
+            .collect(Collectors.joining(" "));
+    Files.writeString(
+        launcher,
+        """
+        #!/bin/sh
+        case "$*" in *--tls-key*) export _JAVA_OPTIONS='%s' ;; esac
+        exec %s "$@"
+        """
+            .formatted(OPTIMIZE_HOT_CODE, server));
+    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+    Runtime.getRuntime().addShutdownHook(exitHook);
   }
 
-  /** Returns a base below the ports of other tests and of outgoing connections. */
-  static int randomPortBase() {
-    return ThreadLocalRandom.current().nextInt(10_000, 12_000);
+  /** Runs a command that creates the cluster, on free ports. */
+  public void create(String line) {
+    run(withOptions(line, " --port-base " + FreePorts.pickBase()));
   }
 
-  /** Runs a command that creates a cluster, with other ports until it finds free ones. */
-  void create(String line) {
-    Invocation result;
-    do {
-      result = attempt(line + " --port-base " + randomPortBase());
-    } while (result.err().contains("cannot be opened"));
-    assertThat(result.exit()).as(result.err()).isZero();
+  /** Inserts options before the flags for the servers, if there are any. */
+  private static String withOptions(String line, String options) {
+    int end = line.contains(" -- ") ? line.indexOf(" -- ") : line.length();
+    return line.substring(0, end) + options + line.substring(end);
   }
 
   /** Runs {@code up} on the existing cluster, and remembers the addresses that it reports. */
   Invocation up(String flags) throws IOException {
-    Invocation result = attempt("up --timeout 120 -o json" + flags);
+    Invocation result = attempt("up -o json" + flags);
     assertThat(result.exit()).as(result.err()).isZero();
     summary = (Map<?, ?>) Objects.requireNonNull(JsonReader.read(result.out().getBytes(UTF_8)));
     return result;
   }
 
   Invocation attempt(String line) {
-    Invocation result = Invocation.of(line + " --dir " + directory);
-    transcript.append(result.out()).append(result.err());
-    return result;
+    boolean extend = SLOW_COMMANDS.matcher(line).lookingAt() && !line.contains("--timeout");
+    String options = " --dir " + directory + (extend ? " --timeout 120" : "");
+    System.setProperty("trimaran.launcher", launcher.toString());
+    try {
+      Invocation result = Invocation.of(withOptions(line, options));
+      transcript.append(result.out()).append(result.err());
+      return result;
+    } finally {
+      System.clearProperty("trimaran.launcher");
+    }
   }
 
-  String run(String line) {
+  /** Sends SIGKILL to a node, and waits until it has exited. */
+  public void kill(String name) throws IOException {
+    String pid = Files.readAllLines(directory.resolve(name).resolve("process")).getFirst();
+    ProcessHandle process = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    process.destroyForcibly();
+    process.onExit().join();
+  }
+
+  public String run(String line) {
     Invocation result = attempt(line);
     assertThat(result.exit()).as("%s: %s", line, result.err()).isZero();
     return result.out();
@@ -128,7 +174,7 @@ final class SecureCluster implements AutoCloseable {
   }
 
   /** Runs a shell script. Its standard error is merged into its output. */
-  Invocation shell(String script) throws IOException, InterruptedException {
+  Invocation shell(String script) throws IOException {
     Path output = Files.createTempFile(directory.getParent(), "shell", ".out");
     ProcessBuilder builder =
         new ProcessBuilder("sh", "-c", script)
@@ -139,7 +185,7 @@ final class SecureCluster implements AutoCloseable {
     builder.environment().put("ETCDCTL_DIAL_TIMEOUT", "30s");
     Process process = builder.start();
     try {
-      assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("a client hangs").isTrue();
+      Await.until("the script exits", () -> !process.isAlive());
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
@@ -148,7 +194,7 @@ final class SecureCluster implements AutoCloseable {
   }
 
   /** Returns the body of an HTTPS response, followed by a space and the status code. */
-  String curl(Port port, String path, String options) throws IOException, InterruptedException {
+  String curl(Port port, String path, String options) throws IOException {
     return shell("curl -sS -w ' %{http_code}' " + options + " https://" + address(port) + path)
         .out();
   }
@@ -156,5 +202,6 @@ final class SecureCluster implements AutoCloseable {
   @Override
   public void close() {
     attempt("down --force");
+    Runtime.getRuntime().removeShutdownHook(exitHook);
   }
 }
