@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.startup;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.benchmarks.harness.Contender;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
 import dev.trimaran.benchmarks.harness.Turn;
@@ -13,8 +14,6 @@ import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,9 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
@@ -41,9 +38,6 @@ public final class UpCommand extends SuiteCommand {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Row ROW =
       Row.of("three nodes", Metric.START_SECONDS, Metric.NODE_CPU_SECONDS);
-
-  /** The distances of node 1's ports from {@code --port-base}. Each further node adds 10. */
-  private static final List<Integer> PORT_OFFSETS = List.of(-266, 0, 1, 4000, 4622, 4623, 4691);
 
   @Override
   public List<String> programs() {
@@ -78,7 +72,7 @@ public final class UpCommand extends SuiteCommand {
     Program up =
         launcher
             .command("up")
-            .with("--dir", cluster.toString(), "--port-base", "" + freePortBase());
+            .with("--dir", cluster.toString(), "--port-base", "" + FreePorts.pickBase());
     // The nodes outlive the command that starts them, so the group cannot kill them.
     var killer = new Thread(() -> kill(cluster));
     Runtime.getRuntime().addShutdownHook(killer);
@@ -124,25 +118,5 @@ public final class UpCommand extends SuiteCommand {
             nodes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
         .completeOnTimeout(null, 500, TimeUnit.MILLISECONDS)
         .join();
-  }
-
-  /** Returns a base at which all ports of the cluster are free and below the ephemeral range. */
-  private static int freePortBase() throws IOException {
-    return ThreadLocalRandom.current()
-        .ints(100, 13_000, 15_000)
-        .filter(base ->
-            IntStream.range(0, NODES)
-                .allMatch(node ->
-                    PORT_OFFSETS.stream().allMatch(offset -> isFree(base + offset + 10 * node))))
-        .findFirst()
-        .orElseThrow(() -> new IOException("no free ports were found between 12700 and 19800"));
-  }
-
-  private static boolean isFree(int port) {
-    try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException _) {
-      return false;
-    }
   }
 }

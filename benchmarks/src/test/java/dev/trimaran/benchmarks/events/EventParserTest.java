@@ -6,9 +6,11 @@ import com.google.protobuf.ByteString;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.testsupport.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EventParserTest {
@@ -37,8 +39,12 @@ class EventParserTest {
   }
 
   @Test
-  void eventsAreWholeHoweverTheyAreCut() {
-    var random = new SplittableRandom(3);
+  @Tag("seeded")
+  void eventsAreParsedHoweverTheInputIsSplit() {
+    Seeds.forEach(1, seed -> parseInRandomChunks(new SplittableRandom(seed)));
+  }
+
+  private static void parseInRandomChunks(SplittableRandom random) {
     ByteBuf answer = Unpooled.buffer();
     long bytes = 0;
     for (int i = 1; i <= 500; i++) {

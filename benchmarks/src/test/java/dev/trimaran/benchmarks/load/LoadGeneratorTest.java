@@ -2,6 +2,7 @@ package dev.trimaran.benchmarks.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.LeaseGrpc;
 import dev.trimaran.raft.client.etcd.LeaseKeepAliveRequest;
@@ -52,7 +53,7 @@ class LoadGeneratorTest {
           }
         };
     server =
-        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", FreePorts.pick()))
             .addService(service)
             .addService(leases)
             .build()

@@ -3,6 +3,7 @@ package dev.trimaran.benchmarks.cache.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.net.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -33,7 +34,7 @@ class LoaderTest {
 
   private static String load(SetRequests filler, int count, String expected, String answer)
       throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (var socket = new ServerSocket(FreePorts.pick(), 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<String> took = server(socket, expected.length(), answer);
       Loader.fill((InetSocketAddress) socket.getLocalSocketAddress(), filler, count);
       return took.join();
