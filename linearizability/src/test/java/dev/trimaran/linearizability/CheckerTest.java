@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.linearizability.Call.Outcome;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CheckerTest {
@@ -165,16 +167,21 @@ class CheckerTest {
   }
 
   @Test
+  @Tag("seeded")
   void verdictsAndCounterexamplesAgreeWithAnExhaustiveSearch() {
+    Seeds.forEach(1, seed -> checkRandomHistories(new Random(seed)));
+  }
+
+  private void checkRandomHistories(Random random) {
     int violations = 0;
-    for (int seed = 0; seed < 1000; seed++) {
-      List<Call<Add, Integer>> history = randomHistory(new Random(seed));
+    for (int i = 0; i < 1000; i++) {
+      List<Call<Add, Integer>> history = randomHistory(random);
       Verdict<Add, Integer> verdict = checker.check(history);
-      assertThat(verdict.isLinearizable()).as("seed %s", seed).isEqualTo(hasOrder(0, history));
+      assertThat(verdict.isLinearizable()).as("%s", history).isEqualTo(hasOrder(0, history));
       if (verdict instanceof Verdict.Violation<Add, Integer> violation) {
         violations++;
-        assertThat(hasOrder(0, violation.counterexample())).as("seed %s", seed).isFalse();
-        assertThat(violation.stuck()).as("seed %s", seed).isNotEmpty();
+        assertThat(hasOrder(0, violation.counterexample())).as("%s", history).isFalse();
+        assertThat(violation.stuck()).as("%s", history).isNotEmpty();
       }
     }
     assertThat(violations).isBetween(100, 900);
