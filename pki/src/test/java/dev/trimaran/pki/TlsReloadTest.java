@@ -165,7 +165,8 @@ class TlsReloadTest {
     CA.writeRevocationList(crl(), ALICE.certificate());
     assertThat(Handshake.mutual(client, server).succeeded()).isTrue();
     now = now.plus(Tls.RELOAD_INTERVAL);
-    assertThat(Handshake.mutual(client, server).succeeded()).isFalse();
+    Handshake rejected = Handshake.mutual(client, server);
+    assertThat(server.explainAsServer(rejected.server.failure()).kind()).isEqualTo(Kind.REVOKED);
   }
 
   @Test
