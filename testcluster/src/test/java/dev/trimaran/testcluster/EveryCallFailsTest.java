@@ -107,7 +107,7 @@ class EveryCallFailsTest {
     }
 
     private static void retry(Consumer<Jedis> command) {
-      try (var redis = new Jedis(cluster.redisUri())) {
+      try (var redis = new Jedis(cluster.redisUri(), 30_000)) {
         command.accept(redis);
       } catch (JedisException _) {
         retry(command);

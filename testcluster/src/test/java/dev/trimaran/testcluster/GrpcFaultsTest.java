@@ -17,6 +17,7 @@ import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.raft.client.etcd.WatchRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.BlockingClientCall;
@@ -69,21 +70,22 @@ class GrpcFaultsTest {
 
   @Test
   void aDelayedRequestIsExecutedLater() {
-    cluster.onRequest("Put").key("never").delay(Duration.ofHours(1));
+    RequestFault fault = cluster.onRequest("Put").key("never").delay(Duration.ofHours(1));
     cluster.onRequest("Put").key("soon").delay(Duration.ofMillis(20));
     kv.put(put("soon"));
-    assertThatThrownBy(() -> kv.withDeadlineAfter(500, TimeUnit.MILLISECONDS).put(put("never")))
-        .hasMessageStartingWith("DEADLINE_EXCEEDED");
+    var reply = KVGrpc.newFutureStub(channel).put(put("never"));
+    Await.until("the request is delayed", fault::hasFired);
     assertThat(count("soon")).isOne();
     assertThat(count("never")).isZero();
+    assertThat(reply.cancel(true)).as("the call was still waiting").isTrue();
   }
 
   @Test
   void aDelayedRequestIsExecutedAfterItsClientHasGivenUp() throws Exception {
     var events = watch(0);
     events.read();
-    cluster.onRequest("Put").delay(Duration.ofMillis(800));
-    assertThatThrownBy(() -> kv.withDeadlineAfter(400, TimeUnit.MILLISECONDS).put(put("watched")))
+    cluster.onRequest("Put").delay(Duration.ofSeconds(3));
+    assertThatThrownBy(() -> kv.withDeadlineAfter(1500, TimeUnit.MILLISECONDS).put(put("watched")))
         .hasMessageStartingWith("DEADLINE_EXCEEDED");
     assertThat(Objects.requireNonNull(events.read()).getEventsCount()).isOne();
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Await;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Election;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Timeout(60)
+@Timeout(120)
 class JetcdIT {
 
   @RegisterExtension
@@ -77,7 +78,7 @@ class JetcdIT {
   }
 
   private static <T> T get(CompletableFuture<T> future) {
-    return future.orTimeout(20, TimeUnit.SECONDS).join();
+    return future.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   private static List<String> keys(GetResponse response) {
@@ -164,8 +165,7 @@ class JetcdIT {
       get(client.getKVClient().delete(bytes("watch/k")));
       List<String> seen = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
-        WatchEvent event = events.poll(20, TimeUnit.SECONDS);
-        assertThat(event).as("event " + i).isNotNull();
+        WatchEvent event = events.take();
         seen.add(
             event.getEventType()
                 + " "
@@ -181,7 +181,7 @@ class JetcdIT {
   @Test
   void aLeaseIsKeptAliveAndTakesItsKeysWithIt() throws InterruptedException {
     var leases = client.getLeaseClient();
-    long id = get(leases.grant(60)).getID();
+    long id = get(leases.grant(1200)).getID();
     var attached = PutOption.builder().withLeaseId(id).build();
     get(client.getKVClient().put(bytes("lease/k"), bytes("v"), attached));
     KeyValue stored = get(client.getKVClient().get(bytes("lease/k"))).getKvs().getFirst();
@@ -189,14 +189,13 @@ class JetcdIT {
 
     var alive = new LinkedBlockingQueue<LeaseKeepAliveResponse>();
     try (var keeping = leases.keepAlive(id, observer(alive))) {
-      LeaseKeepAliveResponse answer = alive.poll(20, TimeUnit.SECONDS);
-      assertThat(answer).isNotNull();
-      assertThat(answer.getTTL()).isEqualTo(60);
+      LeaseKeepAliveResponse answer = alive.take();
+      assertThat(answer.getTTL()).isEqualTo(1200);
     }
     var withKeys = LeaseOption.builder().withAttachedKeys().build();
     var ttl = get(leases.timeToLive(id, withKeys));
-    assertThat(ttl.getGrantedTTL()).isEqualTo(60);
-    assertThat(ttl.getTTL()).isBetween(50L, 60L);
+    assertThat(ttl.getGrantedTTL()).isEqualTo(1200);
+    assertThat(ttl.getTTL()).isBetween(1000L, 1200L);
     assertThat(ttl.getKeys()).containsExactly(bytes("lease/k"));
 
     get(leases.revoke(id));
@@ -220,8 +219,7 @@ class JetcdIT {
                 bytes("expiry/k"),
                 option,
                 (WatchResponse response) -> events.addAll(response.getEvents()))) {
-      WatchEvent gone = events.poll(30, TimeUnit.SECONDS);
-      assertThat(gone).isNotNull();
+      WatchEvent gone = events.take();
       assertThat(gone.getEventType()).isEqualTo(WatchEvent.EventType.DELETE);
     }
   }
@@ -240,7 +238,7 @@ class JetcdIT {
     var option = WatchOption.builder().withRevision(old).build();
     try (var watcher =
         client.getWatchClient().watch(bytes("compact/k"), option, response -> {}, failures::add)) {
-      Throwable failure = failures.poll(20, TimeUnit.SECONDS);
+      Throwable failure = failures.take();
       assertThat(failure).isInstanceOf(CompactedException.class);
       assertThat(((CompactedException) failure).getCompactedRevision()).isEqualTo(now);
     }
@@ -291,7 +289,7 @@ class JetcdIT {
 
   @Test
   void holdersAndWaitersSurviveTheLossOfTheRaftLeader() throws InterruptedException {
-    int leader = raftLeader();
+    int leader = cluster.nodes().indexOf(cluster.keyValueLeader());
     URI follower = cluster.etcdEndpoints().get((leader + 1) % 3);
     long first = grant();
     long second = grant();
@@ -337,19 +335,6 @@ class JetcdIT {
 
   private static long grant() {
     return get(client.getLeaseClient().grant(600)).getID();
-  }
-
-  private static int raftLeader() {
-    for (int node = 0; ; node = (node + 1) % 3) {
-      var status =
-          get(
-              client
-                  .getMaintenanceClient()
-                  .statusMember(cluster.etcdEndpoints().get(node).toString()));
-      if (status.getLeader() == status.getHeader().getMemberId()) {
-        return node;
-      }
-    }
   }
 
   private static StreamObserver<LeaseKeepAliveResponse> observer(

@@ -3,22 +3,26 @@ package dev.trimaran.testcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 
-/** Closed clusters release their resources. {@code -Dclusters=N} sets their number. */
+/** Closed clusters release their resources. */
 @Tag("long")
+@Tag("soak")
 @Timeout(900)
 class LeakTest {
 
@@ -26,18 +30,19 @@ class LeakTest {
   private static final int COLLECTIONS = 5;
 
   @Test
-  void closedClustersLeaveNothingBehind() throws IOException {
+  void closedClustersLeaveNothingBehind() throws IOException, ReflectiveOperationException {
     // The first cluster opens the jars, and starts the JDK's own threads.
     useCluster(3);
-    awaitNoServerThreads();
+    fillPortReservations();
+    Await.asserted(() -> assertThat(serverThreads()).isEmpty());
     long threads = threads();
     long descriptors = descriptors();
     long memory = memory();
-    int clusters = Integer.getInteger("clusters", 100);
+    int clusters = Soak.size(6, 100);
     for (int i = 0; i < clusters; i++) {
       useCluster(i % 5 == 0 ? 3 : 1);
     }
-    awaitNoServerThreads();
+    Await.asserted(() -> assertThat(serverThreads()).isEmpty());
     long growth = memory() - memory;
     System.out.printf(
         "after %s clusters: %s more threads, %s more file descriptors, %s KiB more memory%n",
@@ -66,12 +71,12 @@ class LeakTest {
     }
   }
 
-  private static void awaitNoServerThreads() {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!serverThreads().isEmpty() && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-    }
-    assertThat(serverThreads()).isEmpty();
+  /** {@code FreePorts} keeps a socket for each of its newest blocks of ports, which is no leak. */
+  private static void fillPortReservations() throws ReflectiveOperationException {
+    var instance = ServerLoader.class.getDeclaredMethod("instance");
+    instance.setAccessible(true);
+    var loader = (ClassLoader) Objects.requireNonNull(instance.invoke(null));
+    loader.loadClass(FreePorts.class.getName()).getMethod("pick", int.class).invoke(null, 500);
   }
 
   /**
@@ -103,7 +108,7 @@ class LeakTest {
     long used = Long.MAX_VALUE;
     for (int i = 0; i < COLLECTIONS; i++) {
       used = Math.min(used, memoryAfterCollection());
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+      Await.pause(Duration.ofMillis(100));
     }
     return used;
   }

@@ -3,6 +3,7 @@ package dev.trimaran.testcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,13 +26,21 @@ class NodeFaultsTest {
 
   @RegisterExtension
   static TrimaranCluster cluster =
-      TrimaranCluster.builder().nodes(3).cache().keyValueStore().eventStore().build();
+      TrimaranCluster.builder()
+          .nodes(3)
+          .cache()
+          .keyValueStore()
+          .eventStore()
+          .timeout(Await.TIMEOUT)
+          .build();
 
   static Stream<Named<Consumer<TrimaranNode>>> outages() {
     return Stream.of(
         Named.of("kill", TrimaranNode::kill),
         Named.of("pause", TrimaranNode::pause),
-        Named.of("partition", TrimaranNode::partition));
+        Named.of("partition", TrimaranNode::partition),
+        Named.of("one-way partition", TrimaranNode::oneWay),
+        Named.of("total loss", node -> node.lossy(100)));
   }
 
   private static Jedis connect() {
@@ -111,5 +120,31 @@ class NodeFaultsTest {
     try (Jedis redis = connect()) {
       assertThat(redis.keys("*")).containsExactly("b");
     }
+  }
+
+  @Test
+  void aLeaderThatIsPartitionedFromEachPeerIsReplacedAndRejoins() {
+    TrimaranNode leader = cluster.keyValueLeader();
+    assertThatThrownBy(() -> leader.partitionFrom(leader)).hasMessageContaining("choose one or");
+    cluster.nodes().stream().filter(node -> !node.equals(leader)).forEach(leader::partitionFrom);
+    cluster.awaitRecovery();
+    assertThat(cluster.keyValueLeader()).isNotEqualTo(leader);
+    leader.heal();
+    cluster.awaitRecovery();
+    try (var redis = new Jedis(leader.redisUri(), CLIENT_TIMEOUT_MS)) {
+      assertThat(redis.incr("count")).isOne();
+    }
+  }
+
+  @Test
+  void theConnectionPropertiesListEveryNode() {
+    assertThat(cluster.redisUris()).hasSize(3).doesNotHaveDuplicates();
+    assertThat(cluster.eventStoreEndpoints()).hasSize(3).doesNotHaveDuplicates();
+    String events = String.join(",", cluster.eventStoreEndpoints());
+    assertThat(cluster.properties())
+        .containsEntry("spring.data.redis.url", cluster.redisUri().toString())
+        .containsEntry("trimaran.events.endpoints", events)
+        .containsEntry(
+            "trimaran.test.kurrent-connection-string", "kurrentdb://" + events + "?tls=false");
   }
 }

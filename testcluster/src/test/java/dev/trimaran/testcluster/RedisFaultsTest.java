@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -15,10 +16,12 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 
 class RedisFaultsTest {
 
+  private static final int CLIENT_TIMEOUT_MS = 30_000;
+
   @RegisterExtension static TrimaranCluster cluster = TrimaranCluster.builder().cache().build();
 
-  private final Jedis redis = new Jedis(cluster.redisUri());
-  private final Jedis observer = new Jedis(cluster.redisUri());
+  private final Jedis redis = new Jedis(cluster.redisUri(), CLIENT_TIMEOUT_MS);
+  private final Jedis observer = new Jedis(cluster.redisUri(), CLIENT_TIMEOUT_MS);
 
   @AfterEach
   void disconnect() {
@@ -42,6 +45,13 @@ class RedisFaultsTest {
         .isInstanceOf(JedisConnectionException.class);
     assertThat(observer.get("balance")).isEqualTo("101");
     assertThat(fault.requests()).extracting(Request::text).containsExactly("INCRBY balance 100");
+  }
+
+  @Test
+  void aConditionSelectsRequests() {
+    cluster.onRequest(request -> request.text().endsWith(" 13")).reject();
+    redis.set("a", "12");
+    assertThatThrownBy(() -> redis.set("a", "13")).hasMessageContaining("injected fault");
   }
 
   @Test
@@ -76,10 +86,12 @@ class RedisFaultsTest {
 
   @Test
   void aDelayedRequestIsOvertakenAndEndsWithItsTest() {
-    cluster.onRequest("SET").key("late").delay(Duration.ofHours(1));
-    try (var impatient = new Jedis(cluster.redisUri(), 200)) {
+    RequestFault fault = cluster.onRequest("SET").key("late").delay(Duration.ofHours(1));
+    try (var impatient = new Jedis(cluster.redisUri(), CLIENT_TIMEOUT_MS)) {
+      impatient.getConnection().setSoTimeout(200);
       assertThatThrownBy(() -> impatient.set("late", "1")).hasMessageContaining("timed out");
     }
+    Await.until("the request is delayed", fault::hasFired);
     assertThat(redis.exists("late")).isFalse();
     cluster.onRequest("SET").delay(Duration.ofMillis(1));
     redis.set("soon", "1");
@@ -130,7 +142,7 @@ class RedisFaultsTest {
         .hasMessageContaining("Failed to connect");
     assertThatThrownBy(cluster::awaitRecovery).hasMessageContaining("no majority");
     node.resume();
-    try (var again = new Jedis(cluster.redisUri())) {
+    try (var again = new Jedis(cluster.redisUri(), CLIENT_TIMEOUT_MS)) {
       assertThat(again.get("a")).isNull();
     }
   }
@@ -139,7 +151,7 @@ class RedisFaultsTest {
   void aResetStartsAServerThatAClientHasShutDown() {
     redis.shutdown();
     cluster.reset();
-    try (var again = new Jedis(cluster.redisUri())) {
+    try (var again = new Jedis(cluster.redisUri(), CLIENT_TIMEOUT_MS)) {
       assertThat(again.ping()).isEqualTo("PONG");
     }
   }
