@@ -46,7 +46,7 @@ public final class EventRun {
         Runner.run(
             cluster,
             List.of(workload),
-            fault.repeatedFor(plan.duration(), plan.every()).then(at -> at.crashAll(false)),
+            fault.repeatedFor(plan.duration(), plan.every()).then(this::finish),
             RunSettings.of(plan.seed(), WARM_UP, plan.keep()));
     return new EventReport(
         statistics(result, workload),
@@ -54,6 +54,14 @@ public final class EventRun {
         workload.outages(),
         result.violations(),
         result.kept());
+  }
+
+  /** Even a short run on a slow machine must inject both kinds of fault. */
+  private void finish(Nemesis nemesis) throws IOException, InterruptedException {
+    if (faults == 1) {
+      injectFault(nemesis);
+    }
+    nemesis.crashAll(false);
   }
 
   private void injectFault(Nemesis nemesis) throws IOException, InterruptedException {
