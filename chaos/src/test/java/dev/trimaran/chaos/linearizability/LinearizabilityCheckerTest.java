@@ -9,6 +9,7 @@ import dev.trimaran.chaos.history.History;
 import dev.trimaran.chaos.history.HistoryRecorder;
 import dev.trimaran.chaos.specification.KeyValueSpecification;
 import dev.trimaran.chaos.specification.RegisterSpecification;
+import dev.trimaran.testsupport.Seeds;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -81,18 +82,23 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
+  @Tag("seeded")
   void longHistoriesOfManyClientsAreCheap() {
-    History history = honest(20_000, 10, 8, 0.01);
-    Verdict verdict =
-        new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT)
-            .inParallel()
-            .check(history);
-    assertThat(verdict).isInstanceOf(Verdict.Legal.class);
+    Seeds.forEach(
+        1,
+        seed -> {
+          History history = honest(seed, 20_000, 10, 8, 0.01);
+          Verdict verdict =
+              new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT)
+                  .inParallel()
+                  .check(history);
+          assertThat(verdict).isInstanceOf(Verdict.Legal.class);
+        });
   }
 
   /** What clients of one honest store see whose calls overlap at random. */
-  private static History honest(int operations, int clients, int keys, double lost) {
-    SeededRandomness random = new SeededRandomness(7);
+  private static History honest(long seed, int operations, int clients, int keys, double lost) {
+    SeededRandomness random = new SeededRandomness(seed);
     HistoryRecorder recorder = new HistoryRecorder(() -> 0);
     Map<String, String> store = new HashMap<>();
     long[] under = new long[clients];

@@ -1,10 +1,8 @@
 package dev.trimaran.chaos.process.cluster;
 
-import dev.trimaran.base.net.FreePorts;
 import static java.util.stream.Collectors.joining;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.trimaran.base.net.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

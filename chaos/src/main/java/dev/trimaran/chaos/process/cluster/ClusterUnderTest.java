@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,14 +73,26 @@ public final class ClusterUnderTest implements AutoCloseable {
    * @param directory the parent of the cluster's directory
    */
   public static ClusterUnderTest start(ClusterSpec spec, Path directory) throws IOException {
+    return open(spec, directory, true);
+  }
+
+  /** Creates a cluster without starting a server, for tests that {@link #launch} each node. */
+  public static ClusterUnderTest prepare(ClusterSpec spec, Path directory) throws IOException {
+    return open(spec, directory, false);
+  }
+
+  private static ClusterUnderTest open(ClusterSpec spec, Path directory, boolean startsServers)
+      throws IOException {
     var cluster =
         new ClusterUnderTest(spec, ServerGroup.in(directory, "chaos-" + spec.program().name()));
     try {
       for (int number : cluster.layout.founders()) {
         cluster.create(number, cluster.layout.founder(number, cluster.program), true, State.MEMBER);
       }
-      for (Node node : cluster.nodes) {
-        cluster.restart(node);
+      if (startsServers) {
+        for (Node node : cluster.nodes) {
+          cluster.restart(node);
+        }
       }
       return cluster;
     } catch (IOException | RuntimeException e) {
@@ -104,6 +117,11 @@ public final class ClusterUnderTest implements AutoCloseable {
   /** Returns the directory that holds the logs, traces and data. */
   public Path directory() {
     return group.directory();
+  }
+
+  /** Returns the addresses, directories and processes of the nodes, by node number. */
+  public ClusterLayout layout() {
+    return layout;
   }
 
   public ClusterSpec spec() {
@@ -234,6 +252,19 @@ public final class ClusterUnderTest implements AutoCloseable {
   public void stop(Node node) throws IOException {
     node.process().stop();
     trace.record(node, "dead", List.of());
+  }
+
+  /** Starts stopped founders with any program, such as another release, and without a trace. */
+  public void launch(Program server, int... founders) {
+    for (int number : founders) {
+      layout.server(number).start(layout.founder(number, server));
+    }
+  }
+
+  /** Shuts nodes down gracefully and at the same time, and waits for them to exit. */
+  public void shutDown(int... numbers) {
+    IntStream.of(numbers).forEach(number -> layout.server(number).signalStop());
+    IntStream.of(numbers).forEach(number -> layout.server(number).awaitExit(spec.timeout()));
   }
 
   /** Sets the flags that are added to a node's command line at each later start. */
@@ -486,6 +517,22 @@ public final class ClusterUnderTest implements AutoCloseable {
     return nodes.stream().map(reason).filter(text -> !text.isEmpty()).findFirst().orElse("");
   }
 
+  /**
+   * Waits until an HTTP probe, such as {@code /readyz}, succeeds on a port of each running node.
+   */
+  public void awaitProbe(Port port, String path) throws InterruptedException {
+    for (int number : layout.running()) {
+      String address = layout.address(number, port);
+      await("n" + number + " serves " + path, () -> connector.httpStatus(address, path) / 100 == 2);
+    }
+  }
+
+  /** Polls a condition with the cluster's timeout, as {@link ServerGroup#await} does. */
+  public <E extends Exception> void await(String goal, ServerGroup.Condition<E> condition)
+      throws E, InterruptedException {
+    group.await(goal, spec.timeout(), Duration.ofMillis(2 * MIN_POLL_MILLIS), condition);
+  }
+
   private void await(Supplier<String> obstacle) throws InterruptedException {
     await(spec.timeout(), nodesIn(State.JOINING, State.MEMBER), obstacle);
   }
@@ -503,11 +550,17 @@ public final class ClusterUnderTest implements AutoCloseable {
       requireRunning(required);
       Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
       if (elapsed.compareTo(limit) > 0) {
-        throw new UnavailableException("timed out after " + limit.toSeconds() + " s: " + reason);
+        throw UnavailableException.timedOut(
+            "timed out after " + limit.toSeconds() + " s: " + reason);
       }
       // A long wait polls less often, so that the polls do not slow the servers down.
       Thread.sleep(Math.clamp(elapsed.toMillis() / 10, MIN_POLL_MILLIS, MAX_POLL_MILLIS));
     }
+  }
+
+  /** Returns the last log lines of the servers that exited unexpectedly, or an empty string. */
+  public String crashReport() {
+    return group.crashReport();
   }
 
   /** Returns the last lines of a server's log. */

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 
 /**
  * A group of servers that share one directory for their logs and data. The servers can be any
@@ -102,7 +103,8 @@ public final class ServerGroup implements AutoCloseable {
    * Polls a condition until it holds.
    *
    * @param goal describes the condition in the error message, for example "n1 is ready"
-   * @throws UnavailableException on a timeout, or as soon as a server that should run has exited
+   * @throws UnavailableException on a timeout, or as soon as a server that should run has exited.
+   *     Only a timeout has a {@link TimeoutException} as its cause
    */
   public <E extends Exception> void await(
       String goal, Duration timeout, Duration interval, Condition<E> condition)
@@ -114,8 +116,8 @@ public final class ServerGroup implements AutoCloseable {
         throw failure(crashed.getFirst().name() + " exited unexpectedly before " + goal, crashed);
       }
       if (System.nanoTime() - deadline > 0) {
-        throw failure(
-            "timed out after " + timeout.toSeconds() + " s of waiting until " + goal, running());
+        String reason = "timed out after " + timeout.toSeconds() + " s of waiting until " + goal;
+        throw UnavailableException.timedOut(withLogs(reason, running()));
       }
       Thread.sleep(interval);
     }
@@ -131,7 +133,11 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   private UnavailableException failure(String reason, List<ServerProcess> suspects) {
-    return new UnavailableException(reason + "; the logs are in " + keepFiles() + tails(suspects));
+    return new UnavailableException(withLogs(reason, suspects));
+  }
+
+  private String withLogs(String reason, List<ServerProcess> suspects) {
+    return reason + "; the logs are in " + keepFiles() + tails(suspects);
   }
 
   private static String tails(List<ServerProcess> servers) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +122,10 @@ public final class ServerProcess {
 
   /** Waits until the signalled process has exited. */
   public void awaitExit() {
-    Checks.that(exitsWithin(EXIT_TIMEOUT), name + " did not exit after the signal");
+    if (!exitsWithin(EXIT_TIMEOUT)) {
+      String message = name + " did not exit after the signal";
+      throw new IllegalStateException(message, new TimeoutException(message));
+    }
   }
 
   /**
@@ -131,7 +135,7 @@ public final class ServerProcess {
    */
   public int awaitExit(Duration timeout) {
     if (!exitsWithin(timeout)) {
-      throw new UnavailableException(
+      throw UnavailableException.timedOut(
           name + " did not exit within " + timeout.toSeconds() + " s:\n" + tail());
     }
     return started().exitValue();

@@ -1,5 +1,7 @@
 package dev.trimaran.chaos.process.cluster;
 
+import java.util.concurrent.TimeoutException;
+
 /** Thrown when a server or cluster that should be available is unavailable. */
 public final class UnavailableException extends RuntimeException {
 
@@ -7,5 +9,12 @@ public final class UnavailableException extends RuntimeException {
 
   public UnavailableException(String message) {
     super(message);
+  }
+
+  /** Returns an exception whose cause, a {@link TimeoutException}, tells it apart from a crash. */
+  static UnavailableException timedOut(String message) {
+    var timeout = new UnavailableException(message);
+    timeout.initCause(new TimeoutException(message));
+    return timeout;
   }
 }

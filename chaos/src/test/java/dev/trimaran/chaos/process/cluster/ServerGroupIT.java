@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,8 @@ class ServerGroupIT {
   void anUnexpectedExitEndsAWaitAndKeepsTheLogs() {
     group.server("a").start(script("echo out of memory"));
     assertThatThrownBy(() -> group.await("a is ready", TIMEOUT, () -> false))
-        .hasMessageContainingAll("a exited unexpectedly before a is ready", "out of memory");
+        .hasMessageContainingAll("a exited unexpectedly before a is ready", "out of memory")
+        .hasNoCause();
     assertThat(group.crashReport()).contains("out of memory");
     group.close();
     assertThat(group.directory().resolve("a.log")).exists();
@@ -58,7 +60,8 @@ class ServerGroupIT {
     group.server("a").kill();
     assertThat(group.crashReport()).isEmpty();
     assertThatThrownBy(() -> group.await("b is ready", Duration.ZERO, () -> false))
-        .hasMessageContaining("timed out after 0 s of waiting until b is ready");
+        .hasMessageContaining("timed out after 0 s of waiting until b is ready")
+        .hasCauseInstanceOf(TimeoutException.class);
   }
 
   @Test
@@ -77,6 +80,8 @@ class ServerGroupIT {
   void shuttingDownSendsSigterm() {
     ServerProcess server = group.server("a");
     server.start(Program.of("sleep", List.of("sleep", "60")));
+    assertThatThrownBy(() -> server.awaitExit(Duration.ZERO))
+        .hasCauseInstanceOf(TimeoutException.class);
     group.shutDown();
     assertThat(server.awaitExit(Duration.ZERO)).isEqualTo(128 + 15);
   }
@@ -85,5 +90,17 @@ class ServerGroupIT {
   void aFailedToolIsReportedWithItsOutput() {
     assertThatThrownBy(() -> group.run(script("echo disk full; exit 1"), TIMEOUT))
         .hasMessageContainingAll("script failed", "disk full");
+  }
+
+  @Test
+  void aClusterReportsATimeoutOnlyWhileItsServersRun() throws Exception {
+    try (var cluster = ClusterUnderTest.start(script("read line"), 1, group.directory())) {
+      assertThatThrownBy(() -> cluster.awaitAll(Duration.ZERO))
+          .hasCauseInstanceOf(TimeoutException.class);
+      cluster.servers().getFirst().signalKill();
+      assertThatThrownBy(() -> cluster.awaitAll(TIMEOUT))
+          .hasMessageContaining("exited unexpectedly")
+          .hasNoCause();
+    }
   }
 }

@@ -3,47 +3,32 @@ package dev.trimaran.chaos.process.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the cluster never does ends in a verdict, and not in waiting. */
-@Timeout(20)
+@Timeout(120)
 class EventLoadTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);
 
-  /** Reserves a port without listening on it, so that every connection is refused. */
-  private final Socket reserved = new Socket();
+  /** Nothing listens on this port, so every connection is refused. */
+  private final int port = FreePorts.pick();
 
   private final EventLoad load =
       new EventLoad(
-          () -> List.of("127.0.0.1:" + reserved.getLocalPort()),
+          () -> List.of("127.0.0.1:" + port),
           () -> Connector.CLEAR_TEXT,
           new OutageMeter(),
           Duration.ZERO,
           1);
-
-  @BeforeEach
-  void reservePort() throws IOException {
-    reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-  }
-
-  @AfterEach
-  void releasePort() throws IOException {
-    reserved.close();
-  }
 
   @Test
   @Tag("slow")

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.chaos.process.cluster.FaultKind;
 import dev.trimaran.chaos.process.mixed.Step.Change;
 import dev.trimaran.chaos.process.mixed.Step.Target;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StepsTest {
@@ -16,7 +18,7 @@ class StepsTest {
       List.of(FaultKind.KILL, FaultKind.PAUSE, FaultKind.CUT);
 
   private static List<Step> random(long seed, List<FaultKind> faults, boolean changesMembers) {
-    return Stream.generate(new Steps(seed, faults, changesMembers)::next).limit(60).toList();
+    return Stream.generate(new Steps(seed, faults, changesMembers)::next).limit(600).toList();
   }
 
   private static List<Integer> sizes(int first, List<Step> steps) {
@@ -33,15 +35,18 @@ class StepsTest {
   }
 
   @Test
+  @Tag("seeded")
   void aRandomScheduleCoversEveryFaultEarlyAndKeepsThreeToFiveNodes() {
-    for (long seed = 0; seed < 20; seed++) {
-      List<Step> steps = random(seed, FAULTS, true);
-      assertThat(steps.subList(0, 3).stream().map(Step::fault)).containsAll(FAULTS);
-      assertThat(steps.stream().map(Step::change)).contains(Change.values());
-      assertThat(sizes(Steps.MIN_NODES, steps)).isSubsetOf(3, 4, 5);
-      assertThat(steps)
-          .noneMatch(step -> step.change() == Change.NONE && step.victim() == Target.CHANGING);
-    }
+    Seeds.forEach(
+        20,
+        seed -> {
+          List<Step> steps = random(seed, FAULTS, true);
+          assertThat(steps.subList(0, 3).stream().map(Step::fault)).containsAll(FAULTS);
+          assertThat(steps.stream().map(Step::change)).contains(Change.values());
+          assertThat(sizes(Steps.MIN_NODES, steps)).isSubsetOf(3, 4, 5);
+          assertThat(steps)
+              .noneMatch(step -> step.change() == Change.NONE && step.victim() == Target.CHANGING);
+        });
   }
 
   @Test

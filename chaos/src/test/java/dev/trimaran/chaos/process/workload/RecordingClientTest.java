@@ -2,6 +2,7 @@ package dev.trimaran.chaos.process.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.HistoryRecorder;
 import dev.trimaran.chaos.history.Operation;
@@ -23,7 +24,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -87,11 +87,8 @@ class RecordingClientTest {
   }
 
   @Test
-  void aWriteThatReachedNobodyFailed() throws IOException {
-    int nobody;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      nobody = socket.getLocalPort();
-    }
+  void aWriteThatReachedNobodyFailed() {
+    int nobody = FreePorts.pick();
     // A client that retries could reach its timeout while connecting, which leaves the outcome
     // open.
     KvClientConfig config = config(nobody, Duration.ofSeconds(60)).withoutWaiting();
