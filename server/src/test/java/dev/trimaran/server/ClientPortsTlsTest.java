@@ -1,12 +1,13 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
@@ -82,8 +83,6 @@ class ClientPortsTlsTest {
   private final List<Integer> free = FreePorts.pick(10);
   private final Map<Port, Integer> ports = new EnumMap<>(Port.class);
 
-  ClientPortsTlsTest() throws IOException {}
-
   @BeforeEach
   void writeFiles() throws IOException {
     ALL.forEach(port -> ports.put(port, free.get(port.ordinal())));
@@ -117,15 +116,6 @@ class ClientPortsTlsTest {
 
   private String at(int index) {
     return "127.0.0.1:" + free.get(index);
-  }
-
-  private static RunningRoles start(ServerConfig config) throws IOException {
-    RunningRoles node = RunningRoles.start(config);
-    node.ready().join();
-    if (node.cache() != null) {
-      requireNonNull(node.cache()).ready().join();
-    }
-    return node;
   }
 
   private Tls as(Credential client) throws IOException {
@@ -213,7 +203,7 @@ class ClientPortsTlsTest {
     ServerConfig config = config();
     try (var _ = StartupProbes.open(config)) {
       assertOnlyTrustedClientsAreServed(EnumSet.range(Port.CLIENT, Port.DASHBOARD));
-      try (var _ = start(config)) {
+      try (var _ = startReady(config)) {
         assertOnlyTrustedClientsAreServed(ALL);
         assertReloadApplies(config, ALL);
       }
@@ -223,7 +213,7 @@ class ClientPortsTlsTest {
   @Test
   void theMemberPortAndTheProbePortOfACacheNodeDoTheSame() throws IOException {
     ServerConfig config = config("--roles=cache");
-    try (var _ = start(config)) {
+    try (var _ = startReady(config)) {
       assertOnlyTrustedClientsAreServed(EnumSet.of(Port.CLIENT, Port.METRICS));
       assertReloadApplies(config, EnumSet.of(Port.CLIENT, Port.METRICS));
     }
@@ -238,7 +228,7 @@ class ClientPortsTlsTest {
       assertThat(ask(early, Port.CLIENT)).matches(SERVED);
       assertThat(askOnce(Port.CLIENT, trusted)).matches(SERVED);
     }
-    try (var _ = start(config)) {
+    try (var _ = startReady(config)) {
       for (Port port : ALL) {
         if (port != Port.CACHE_CLUSTER) { // That port shares the gauge of CACHE.
           var gauge = ServerTls.of(config).clearConnections(ServerTls.Port.valueOf(port.name()));
@@ -259,7 +249,7 @@ class ClientPortsTlsTest {
   void eachAddressFollowsItsOwnScheme() throws IOException {
     String listen = "https://%s,http://%s,http://%s,https://%3$s".formatted(at(0), at(8), at(9));
     ServerConfig config = config("--listen-client=" + listen, "--listen-metrics=http://" + at(1));
-    try (var _ = start(config)) {
+    try (var _ = startReady(config)) {
       assertThat(healthCheck("http://" + at(0) + "/livez")).contains("requires TLS");
       for (int index : List.of(1, 8, 9)) {
         assertThat(healthCheck("http://" + at(index) + "/livez")).isEqualTo("0 healthy");
@@ -295,7 +285,7 @@ class ClientPortsTlsTest {
     String events =
         "kurrentdb://admin:changeit@%s,%1$s?tlsCaFile=%s"
             .formatted(at(Port.EVENTS.ordinal()), directory.resolve("ca.crt"));
-    try (var _ = start(config("--tls-client-auth=optional"));
+    try (var _ = startReady(config("--tls-client-auth=optional"));
         HttpClient http = HttpClient.newBuilder().sslContext(as(alice).context()).build()) {
       HttpResponse<String> put = post(http, at(0) + "/v3/kv/put", "{\"key\":\"aw==\"}");
       assertThat(put.version()).isEqualTo(HttpClient.Version.HTTP_2);
@@ -324,7 +314,7 @@ class ClientPortsTlsTest {
   @Test
   void aClearTextDashboardIsNoWayAroundClientCertificates() throws IOException {
     String dashboard = "http://" + at(Port.DASHBOARD.ordinal());
-    try (var _ = start(config("--dashboard-listen=" + dashboard))) {
+    try (var _ = startReady(config("--dashboard-listen=" + dashboard))) {
       for (String path :
           List.of("keys", "ring", "streams", "data/keys", "data/entries", "data/events")) {
         assertThat(healthCheck(dashboard + "/api/" + path)).contains("403");
@@ -357,9 +347,9 @@ class ClientPortsTlsTest {
 
   @Test
   void dashboardsShowTheirPeersDuringARollingSwitch() throws Exception {
-    try (var _ = start(dashboard(0, ""));
-        var _ = start(dashboard(1, "optional"));
-        var _ = start(dashboard(2, "require"))) {
+    try (var _ = startReady(dashboard(0, ""));
+        var _ = startReady(dashboard(1, "optional"));
+        var _ = startReady(dashboard(2, "require"))) {
       awaitHealth("http://" + at(0), "n0=alive", "n1=alive");
       awaitHealth("https://" + at(1), "n0=alive", "n1=alive", "n2=alive");
       // A node that requires TLS does not fall back to clear text.

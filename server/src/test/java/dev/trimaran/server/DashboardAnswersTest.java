@@ -1,5 +1,7 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.launch;
+import static dev.trimaran.server.InProcessCluster.single;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,17 +37,12 @@ class DashboardAnswersTest {
   @TempDir private Path directory = Path.of("");
   private final List<Integer> ports = FreePorts.pick(2);
 
-  DashboardAnswersTest() throws IOException {}
-
   private RunningRoles start(String... more) throws IOException {
-    List<String> words = new ArrayList<>(List.of("--name=n1", "--data-dir=" + directory));
-    words.addAll(List.of("--listen-client=127.0.0.1:0", "--listen-peer=127.0.0.1:0"));
-    words.addAll(List.of("--cache-listen=127.0.0.1:0", "--events-listen=127.0.0.1:0"));
-    words.addAll(List.of("--heartbeat-interval-ms=20", "--election-timeout-ms=100"));
+    List<String> words =
+        new ArrayList<>(List.of("--heartbeat-interval-ms=20", "--election-timeout-ms=100"));
     words.add("--dashboard-listen=127.0.0.1:" + ports.getFirst());
     words.addAll(List.of(more));
-    return RunningRoles.start(
-        ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of())));
+    return launch(single(directory, Map.of(), words));
   }
 
   /** The first wanted line of an answer. */

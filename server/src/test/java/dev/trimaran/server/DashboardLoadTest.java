@@ -1,5 +1,6 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.single;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,16 +10,12 @@ import com.google.protobuf.ByteString;
 import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.PutRequest;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +37,13 @@ class DashboardLoadTest {
     int port = FreePorts.pick();
     Files.writeString(directory.resolve("demo.json"), "{\"atMs\":7}");
     Files.writeString(directory.resolve("faults.json"), "[damaged");
-    List<String> words = new ArrayList<>(List.of("--name=n1", "--roles=kv,cache"));
-    words.addAll(List.of("--data-dir=" + directory.resolve("n1"), "--cache-listen=127.0.0.1:0"));
-    words.addAll(List.of("--listen-client=127.0.0.1:0", "--listen-peer=127.0.0.1:0"));
-    words.addAll(List.of("--chaos", "--chaos-cluster=" + directory));
-    words.add("--dashboard-listen=127.0.0.1:" + port);
-    var config = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
+    var config =
+        single(
+            directory.resolve("n1"),
+            "--roles=kv,cache",
+            "--chaos",
+            "--chaos-cluster=" + directory,
+            "--dashboard-listen=127.0.0.1:" + port);
     try (var node = RunningRoles.start(config);
         var kv =
             KvClient.connect(

@@ -1,15 +1,14 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.single;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.net.FreePorts;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.testsupport.Await;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToStreamOptions;
 import io.kurrent.dbclient.KurrentDBConnectionString;
 import io.kurrent.dbclient.KurrentDBPersistentSubscriptionsClient;
@@ -38,14 +37,10 @@ class DashboardTest {
   @TempDir private Path directory = Path.of("");
   private final int port = FreePorts.pick();
 
-  DashboardTest() throws IOException {}
-
   private ServerConfig config(Map<String, String> environment, String... more) {
-    List<String> words = new ArrayList<>(List.of("--name=n1", "--data-dir=" + directory));
-    words.addAll(List.of("--listen-client=127.0.0.1:0", "--listen-peer=127.0.0.1:0"));
-    words.addAll(List.of("--cache-listen=127.0.0.1:0", "--dashboard-listen=127.0.0.1:" + port));
+    List<String> words = new ArrayList<>(List.of("--dashboard-listen=127.0.0.1:" + port));
     words.addAll(List.of(more));
-    return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, environment));
+    return single(directory, environment, words);
   }
 
   /** The whole answer, with its head. */
@@ -128,9 +123,8 @@ class DashboardTest {
               ask("POST /api/events", "{\"stream\":\"order\",\"type\":\"Placed\",\"data\":\"{}\"}"))
           .contains(" 200 ");
       assertThat(delivered.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
-      while (!ask("GET /api/node", "").contains("\"parked\":1")) {
-        assertThat(delivered.tryAcquire(50, TimeUnit.MILLISECONDS)).as("it stays parked").isFalse();
-      }
+      Await.asserted(() -> assertThat(ask("GET /api/node", "")).contains("\"parked\":1"));
+      assertThat(delivered.availablePermits()).as("it stays parked").isZero();
 
       assertThat(ask("POST /api/replay", "{\"stream\":\"order\",\"group\":\"post\"}"))
           .contains(" 409 ");

@@ -1,13 +1,12 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.launch;
+import static dev.trimaran.server.InProcessCluster.single;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.net.FreePorts;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URLEncoder;
@@ -54,8 +53,6 @@ class DataBrowserTest {
   private final int port = FreePorts.pick();
   private RunningRoles node;
 
-  DataBrowserTest() throws IOException {}
-
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     node = start(directory, port, Map.of(), "--roles=kv,cache,events");
@@ -70,14 +67,11 @@ class DataBrowserTest {
   private static RunningRoles start(
       Path directory, int port, Map<String, String> environment, String... more)
       throws IOException {
-    List<String> words = new ArrayList<>(List.of("--name=n1", "--data-dir=" + directory));
-    words.addAll(List.of("--listen-client=127.0.0.1:0", "--listen-peer=127.0.0.1:0"));
-    words.addAll(List.of("--cache-listen=127.0.0.1:0", "--events-listen=127.0.0.1:0"));
-    words.addAll(List.of("--heartbeat-interval-ms=20", "--election-timeout-ms=100"));
+    List<String> words =
+        new ArrayList<>(List.of("--heartbeat-interval-ms=20", "--election-timeout-ms=100"));
     words.add("--dashboard-listen=127.0.0.1:" + port);
     words.addAll(List.of(more));
-    return RunningRoles.start(
-        ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, environment)));
+    return launch(single(directory, environment, words));
   }
 
   private static Response http(int port, String request, String body, String header)

@@ -1,5 +1,7 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,9 +17,6 @@ import dev.trimaran.raft.client.members.MembersGrpc;
 import dev.trimaran.raft.client.members.MembersGrpc.MembersBlockingStub;
 import dev.trimaran.raft.client.members.PromoteMemberRequest;
 import dev.trimaran.raft.client.members.RemoveMemberRequest;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
@@ -32,7 +31,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -55,8 +53,6 @@ class MemberServiceTest {
   private final String unused = addresses.get(2);
   private final List<ManagedChannel> channels = new ArrayList<>();
 
-  MemberServiceTest() throws IOException {}
-
   @AfterEach
   void disconnect() {
     channels.forEach(ManagedChannel::shutdownNow);
@@ -64,13 +60,9 @@ class MemberServiceTest {
 
   private RunningRoles start(String... flags) throws IOException {
     List<String> words = new ArrayList<>(List.of(flags));
-    words.addAll(List.of("--name=n1", "--data-dir=" + directory, "--listen-client=" + client));
+    words.add("--listen-client=" + client);
     words.addAll(List.of("--listen-peer=" + addresses.get(3), "--election-timeout-ms=500"));
-    RunningRoles roles =
-        RunningRoles.start(
-            ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of())));
-    roles.ready().orTimeout(20, TimeUnit.SECONDS).join();
-    return roles;
+    return startReady(single(directory, Map.of(), words));
   }
 
   private MembersBlockingStub at(String address) {

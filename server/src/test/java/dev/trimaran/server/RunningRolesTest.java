@@ -1,21 +1,16 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.join;
+import static dev.trimaran.server.InProcessCluster.single;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,16 +20,7 @@ class RunningRolesTest {
   @TempDir Path directory;
 
   private ServerConfig config(String... more) {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "--name=n1",
-                "--data-dir=" + directory.resolve("n1"),
-                "--listen-client=127.0.0.1:0",
-                "--listen-peer=127.0.0.1:0",
-                "--cache-listen=127.0.0.1:0"));
-    words.addAll(List.of(more));
-    return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
+    return single(directory.resolve("n1"), more);
   }
 
   /** As where the disk with the data is not mounted. */
@@ -53,7 +39,7 @@ class RunningRolesTest {
         .hasMessageContaining("is empty, but --initial-cluster-state is existing");
 
     try (RunningRoles first = RunningRoles.start(config("--roles=kv,cache"))) {
-      first.ready().orTimeout(20, TimeUnit.SECONDS).join();
+      join(first.ready());
     }
     RunningRoles.start(existing).close();
   }
@@ -61,7 +47,7 @@ class RunningRolesTest {
   @Test
   @Tag("slow")
   void aNodeThatStopsBeforeItServesIsNeverReady() throws IOException {
-    ServerConfig alone = config("--initial-cluster=n1=127.0.0.1:1,n2=127.0.0.1:2");
+    ServerConfig alone = new InProcessCluster(directory, 2).config(1);
     CompletableFuture<Void> ready;
     try (RunningRoles one = RunningRoles.start(alone)) {
       ready = one.ready();

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.shared.Empty;
@@ -14,9 +14,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.net.URI;
@@ -25,14 +23,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -72,36 +70,21 @@ class ServedMetricsTest {
       kurrentdb_persistent_sub_parked_messages kurrentdb_persistent_sub_checkpointed_event_commit_position
       """;
 
-  @TempDir private Path directory = Path.of("");
+  private InProcessCluster cluster;
 
-  private List<Integer> ports = List.of();
+  @BeforeEach
+  void start(@TempDir Path directory) {
+    cluster = new InProcessCluster(directory, 1, "--roles=kv,events,cache");
+    cluster.startAll("--cache-vnodes=1", "--cache-max-memory=10mb");
+  }
 
-  private RunningRoles start() throws Exception {
-    List<String> listeners =
-        List.of(
-            "listen-client",
-            "cache-listen",
-            "events-listen",
-            "listen-peer",
-            "cache-cluster-listen",
-            "cache-bus-listen");
-    ports = FreePorts.pick(listeners.size());
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "--roles=kv,events,cache",
-                "--cache-vnodes=1",
-                "--cache-max-memory=10mb",
-                "--data-dir=" + directory));
-    for (int i = 0; i < listeners.size(); i++) {
-      words.add("--" + listeners.get(i) + "=127.0.0.1:" + ports.get(i));
-    }
-    return RunningRoles.start(
-        ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of())));
+  @AfterEach
+  void stop() {
+    cluster.close();
   }
 
   private void useCache() {
-    try (Jedis redis = new Jedis("127.0.0.1", ports.get(1), 20_000)) {
+    try (Jedis redis = new Jedis("127.0.0.1", cluster.port(1, Port.CACHE), 20_000)) {
       redis.set("a", "1");
       redis.setex("b", 1000, "text");
       redis.get("a");
@@ -112,7 +95,7 @@ class ServedMetricsTest {
   }
 
   private void useEvents() {
-    String address = "127.0.0.1:" + ports.get(2);
+    String address = cluster.address(1, Port.EVENTS);
     try (var log = RemoteEventLog.connect(address)) {
       for (int i = 0; i < 5; i++) {
         byte[] none = new byte[0];
@@ -144,16 +127,16 @@ class ServedMetricsTest {
 
   /** The samples by name and labels, once the page has all of these; some are a second old. */
   private Map<String, Double> scrapeWith(String... parts) throws Exception {
-    URI metrics = URI.create("http://127.0.0.1:" + ports.getFirst() + "/metrics");
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+    URI metrics = URI.create("http://127.0.0.1:" + cluster.port(1, Port.CLIENT) + "/metrics");
+
     String page;
     try (HttpClient client = HttpClient.newHttpClient()) {
-      do {
-        var request = HttpRequest.newBuilder(metrics).build();
-        page = client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-      } while (!List.of(parts).stream().allMatch(page::contains) && System.nanoTime() < end);
+      var request = HttpRequest.newBuilder(metrics).build();
+      var text = HttpResponse.BodyHandlers.ofString();
+      Await.asserted(() -> assertThat(client.send(request, text).body()).contains(parts));
+      page = client.send(request, text).body();
     }
-    assertThat(page).contains(parts);
+
     Map<String, Double> samples = new HashMap<>();
     for (String line : page.lines().filter(one -> !one.startsWith("#")).toList()) {
       int space = line.lastIndexOf(' ');
@@ -177,16 +160,10 @@ class ServedMetricsTest {
 
   @Test
   void whatTheyAskForIsServed() throws Exception {
-    Map<String, Double> samples;
-    try (RunningRoles node = start()) {
-      node.ready()
-          .thenCompose(_ -> requireNonNull(node.cache()).ready())
-          .orTimeout(30, TimeUnit.SECONDS)
-          .join();
-      useCache();
-      useEvents();
-      samples = scrapeWith("cmd=\"incr\"", "group_name=\"g\"");
-    }
+
+    useCache();
+    useEvents();
+    Map<String, Double> samples = scrapeWith("cmd=\"incr\"", "group_name=\"g\"");
     assertThat(samples.keySet().stream().map(series -> series.replaceFirst("\\{.*", "")).distinct())
         .containsAll(ofOurDashboard())
         .contains((OF_ETCD + OF_REDIS + OF_KURRENTDB).split("\\s+"));

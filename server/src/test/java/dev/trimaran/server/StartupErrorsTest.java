@@ -1,5 +1,7 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 
@@ -7,10 +9,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.node.RaftNode;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.node.EventRestore;
 import java.io.IOException;
@@ -18,9 +18,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,14 +30,7 @@ class StartupErrorsTest {
   @TempDir Path directory;
 
   private ServerConfig config(String... more) {
-    return configIn(directory, more);
-  }
-
-  private static ServerConfig configIn(Path data, String... more) {
-    List<String> words =
-        new ArrayList<>(List.of("--name=n1", "--data-dir=" + data, "--listen-client=127.0.0.1:0"));
-    words.addAll(List.of(more));
-    return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
+    return single(directory, more);
   }
 
   private static String errorOf(ServerConfig config) {
@@ -47,16 +38,14 @@ class StartupErrorsTest {
   }
 
   private static void startAndStop(ServerConfig config) throws IOException {
-    try (RunningRoles node = RunningRoles.start(config)) {
-      node.ready().join();
-    }
+    startReady(config).close();
   }
 
   @Test
   void aNodeWhosePeerPortIsTakenKeepsItsDataByFollowingTheAdvice(@TempDir Path aside)
       throws IOException {
     String anyPort = "--listen-peer=127.0.0.1:0";
-    try (var other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (var other = new ServerSocket(FreePorts.pick(), 1, InetAddress.getByName("127.0.0.1"))) {
       String taken = "127.0.0.1:" + other.getLocalPort();
       ServerConfig advised = config(anyPort, "--advertise-peer=" + taken);
       startAndStop(advised);
@@ -82,8 +71,8 @@ class StartupErrorsTest {
   @Test
   void restoringFromTheDirectoryOfAServerAdvisesABackup(@TempDir Path target) throws IOException {
     String[] flags = {"--listen-peer=127.0.0.1:0", "--roles=events", "--events-listen=127.0.0.1:0"};
-    startAndStop(configIn(directory, flags));
-    assertThat(catchException(() -> EventRestore.run(configIn(target, flags), directory)))
+    startAndStop(single(directory, flags));
+    assertThat(catchException(() -> EventRestore.run(single(target, flags), directory)))
         .hasMessageContaining("run trimaran stream backup");
   }
 

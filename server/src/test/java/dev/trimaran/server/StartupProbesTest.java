@@ -16,6 +16,7 @@ import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.StartupPort;
 import dev.trimaran.server.node.StartupProbes;
+import dev.trimaran.testsupport.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,8 +41,6 @@ class StartupProbesTest {
   private final int client = ports.get(0);
   private final int events = ports.get(1);
   private final int metrics = ports.get(2);
-
-  StartupProbesTest() throws IOException {}
 
   private ServerConfig config(String... more) {
     List<String> words =
@@ -143,9 +142,9 @@ class StartupProbesTest {
 
   /** Waits for the first sample of the statistics. */
   private long limitOf(RunningRoles node) throws IOException {
-    while (!ask(metrics, "GET /metrics").contains("redis_config_maxmemory")) {
-      Thread.onSpinWait();
-    }
+    Await.until(
+        "the statistics are sampled",
+        () -> ask(metrics, "GET /metrics").contains("redis_config_maxmemory"));
     return requireNonNull(node.cache()).stats().maxBytes();
   }
 

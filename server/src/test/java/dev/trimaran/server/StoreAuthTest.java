@@ -1,5 +1,7 @@
 package dev.trimaran.server;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -12,8 +14,8 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
@@ -21,9 +23,7 @@ import dev.trimaran.raft.client.etcd.AuthenticateRequest;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.members.MembersGrpc;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.testsupport.Await;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -40,6 +40,7 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -77,8 +78,6 @@ class StoreAuthTest {
   private final List<Runnable> cleanUps = new ArrayList<>();
   private int port;
 
-  StoreAuthTest() throws IOException {}
-
   @BeforeEach
   void createCertificates() throws IOException {
     ca.writeCertificate(directory.resolve("ca.crt"));
@@ -96,10 +95,7 @@ class StoreAuthTest {
     List<String> words =
         new ArrayList<>(
             List.of(
-                "--data-dir=" + directory.resolve("data"),
                 "--roles=kv",
-                "--listen-client=127.0.0.1:0",
-                "--listen-peer=127.0.0.1:0",
                 "--dashboard-listen=http://127.0.0.1:" + dashboardPort,
                 "--tls-cert=" + directory.resolve("server.crt"),
                 "--tls-key=" + directory.resolve("server.key"),
@@ -107,10 +103,7 @@ class StoreAuthTest {
                 "--tls-client-auth=optional",
                 "--bcrypt-cost=4"));
     words.addAll(List.of(more));
-    var node =
-        RunningRoles.start(
-            ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, environment)));
-    node.ready().join();
+    var node = startReady(single(directory.resolve("data"), environment, words));
     port = requireNonNull(node.store()).clientPorts().getFirst();
     return node;
   }
@@ -263,9 +256,10 @@ class StoreAuthTest {
     try (var _ = start()) {
       Client client = client("");
       token = client.token("root", PASSWORD);
-      while (files().stream().noneMatch(file -> file.toString().endsWith(".snap"))) {
-        client.http("/health", "");
-      }
+      // The server may rename a file while the directory is listed.
+      Await.that("a snapshot is written")
+          .ignoreException(UncheckedIOException.class)
+          .until(() -> files().stream().anyMatch(file -> file.toString().endsWith(".snap")));
     }
     environment.put("TRIMARAN_AUTH_ROOT_PASSWORD", "another password");
     environment.put("TRIMARAN_DASHBOARD_PASSWORD", "sesame");

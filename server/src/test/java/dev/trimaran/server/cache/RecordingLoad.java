@@ -2,13 +2,17 @@ package dev.trimaran.server.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
+import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.testsupport.Await;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -21,10 +25,10 @@ final class RecordingLoad implements AutoCloseable {
 
   static final int KEYS = 500;
 
-  private static final long PAUSE_NANOS = 1_000_000;
+  private static final Duration PAUSE = Duration.ofMillis(1);
   private static final int WRITES_PER_CONNECTION = 200;
 
-  private final CacheProcesses cluster;
+  private final ClusterUnderTest cluster;
   private final Random random = new Random(1);
   private final long[] acknowledged = new long[KEYS];
   private final AtomicLong lastSent = new AtomicLong();
@@ -38,31 +42,39 @@ final class RecordingLoad implements AutoCloseable {
   private volatile boolean stopped;
   private int indefinite;
 
-  RecordingLoad(CacheProcesses cluster) {
+  RecordingLoad(ClusterUnderTest cluster) {
     this.cluster = cluster;
     thread = Thread.ofPlatform().name("recording-load").unstarted(this::run);
     thread.start();
   }
 
+  static Jedis connect(ClusterUnderTest cluster, int node) {
+    var config =
+        DefaultJedisClientConfig.builder()
+            .serverDefaultProtocol()
+            .timeoutMillis((int) Await.TIMEOUT.toMillis());
+    return new Jedis("127.0.0.1", cluster.layout().port(node, Port.CACHE), config.build());
+  }
+
   private void run() {
     while (!stopped) {
-      List<Integer> nodes = cluster.running();
+      List<Integer> nodes = cluster.layout().running();
       if (!nodes.isEmpty()) {
         writeThrough(nodes.get(random.nextInt(nodes.size())));
       }
-      LockSupport.parkNanos(20 * PAUSE_NANOS);
+      Await.pause(PAUSE.multipliedBy(20));
     }
   }
 
   private void writeThrough(int node) {
-    try (Jedis client = cluster.connect(node)) {
+    try (Jedis client = connect(cluster, node)) {
       for (int i = 0; i < WRITES_PER_CONNECTION && !stopped; i++) {
         int key = random.nextInt(KEYS);
         long number = lastSent.incrementAndGet();
         check(key, client.setGet("load:" + key, String.format(Locale.ROOT, "%012d", number)));
         acknowledged[key] = number;
         writes.incrementAndGet();
-        LockSupport.parkNanos(PAUSE_NANOS);
+        Await.pause(PAUSE);
       }
     } catch (JedisConnectionException _) {
       // The node is restarting. The write in flight was not acknowledged.
@@ -73,6 +85,8 @@ final class RecordingLoad implements AutoCloseable {
       } else if (!error.startsWith("LOADING") && !error.startsWith("CLUSTERDOWN")) {
         violations.add("n" + node + " refused a write: " + error);
       }
+    } catch (RuntimeException e) {
+      violations.add("a write through n" + node + " failed: " + e);
     }
   }
 
@@ -104,7 +118,7 @@ final class RecordingLoad implements AutoCloseable {
     awaitProgress();
     stopped = true;
     thread.join();
-    try (Jedis client = cluster.connect(3)) {
+    try (Jedis client = connect(cluster, 3)) {
       for (int key = 0; key < KEYS; key++) {
         check(key, client.get("load:" + key));
       }

@@ -7,6 +7,8 @@ import dev.trimaran.chaos.process.events.EventPlan;
 import dev.trimaran.chaos.process.events.EventReport;
 import dev.trimaran.chaos.process.events.EventRun;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,10 +21,10 @@ import org.junit.jupiter.api.Test;
  * of it. What a failed run leaves is kept.
  */
 @Tag("long")
+@Tag("soak")
 class EventFaultsIT {
 
-  private static final Duration DURATION =
-      Duration.ofSeconds(Integer.getInteger("chaos.seconds", 20));
+  private static final Duration DURATION = Duration.ofSeconds(Soak.size(4, 60));
 
   @Test
   void whatIsAcknowledgedIsKeptOnceInOrderAndTold() throws Exception {
@@ -35,11 +37,13 @@ class EventFaultsIT {
                 DURATION,
                 Duration.ofSeconds(4),
                 Duration.ofMillis(10),
-                System.nanoTime(),
+                Seeds.first(),
                 false,
                 directory));
     System.out.println(String.join("\n", report.lines()));
     assertThat(report.violations()).as(String.join("\n", report.lines())).isEmpty();
     assertThat(report.acknowledged()).isGreaterThan(100);
+    assertThat(String.join("\n", report.lines()))
+        .containsPattern("[1-9]\\d* leaders killed, [1-9]\\d* followers wiped");
   }
 }

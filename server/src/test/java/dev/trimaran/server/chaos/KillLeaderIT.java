@@ -8,6 +8,8 @@ import dev.trimaran.chaos.process.scenario.RunPlan;
 import dev.trimaran.chaos.process.scenario.RunReport;
 import dev.trimaran.chaos.process.scenario.Scenario;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,30 +22,28 @@ import org.junit.jupiter.api.Test;
  * failed run leaves is kept.
  */
 @Tag("long")
+@Tag("soak")
 class KillLeaderIT {
 
-  private static final Duration KILLING =
-      Duration.ofSeconds(Integer.getInteger("chaos.seconds", 20));
-  private static final Duration PAUSING =
-      Duration.ofSeconds(Integer.getInteger("chaos.seconds", 15));
+  private static final Duration DURATION = Duration.ofSeconds(Soak.size(5, 60));
 
   @Test
   void nothingAcknowledgedIsLostWhenLeadersAreKilled() throws Exception {
-    proves(Scenario.KILL_LEADER, KILLING);
+    proves(Scenario.KILL_LEADER);
   }
 
   @Test
   void aLeaderThatWasPausedAnswersNoStaleRead() throws Exception {
-    proves(Scenario.PAUSE_LEADER, PAUSING);
+    proves(Scenario.PAUSE_LEADER);
   }
 
-  private static void proves(Scenario scenario, Duration duration)
-      throws IOException, InterruptedException {
+  private static void proves(Scenario scenario) throws IOException, InterruptedException {
     Program trimaran = TestProgram.trimaran();
     Path directory = Files.createDirectories(Path.of("target", "chaos"));
     RunReport report =
         FaultRun.run(
-            RunPlan.of(scenario, trimaran, 3, duration, directory)
+            RunPlan.of(scenario, trimaran, 3, DURATION, directory)
+                .withSeed(Seeds.first())
                 .withTimes(Duration.ofSeconds(4), Duration.ofSeconds(1), Duration.ofMillis(20)));
     System.out.println(String.join("\n", report.lines()));
     assertThat(report.violations()).as(String.join("\n", report.lines())).isEmpty();

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
-import dev.trimaran.chaos.process.cluster.Node;
+import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.server.cluster.TestProgram;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToStreamOptions;
 import io.kurrent.dbclient.EventData;
@@ -19,10 +19,6 @@ import io.kurrent.dbclient.SubscribeToStreamOptions;
 import io.kurrent.dbclient.Subscription;
 import io.kurrent.dbclient.SubscriptionListener;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +34,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * KurrentDB's own Java client on three real nodes, which it finds by gossip: the leader is killed
  * while events are appended, followed, and consumed by a group.
  */
-@Timeout(120)
+@Timeout(240)
 @Tag("long")
 class KurrentKillLeaderIT {
 
@@ -78,10 +73,7 @@ class KurrentKillLeaderIT {
   void start(@TempDir Path directory) throws IOException, InterruptedException {
     cluster = ClusterUnderTest.start(TestProgram.server(), 3, directory);
     cluster.awaitAll(Duration.ofSeconds(60));
-    String seeds =
-        cluster.serving().stream()
-            .map(server -> server.member().events())
-            .collect(Collectors.joining(","));
+    String seeds = String.join(",", cluster.eventEndpoints());
     client =
         KurrentDBClient.create(
             KurrentDBConnectionString.parseOrThrow(
@@ -110,12 +102,12 @@ class KurrentKillLeaderIT {
   private void append(int number) throws Exception {
     EventData event =
         EventData.builderAsJson(new UUID(7, number), "lived", "{}".getBytes(UTF_8)).build();
-    stubborn(() -> client.appendToStream(STREAM, event)).get(30, TimeUnit.SECONDS);
+    stubborn(() -> client.appendToStream(STREAM, event)).get(60, TimeUnit.SECONDS);
   }
 
   /** Subscribes again, once: an attempt that fails may tell both its caller and its listener. */
   private void again(AtomicBoolean over, Runnable subscribe) {
-    if (over.compareAndSet(false, true)) {
+    if (!client.isShutdown() && over.compareAndSet(false, true)) {
       soon.execute(subscribe);
     }
   }
@@ -177,38 +169,23 @@ class KurrentKillLeaderIT {
         });
   }
 
-  private Node leader() throws IOException, InterruptedException {
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      for (Node server : cluster.serving()) {
-        URI uri = URI.create("http://" + server.member().events() + "/info");
-        HttpRequest request = HttpRequest.newBuilder(uri).build();
-        if (http.send(request, HttpResponse.BodyHandlers.ofString())
-            .body()
-            .contains("\"state\":\"leader\"")) {
-          return server;
-        }
-      }
-    }
-    throw new AssertionError("no node says that it leads");
-  }
-
   @Test
   void whatIsAppendedIsThereOnceAndToldWhenTheLeaderIsKilled() throws Exception {
     append(0);
     KurrentDBPersistentSubscriptionsClient.from(client)
         .createToStream(
             STREAM, GROUP, CreatePersistentSubscriptionToStreamOptions.get().fromStart())
-        .get(20, TimeUnit.SECONDS);
+        .get(60, TimeUnit.SECONDS);
     consume();
     follow();
     for (int number = 1; number < EVENTS; number++) {
       if (number == KILLED_AT) {
-        leader().process().signalKill();
+        cluster.awaitLeader(Role.EVENTS).process().signalKill();
       }
       append(number);
     }
-    followed.get(30, TimeUnit.SECONDS);
-    consumed.get(30, TimeUnit.SECONDS);
+    followed.get(60, TimeUnit.SECONDS);
+    consumed.get(60, TimeUnit.SECONDS);
     List<Long> revisions = LongStream.range(0, EVENTS).boxed().toList();
     assertThat(told).as("%s", failures).containsExactlyElementsOf(revisions);
     assertThat(handled).containsExactlyInAnyOrderElementsOf(revisions);

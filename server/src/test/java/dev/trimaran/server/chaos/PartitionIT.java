@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,11 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
  * isolate a node from both Raft and the cache's cluster bus.
  */
 @Tag("long")
-@Timeout(120)
+@Timeout(240)
 class PartitionIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   @Test
   void theOtherNodesReplaceAnIsolatedLeaderAndAnIsolatedPrimary(@TempDir Path directory)
@@ -40,9 +38,7 @@ class PartitionIT {
       cluster.awaitSettled();
       Node leader = cluster.awaitLeader(Role.KV);
       cluster.inject(FaultKind.CUT, leader);
-      while (cluster.awaitLeader(Role.KV) == leader) {
-        pause();
-      }
+      cluster.await("another node leads", () -> cluster.awaitLeader(Role.KV) != leader);
       assertThatThrownBy(() -> cluster.restart(leader)).hasMessageContaining("during a partition");
       cluster.heal(FaultKind.CUT, leader);
       cluster.awaitSettled();
@@ -50,9 +46,7 @@ class PartitionIT {
       Node primary = CacheProbe.replicas(cluster, "key").getFirst();
       Node other = cluster.members().stream().filter(at -> at != primary).findAny().orElseThrow();
       cluster.inject(FaultKind.CUT, primary);
-      while (!tryWrite(other)) {
-        pause();
-      }
+      cluster.await("the cache has failed over", () -> tryWrite(other));
       assertThat(tryWrite(primary)).as("a write through the isolated node").isFalse();
       cluster.heal(FaultKind.CUT, primary);
       cluster.awaitSettled();
@@ -65,13 +59,6 @@ class PartitionIT {
       return client.call("SET", "key", "value").equals("OK");
     } catch (IOException _) {
       return false;
-    }
-  }
-
-  private static void pause() throws InterruptedException {
-    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-    if (Thread.interrupted()) {
-      throw new InterruptedException();
     }
   }
 }

@@ -22,6 +22,8 @@ import dev.trimaran.chaos.process.scenario.KeyValueWorkload;
 import dev.trimaran.io.net.Inquiry;
 import dev.trimaran.server.chaos.RotatingCertificates.Authorities;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.Seeds;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +61,7 @@ class TlsRotationIT {
   /** Far above the expected pauses, so that only an outage fails the test on a busy machine. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
-  private static final long SEED = 1;
+  private static final long SEED = Seeds.first();
   private static final Set<String> ALL_PORTS =
       Set.of("kv", "events", "cache", "cache cluster", "peer", "bus");
 
@@ -189,17 +191,19 @@ class TlsRotationIT {
       await("open ports", node -> openPorts(node, client, peer), expected);
     }
 
-    private <T> void await(String subject, Probe<T> probe, T expected) throws IOException {
-      long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    private <T> void await(String subject, Probe<T> probe, T expected) {
       for (Node node : cluster.members()) {
-        for (Object found = attempt(probe, node);
-            !found.equals(expected);
-            found = attempt(probe, node)) {
-          cluster.requireRunning();
-          if (System.nanoTime() - deadline > 0) {
-            throw new IOException("%s of %s: %s, not %s".formatted(subject, node, found, expected));
-          }
-          LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        try {
+          Await.that(subject)
+              .pollInterval(POLL_INTERVAL)
+              .until(() -> {
+                cluster.requireRunning();
+                return attempt(probe, node).equals(expected);
+              });
+        } catch (ConditionTimeoutException e) {
+          // A port that stays open is a wrong result, which CI must not retry.
+          assertThat(attempt(probe, node)).as("%s of %s", subject, node).isEqualTo(expected);
+          throw e;
         }
       }
     }
@@ -264,6 +268,7 @@ class TlsRotationIT {
 
   private static String get(Connector client, String endpoint, String path) throws IOException {
     HttpURLConnection request = client.http(endpoint, path);
+    request.setReadTimeout((int) TIMEOUT.toMillis());
     request.setRequestProperty("Connection", "close");
     try (InputStream body = request.getInputStream()) {
       return new String(body.readAllBytes(), UTF_8);

@@ -3,8 +3,13 @@ package dev.trimaran.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.ClusterSpec;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.Program;
-import dev.trimaran.server.Main;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.ChildJvm;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -50,12 +55,12 @@ public final class TestProgram {
 
   /** Returns this build's {@code trimaran etcd}, which accepts etcd's flags. */
   public static Program trimaran() {
-    return trimaran(Main.class);
+    return Program.of("trimaran", ChildJvm.server(DEFAULT_HEAP)).with("etcd");
   }
 
   /** Returns {@code trimaran etcd} with a main class of the tests, which starts the server. */
   public static Program trimaran(Class<?> main) {
-    return Program.of("trimaran", java(main, DEFAULT_HEAP)).with("etcd");
+    return Program.of("trimaran", ChildJvm.java(main.getName(), DEFAULT_HEAP)).with("etcd");
   }
 
   /** Returns this build's {@code trimaran server}. */
@@ -65,19 +70,19 @@ public final class TestProgram {
 
   /** Returns this build's {@code trimaran server} with a maximum heap size such as {@code 512m}. */
   public static Program server(String heap) {
-    return isolatedServer(List.of(), java(Main.class, heap));
+    return isolatedServer("trimaran", ChildJvm.server(heap));
   }
 
-  /** Returns the server of an earlier release, which is built on first use. */
+  /**
+   * Returns the server of an earlier release, which is built on first use. Its name is the version.
+   */
   public static Program release(String version, String heap)
       throws IOException, InterruptedException {
     Process build =
         new ProcessBuilder("../.ci/build-release", version).redirectError(Redirect.INHERIT).start();
     String launcher = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(build.waitFor()).as("exit code of .ci/build-release %s", version).isZero();
-    return isolatedServer(
-        List.of("TRIMARAN_NO_BUILD=1", "TRIMARAN_JAVA_OPTS=" + String.join(" ", jvmFlags(heap))),
-        List.of(launcher.strip()));
+    return isolatedServer(version, ChildJvm.launcher(launcher.strip(), heap));
   }
 
   /** Returns a server with the master key that encrypts the personal data in events. */
@@ -85,8 +90,28 @@ public final class TestProgram {
     return server.withVariable(MASTER_KEY, "0123456789abcdef".repeat(4));
   }
 
+  /** Starts a program that accepts etcd's flags, and waits until each node is healthy. */
+  public static ClusterUnderTest startHealthy(
+      Program program, int nodes, Path directory, String... flags)
+      throws IOException, InterruptedException {
+    var cluster =
+        ClusterUnderTest.prepare(
+            ClusterSpec.of(program, nodes).withTimeout(Await.TIMEOUT), directory);
+    try {
+      ClusterLayout layout = cluster.layout();
+      for (int node : layout.founders()) {
+        layout.server(node).start(layout.founder(node, program).with(flags));
+      }
+      cluster.awaitProbe(Port.CLIENT, "/health");
+      return cluster;
+    } catch (InterruptedException | RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
   /** Hides the settings in the developer's environment. {@code env} does not change the pid. */
-  private static Program isolatedServer(List<String> variables, List<String> executable) {
+  private static Program isolatedServer(String title, List<String> executable) {
     List<String> command = new ArrayList<>(List.of("env"));
     for (String name : System.getenv().keySet()) {
       if (name.startsWith("TRIMARAN_")
@@ -94,25 +119,8 @@ public final class TestProgram {
         command.addAll(List.of("-u", name));
       }
     }
-    command.addAll(variables);
+
     command.addAll(executable);
-    return new Program("trimaran", command, Map.of(), Program.Flags.EVENTS).with("server");
-  }
-
-  private static List<String> jvmFlags(String heap) {
-    return List.of("-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
-  }
-
-  private static List<String> java(Class<?> main, String heap) {
-    String classPath =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(jvmFlags(heap));
-    command.add("-XX:-UsePerfData");
-    command.add("--enable-native-access=ALL-UNNAMED");
-    command.add("--sun-misc-unsafe-memory-access=allow");
-    command.addAll(List.of("-cp", classPath, main.getName()));
-    return command;
+    return new Program(title, command, Map.of(), Program.Flags.EVENTS).with("server");
   }
 }

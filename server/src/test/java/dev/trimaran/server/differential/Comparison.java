@@ -2,6 +2,7 @@ package dev.trimaran.server.differential;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
 import dev.trimaran.raft.client.etcd.LeaseGrantResponse;
@@ -9,7 +10,7 @@ import dev.trimaran.raft.client.etcd.LeaseRevokeRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
 import dev.trimaran.raft.client.etcd.WatchResponse;
-import dev.trimaran.server.cluster.RunningCluster;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,14 +19,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Sends the same operations to two servers and compares what they say. */
 final class Comparison implements AutoCloseable {
 
   private static final int TAIL = 40;
-  private static final long SETTLE_SECONDS = 60;
 
   private final Object lock = new Object();
   private final Target first;
@@ -37,10 +37,10 @@ final class Comparison implements AutoCloseable {
   private int controlsDue;
   private int controlsLearned;
 
-  Comparison(RunningCluster first, RunningCluster second) {
+  Comparison(ClusterUnderTest first, ClusterUnderTest second) {
     this.first = new Target(first.endpoints(), lock);
     this.second = new Target(second.endpoints(), lock);
-    this.names = first.name() + " (first) and " + second.name() + " (second)";
+    this.names = first.program().name() + " (first) and " + second.program().name() + " (second)";
   }
 
   /** Sends the unary calls through the JSON gateways from now on. */
@@ -149,19 +149,17 @@ final class Comparison implements AutoCloseable {
   }
 
   private void await(BooleanSupplier enough) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLE_SECONDS);
-    synchronized (lock) {
-      while (!enough.getAsBoolean() || !first.log().told().equals(second.log().told())) {
-        long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-        if (left <= 0) {
-          throw watchDifference();
-        }
-        try {
-          lock.wait(left);
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-          throw new IllegalStateException(e);
-        }
+    try {
+      Await.until(
+          "the watch streams agree",
+          () -> {
+            synchronized (lock) {
+              return enough.getAsBoolean() && first.log().told().equals(second.log().told());
+            }
+          });
+    } catch (ConditionTimeoutException _) {
+      synchronized (lock) {
+        throw watchDifference();
       }
     }
   }

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.server.cluster.HttpExchange;
-import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,9 +35,11 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
+@Tag("soak")
 class GatewayIT {
 
-  private static final long SEED = Long.getLong("differential.seed", 1);
+  @TempDir static Path directory;
+
   private static final int OPERATIONS = Integer.getInteger("differential.operations", 300);
 
   /** etcd's metrics that docs/raft/key-value-store.md lists as absent. */
@@ -51,22 +56,22 @@ class GatewayIT {
           + "|mvcc_(keys_total|current_revision|compact_revision))).*"
           + "|grpc_server_(started|handled|msg_received|msg_sent)_total.*\"(Put|Txn|LeaseGrant|Lock)\".*";
 
-  private static final List<RunningCluster> RUNNING = new ArrayList<>();
-  private static RunningCluster etcd;
-  private static RunningCluster ours;
+  private static final List<ClusterUnderTest> RUNNING = new ArrayList<>();
+  private static ClusterUnderTest etcd;
+  private static ClusterUnderTest ours;
 
   @BeforeAll
-  static void start() throws IOException {
+  static void start() throws Exception {
     TestProgram.assumeEtcd();
-    etcd = RunningCluster.start(Program.etcd(), 1);
+    etcd = TestProgram.startHealthy(Program.etcd(), 1, directory);
     RUNNING.add(etcd);
-    ours = RunningCluster.start(TestProgram.trimaran(), 1);
+    ours = TestProgram.startHealthy(TestProgram.trimaran(), 1, directory);
     RUNNING.add(ours);
   }
 
   @AfterAll
   static void stop() throws IOException {
-    for (RunningCluster cluster : RUNNING) {
+    for (ClusterUnderTest cluster : RUNNING) {
       cluster.close();
     }
   }
@@ -76,7 +81,7 @@ class GatewayIT {
     Object with(String endpoint) throws IOException;
   }
 
-  private static String endpoint(RunningCluster cluster) {
+  private static String endpoint(ClusterUnderTest cluster) {
     return cluster.endpoints().getFirst();
   }
 
@@ -113,6 +118,7 @@ class GatewayIT {
     try (var in = requireNonNull(GatewayIT.class.getResourceAsStream("gateway.txt"))) {
       script = new String(in.readAllBytes(), UTF_8);
     }
+    assertThat(script).contains("kv/put");
     var softly = new SoftAssertions();
     for (String line : script.lines().filter(one -> one.matches("[^#].*")).toList()) {
       String[] parts = (line + " ").split(" ", 2);
@@ -213,7 +219,7 @@ class GatewayIT {
 
   private record Page(Map<String, String> types, Map<String, Double> samples) {
 
-    static Page of(RunningCluster cluster) throws IOException {
+    static Page of(ClusterUnderTest cluster) throws IOException {
       var page = new Page(new TreeMap<>(), new TreeMap<>());
       String text = new HttpExchange(endpoint(cluster), "GET /metrics HTTP/1.1", "").body();
       for (String line : text.lines().toList()) {
@@ -233,8 +239,9 @@ class GatewayIT {
   void randomOperationsHaveTheSameResults() {
     try (var comparison = new Comparison(etcd, ours)) {
       comparison.useGateways(
-          new JsonCalls(endpoint(etcd), SEED), new JsonCalls(endpoint(ours), SEED));
-      comparison.run(SEED, OPERATIONS);
+          new JsonCalls(endpoint(etcd), Seeds.first()),
+          new JsonCalls(endpoint(ours), Seeds.first()));
+      comparison.run(Seeds.first(), OPERATIONS);
     }
   }
 
@@ -248,7 +255,7 @@ class GatewayIT {
     assertThat(stopDuringCalls(ours)).isEqualTo(stopDuringCalls(etcd));
   }
 
-  private static Map<String, Object> stopDuringCalls(RunningCluster cluster) throws IOException {
+  private static Map<String, Object> stopDuringCalls(ClusterUnderTest cluster) throws IOException {
     String at = endpoint(cluster);
     String queue = "{'create_request':{'key':'cS8=','range_end':'cTA='}}";
     HttpExchange.post(at, "lock/lock", "{'name':'cQ=='}").body();
@@ -256,8 +263,7 @@ class GatewayIT {
       watch.message();
       try (var waiter = HttpExchange.post(at, "lock/lock", "{'name':'cQ=='}")) {
         watch.message(); // The waiter has joined the queue.
-        RUNNING.remove(cluster);
-        cluster.close();
+        cluster.shutDown(1);
         Map<String, Object> ends = new HashMap<>();
         ends.put("lock failed", waiter.status() >= 400);
         ends.put("lock error", Set.copyOf(normal(waiter.body()).propertyNames()));

@@ -2,6 +2,7 @@ package dev.trimaran.server.differential;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
 import dev.trimaran.raft.client.etcd.LeaseTimeToLiveRequest;
@@ -11,35 +12,37 @@ import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchRequest;
-import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
-import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What random operations do not reach: large messages, large watches, leases that expire. */
 @Tag("long")
 class LimitsIT {
 
+  @TempDir static Path directory;
+
   private static final boolean SELF = Boolean.getBoolean("differential.self");
   private static final int MIB = 1 << 20;
 
-  private static RunningCluster etcd;
-  private static RunningCluster ours;
+  private static ClusterUnderTest etcd;
+  private static ClusterUnderTest ours;
   private static Comparison comparison;
 
   @BeforeAll
-  static void start() throws IOException {
+  static void start() throws Exception {
     TestProgram.assumeEtcd();
-    etcd = RunningCluster.start(Program.etcd(), 1);
-    ours = RunningCluster.start(SELF ? Program.etcd() : TestProgram.trimaran(), 1);
+    etcd = TestProgram.startHealthy(Program.etcd(), 1, directory);
+    ours = TestProgram.startHealthy(SELF ? Program.etcd() : TestProgram.trimaran(), 1, directory);
     comparison = new Comparison(etcd, ours);
   }
 
   @AfterAll
-  static void stop() throws IOException {
+  static void stop() throws Exception {
     if (comparison != null) {
       comparison.close();
     }

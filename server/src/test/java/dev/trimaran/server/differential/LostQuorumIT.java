@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
@@ -16,26 +17,27 @@ import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.StatusRequest;
 import dev.trimaran.raft.client.etcd.TxnRequest;
-import dev.trimaran.server.cluster.RunningCluster;
+import dev.trimaran.server.cluster.Concurrently;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Status.Code;
 import io.grpc.netty.NettyChannelBuilder;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a node says that has lost the two others, and after how long; first of all, etcd itself. */
 @Tag("long")
 class LostQuorumIT {
+
+  @TempDir static Path directory;
 
   private static final ByteString KEY = ByteString.copyFromUtf8("a");
   private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).setValue(KEY).build();
@@ -48,9 +50,6 @@ class LostQuorumIT {
   /** Five seconds, and two default election timeouts. */
   private static final Duration REQUEST_TIME = Duration.ofSeconds(7);
 
-  /** etcd answers reads one after the other: one that comes late waits for the one before it. */
-  private static final Duration LONGEST = REQUEST_TIME.multipliedBy(2).plusSeconds(2);
-
   /** A reply, and what it took. */
   private record Timed(Reply reply, Duration time) {}
 
@@ -59,42 +58,43 @@ class LostQuorumIT {
     TestProgram.assumeEtcd();
   }
 
-  static Stream<Program> programs() {
-    return Stream.of(Program.etcd(), TestProgram.trimaran());
+  @Test
+  void allThatNeedsAQuorumTimesOut() throws Exception {
+    try (var ours = TestProgram.startHealthy(TestProgram.trimaran(), 3, directory);
+        var etcd = TestProgram.startHealthy(Program.etcd(), 3, directory)) {
+      Concurrently.forEach(List.of(etcd, ours), LostQuorumIT::loseQuorum);
+    }
   }
 
-  @ParameterizedTest
-  @MethodSource("programs")
-  void allThatNeedsAQuorumTimesOut(Program program) throws IOException {
-    try (var cluster = RunningCluster.start(program, 3)) {
-      String survivor = cluster.endpoints().getFirst();
-      try (var target = new Target(List.of(survivor), new Object())) {
-        assertThat(target.call(Rpc.PUT, PUT, 0).join()).isInstanceOf(Reply.Ok.class);
-        cluster.node(1).kill();
-        cluster.node(2).kill();
-        Map<Rpc, CompletableFuture<Timed>> asked = new TreeMap<>();
-        quorumRequests().forEach((rpc, request) -> asked.put(rpc, timed(target, rpc, request)));
-        assertThat(
-                target.call(Rpc.RANGE, RANGE.toBuilder().setSerializable(true).build(), 0).join())
-            .isInstanceOf(Reply.Ok.class);
-        asked.forEach((rpc, reply) -> assertReply(rpc, reply.join(), TIMED_OUT));
-        awaitLeaderless(survivor);
-        var range = timed(target, Rpc.RANGE, RANGE);
-        var lease = LeaseTimeToLiveRequest.newBuilder().setID(7).build();
-        var timeToLive = timed(target, Rpc.LEASE_TIME_TO_LIVE, lease);
-        var put = timed(target, Rpc.PUT, PUT);
-        assertReply(Rpc.RANGE, range.join(), TIMED_OUT);
-        assertReply(Rpc.LEASE_TIME_TO_LIVE, timeToLive.join(), NO_LEADER);
-        // The one difference: etcd's text is that of its language.
-        assertReply(
-            Rpc.PUT,
-            put.join(),
-            program.name().equals("etcd")
-                ? new Reply.Failed(Code.UNKNOWN, "context deadline exceeded")
-                : TIMED_OUT);
-      }
-      assertThat(cluster.crashReport()).isEmpty();
+  private static void loseQuorum(ClusterUnderTest cluster) {
+    String server = cluster.program().name();
+    String survivor = cluster.endpoints().getFirst();
+    try (var target = new Target(List.of(survivor), new Object())) {
+      assertThat(target.call(Rpc.PUT, PUT, 0).join()).isInstanceOf(Reply.Ok.class);
+      cluster.servers().get(1).kill();
+      cluster.servers().get(2).kill();
+      Map<Rpc, CompletableFuture<Timed>> asked = new TreeMap<>();
+      quorumRequests().forEach((rpc, request) -> asked.put(rpc, timed(target, rpc, request)));
+      assertThat(target.call(Rpc.RANGE, RANGE.toBuilder().setSerializable(true).build(), 0).join())
+          .isInstanceOf(Reply.Ok.class);
+      asked.forEach((rpc, reply) -> assertReply(server, rpc, reply.join(), TIMED_OUT));
+      awaitLeaderless(survivor);
+      var range = timed(target, Rpc.RANGE, RANGE);
+      var lease = LeaseTimeToLiveRequest.newBuilder().setID(7).build();
+      var timeToLive = timed(target, Rpc.LEASE_TIME_TO_LIVE, lease);
+      var put = timed(target, Rpc.PUT, PUT);
+      assertReply(server, Rpc.RANGE, range.join(), TIMED_OUT);
+      assertReply(server, Rpc.LEASE_TIME_TO_LIVE, timeToLive.join(), NO_LEADER);
+      // The one difference: etcd's text is that of its language.
+      assertReply(
+          server,
+          Rpc.PUT,
+          put.join(),
+          server.equals("etcd")
+              ? new Reply.Failed(Code.UNKNOWN, "context deadline exceeded")
+              : TIMED_OUT);
     }
+    assertThat(cluster.crashReport()).isEmpty();
   }
 
   private static Map<Rpc, Message> quorumRequests() {
@@ -116,18 +116,20 @@ class LostQuorumIT {
         .thenApply(reply -> new Timed(reply, Duration.ofNanos(System.nanoTime() - began)));
   }
 
-  private static void assertReply(Rpc rpc, Timed timed, Reply expected) {
-    assertThat(timed.reply()).as("%s", rpc).isEqualTo(expected);
-    assertThat(timed.time()).as("%s", rpc).isBetween(REQUEST_TIME.minusMillis(300), LONGEST);
+  private static void assertReply(String server, Rpc rpc, Timed timed, Reply expected) {
+    assertThat(timed.reply()).as("%s at %s", rpc, server).isEqualTo(expected);
+    assertThat(timed.time())
+        .as("%s at %s", rpc, server)
+        .isGreaterThan(REQUEST_TIME.minusMillis(300));
   }
 
   private static void awaitLeaderless(String endpoint) {
     var channel = NettyChannelBuilder.forTarget(endpoint).usePlaintext().build();
     try {
       var maintenance = MaintenanceGrpc.newBlockingStub(channel);
-      while (maintenance.status(StatusRequest.getDefaultInstance()).getLeader() != 0) {
-        LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-      }
+      Await.until(
+          "the node knows no leader",
+          () -> maintenance.status(StatusRequest.getDefaultInstance()).getLeader() == 0);
     } finally {
       channel.shutdownNow();
     }

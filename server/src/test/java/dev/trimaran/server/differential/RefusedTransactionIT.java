@@ -11,20 +11,22 @@ import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
-import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
 import io.grpc.Status.Code;
 import io.grpc.netty.NettyChannelBuilder;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A transaction that one node refuses for the revision of a range is refused by all. */
 @Tag("long")
 class RefusedTransactionIT {
+
+  @TempDir static Path directory;
 
   private static final ByteString KEY = ByteString.copyFromUtf8("a");
   private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).setValue(KEY).build();
@@ -38,8 +40,8 @@ class RefusedTransactionIT {
   }
 
   @Test
-  void itWritesNowhere() throws IOException {
-    try (var cluster = RunningCluster.start(TestProgram.trimaran(), 3);
+  void itWritesNowhere() throws Exception {
+    try (var cluster = TestProgram.startHealthy(TestProgram.trimaran(), 3, directory);
         var target = new Target(cluster.endpoints(), new Object())) {
       for (int i = 0; i < 5; i++) {
         assertThat(target.call(Rpc.PUT, PUT, i).join()).isInstanceOf(Reply.Ok.class);
@@ -58,7 +60,9 @@ class RefusedTransactionIT {
       }
       // A linearizable read everywhere: each node has then applied all the above.
       for (int node = 0; node < 3; node++) {
-        target.call(Rpc.RANGE, RangeRequest.newBuilder().setKey(KEY).build(), node).join();
+        assertThat(
+                target.call(Rpc.RANGE, RangeRequest.newBuilder().setKey(KEY).build(), node).join())
+            .isInstanceOf(Reply.Ok.class);
       }
       Set<List<Long>> states = new HashSet<>();
       cluster.endpoints().forEach(endpoint -> states.add(state(endpoint)));

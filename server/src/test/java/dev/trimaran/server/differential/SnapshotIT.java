@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -18,10 +19,9 @@ import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
-import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Seeds;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,13 +47,13 @@ class SnapshotIT {
 
   @TempDir private Path directory = Path.of("");
 
-  private final Random random = new Random(1);
+  private final Random random = new Random(Seeds.first());
   private long compacted;
 
   private record Result(int exit, String output) {}
 
   /** A running node, and a client for it. */
-  private record Node(RunningCluster cluster, KvClient client) implements AutoCloseable {
+  private record Node(ClusterUnderTest cluster, KvClient client) implements AutoCloseable {
 
     String endpoint() {
       return cluster.endpoints().getFirst();
@@ -64,9 +64,11 @@ class SnapshotIT {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
       client.close();
-      cluster.close();
+      try (cluster) {
+        cluster.shutDown(1);
+      }
     }
   }
 
@@ -75,14 +77,15 @@ class SnapshotIT {
     TestProgram.assumeEtcd();
   }
 
-  private Node start(Program program, String data) throws IOException {
+  private Node start(Program program, String data) throws Exception {
     var cluster =
-        RunningCluster.start(program, 1, "--data-dir", directory.resolve(data).toString());
+        TestProgram.startHealthy(
+            program, 1, directory, "--data-dir", directory.resolve(data).toString());
     var config = KvClientConfig.of(cluster.endpoints()).withTimeout(Duration.ofSeconds(30));
     return new Node(cluster, KvClient.connect(config));
   }
 
-  private Result attempt(List<String> program, String arguments) throws IOException {
+  private Result attempt(List<String> program, String arguments) throws Exception {
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of(arguments.split(" ")));
     Process process =
@@ -91,39 +94,39 @@ class SnapshotIT {
     return new Result(process.onExit().join().exitValue(), output);
   }
 
-  private String run(List<String> program, String arguments) throws IOException {
+  private String run(List<String> program, String arguments) throws Exception {
     Result result = attempt(program, arguments);
     assertThat(result.exit()).as(result.output()).isZero();
     return result.output();
   }
 
-  private void etcdctl(Node node, String arguments) throws IOException {
+  private void etcdctl(Node node, String arguments) throws Exception {
     run(List.of("etcdctl", "--endpoints", node.endpoint(), "--command-timeout=30s"), arguments);
   }
 
   /** Runs an offline command. etcd 3.5 moved those commands from etcdctl to etcdutl. */
-  private String etcdutl(String arguments) throws IOException {
+  private String etcdutl(String arguments) throws Exception {
     boolean exists =
         Stream.of(System.getenv("PATH").split(File.pathSeparator))
             .anyMatch(entry -> Files.isExecutable(Path.of(entry, "etcdutl")));
     return run(List.of(exists ? "etcdutl" : "etcdctl"), arguments);
   }
 
-  private Node restoreIntoEtcd(Node from, String name) throws IOException {
+  private Node restoreIntoEtcd(Node from, String name) throws Exception {
     etcdctl(from, "snapshot save " + name + ".db");
     assertThat(etcdutl("snapshot status -w json " + name + ".db"))
         .contains("\"revision\":" + from.revision() + ",");
     return startEtcdFromSnapshot(name);
   }
 
-  private Node startEtcdFromSnapshot(String name) throws IOException {
+  private Node startEtcdFromSnapshot(String name) throws Exception {
     etcdutl(
         "snapshot restore %1$s.db --data-dir %1$s --initial-cluster n1=http://localhost:2380%2$s"
             .formatted(name, IDENTITY));
     return start(Program.etcd(), name);
   }
 
-  private Result restoreIntoTrimaran(String arguments) throws IOException {
+  private Result restoreIntoTrimaran(String arguments) throws Exception {
     return attempt(
         TestProgram.trimaran().command(),
         "--listen-peer-urls http://127.0.0.1:0 --restore " + arguments + IDENTITY);
@@ -185,7 +188,9 @@ class SnapshotIT {
   }
 
   @Test
-  void keysHistoryAndLeasesGoFromEtcdToTrimaranAndBack() throws IOException {
+  @Tag("soak")
+  void keysHistoryAndLeasesGoFromEtcdToTrimaranAndBack() throws Exception {
+    System.out.println("replay with -Dsim.seed=" + Seeds.first());
     List<Object> original;
     try (Node etcd = start(Program.etcd(), "etcd")) {
       change(etcd, 1);
@@ -215,7 +220,7 @@ class SnapshotIT {
   }
 
   /** Saves the snapshot {@code etcd.db} of an etcd that has users and requires authentication. */
-  private void saveEtcdWithUsers() throws IOException {
+  private void saveEtcdWithUsers() throws Exception {
     try (Node etcd = start(Program.etcd(), "etcd")) {
       join(etcd.client().put("secret", "1"));
       etcdctl(etcd, "user add root:password");
@@ -228,7 +233,7 @@ class SnapshotIT {
   }
 
   /** Adds a user who may use the keys that start with the user's name. */
-  private void addUser(Node node, String login, String name) throws IOException {
+  private void addUser(Node node, String login, String name) throws Exception {
     for (String command :
         List.of(
             "user add NAME:NAME-password",
@@ -239,7 +244,7 @@ class SnapshotIT {
     }
   }
 
-  private void assertPermissions(Node node, String name) throws IOException {
+  private void assertPermissions(Node node, String name) throws Exception {
     List<String> client = List.of("etcdctl", "--endpoints", node.endpoint());
     String login = "--user " + name + ":" + name + "-password ";
     etcdctl(node, login + "put " + name + "/key value");
@@ -251,7 +256,7 @@ class SnapshotIT {
   }
 
   @Test
-  void usersAndRolesGoFromEtcdToTrimaranAndBack() throws IOException {
+  void usersAndRolesGoFromEtcdToTrimaranAndBack() throws Exception {
     saveEtcdWithUsers();
     assertThat(restoreIntoTrimaran("etcd.db --data-dir ours").output())
         .contains("3 users and 1 roles; authentication is on");
@@ -267,7 +272,7 @@ class SnapshotIT {
   }
 
   @Test
-  void usersCanBeDiscardedAndARaisedRevisionReachesEtcd() throws IOException {
+  void usersCanBeDiscardedAndARaisedRevisionReachesEtcd() throws Exception {
     saveEtcdWithUsers();
     assertThat(restoreIntoTrimaran("etcd.db --data-dir ours --restore-without-auth").output())
         .contains("users and roles were not restored");

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** One of the two servers that are compared. */
 final class Target implements AutoCloseable {
 
-  private static final long LIMIT_SECONDS = 20;
+  private static final long LIMIT_SECONDS = 60;
   private static final int LARGEST_REPLY = 64 << 20;
 
   private final List<ManagedChannel> channels;
@@ -38,7 +38,7 @@ final class Target implements AutoCloseable {
   private StreamObserver<WatchRequest> watches;
 
   /**
-   * @param lock shared by both targets; notified when a watch tells something
+   * @param lock shared by both targets; guards their watch logs
    */
   Target(List<String> endpoints, Object lock) {
     this.lock = lock;

@@ -34,7 +34,7 @@ final class WatchLog implements StreamObserver<WatchResponse> {
   private long newest = -1;
 
   /**
-   * @param lock notified on every change
+   * @param lock guards the log
    * @param normal makes events comparable
    */
   WatchLog(Object lock, UnaryOperator<Event> normal) {
@@ -56,7 +56,6 @@ final class WatchLog implements StreamObserver<WatchResponse> {
             .add(text(normal.apply(event)));
         reached.put(response.getWatchId(), event.getKv().getModRevision());
       }
-      lock.notifyAll();
     }
   }
 
@@ -92,7 +91,6 @@ final class WatchLog implements StreamObserver<WatchResponse> {
   public void onError(Throwable failure) {
     synchronized (lock) {
       controls.add("stream ended: " + Normalizer.failure(Status.fromThrowable(failure)));
-      lock.notifyAll();
     }
   }
 
@@ -100,7 +98,6 @@ final class WatchLog implements StreamObserver<WatchResponse> {
   public void onCompleted() {
     synchronized (lock) {
       controls.add("stream completed");
-      lock.notifyAll();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.trimaran.server.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.examples.bank.Account;
 import dev.trimaran.events.examples.bank.Account.Active;
 import dev.trimaran.events.examples.bank.AccountCommand.Deposit;
@@ -16,8 +17,9 @@ import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.server.InProcessCluster;
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,9 +34,10 @@ class BankOnServersTest {
 
   @TempDir Path directory;
 
-  private static EventStore store(EventServers servers) {
+  private static EventStore store(InProcessCluster servers) {
     return EventStore.over(
-            RemoteEventLog.connect(servers.addresses()), JsonEvents.of(AccountEvent.class))
+            RemoteEventLog.connect(servers.addresses(Port.EVENTS)),
+            JsonEvents.of(AccountEvent.class))
         .keeping(Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10)));
   }
 
@@ -52,9 +55,10 @@ class BankOnServersTest {
   }
 
   @Test
-  @Timeout(90)
+  @Timeout(240)
   void moneyIsNeitherLostNorMadeWhileNodesStop() throws Exception {
-    try (EventServers servers = EventServers.start(directory, 3);
+    try (InProcessCluster servers =
+            new InProcessCluster(directory, 3, "--roles=events").startAll();
         EventStore store = store(servers);
         EventStore elsewhere = store(servers)) {
       store.handle("account-a", Account.DECIDER, new Open("ada"));
@@ -65,16 +69,13 @@ class BankOnServersTest {
           var other = elsewhere.worker(Transfers.PROCESS).start()) {
         for (int i = 0; i < TRANSFERS; i++) {
           if (i % 9 == 5) {
-            servers.stop(i / 9);
-            servers.launch(i / 9);
+            servers.stop(i / 9 + 1);
+            servers.start(i / 9 + 1);
           }
           transfer(store, "t" + i, i % 3 == 0 ? "account-nobody" : "account-b");
         }
-        long seen = -1;
-        while (!isSettled(store)) {
-          // What a worker writes moves the log on; without any, this fails.
-          assertThat(store.log().awaitBeyond(seen++, Duration.ofSeconds(30))).isTrue();
-        }
+        Await.asserted(
+            () -> assertThat(isSettled(store)).as("all transfers are complete").isTrue());
         assertThat(one.stuck()).isEmpty();
         assertThat(other.stuck()).isEmpty();
       }

@@ -1,8 +1,10 @@
 package dev.trimaran.server.events;
 
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.testkit.contract.EventLogContract;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.server.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -17,15 +19,15 @@ import org.junit.jupiter.api.io.TempDir;
 class RemoteContractTest extends EventLogContract {
 
   @SuppressWarnings("NullAway.Init")
-  private EventServers servers;
+  private InProcessCluster servers;
 
   @SuppressWarnings("NullAway.Init")
   private EventLog log;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    servers = EventServers.start(directory, 3);
-    log = RemoteEventLog.connect(servers.addresses());
+    servers = new InProcessCluster(directory, 3, "--roles=events").startAll();
+    log = RemoteEventLog.connect(servers.addresses(Port.EVENTS));
   }
 
   @AfterAll

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendCondition;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -19,6 +21,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.server.InProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,8 +53,9 @@ class RemoteEventLogTest {
   @Test
   @Tag("slow")
   void goesOnWithTheOtherNodesWhenOneStops() throws Exception {
-    try (EventServers servers = EventServers.start(directory, 3);
-        var log = RemoteEventLog.connect(servers.addresses())) {
+    try (InProcessCluster servers =
+            new InProcessCluster(directory, 3, "--roles=events").startAll();
+        var log = RemoteEventLog.connect(servers.addresses(Port.EVENTS))) {
       for (int node = 0; node < 3; node++) {
         for (int i = 0; i < 20; i++) {
           int number = node * 20 + i;
@@ -62,8 +66,8 @@ class RemoteEventLogTest {
           // Not up to date by itself: it must see what this client has written.
           assertThat(log.read(Read.stream("s-1")).last()).isEqualTo(number);
         }
-        servers.stop(node);
-        servers.launch(node);
+        servers.stop(node + 1);
+        servers.start(node + 1);
       }
       Page all = log.read(Read.matching(EventQuery.ALL).upToDate());
       assertThat(all.events().stream().map(RecordedEvent::revision))
@@ -73,10 +77,7 @@ class RemoteEventLogTest {
 
   @Test
   void tellsWhatIsCertainWhenNobodyAnswers() throws Exception {
-    String nobody;
-    try (EventServers servers = EventServers.start(directory, 1)) {
-      nobody = servers.address(0);
-    }
+    String nobody = "127.0.0.1:" + FreePorts.pick();
     RemoteConfig config = RemoteConfig.of(nobody).withTimeout(Duration.ofMillis(300));
     try (var log = RemoteEventLog.connect(config)) {
       EventLogException failure =
@@ -90,8 +91,10 @@ class RemoteEventLogTest {
   @Test
   @Tag("slow")
   void showsEachUserWhatTheUserMayRead() throws Exception {
-    try (EventServers servers = EventServers.start(directory, 1, "--events-authentication=on")) {
-      RemoteConfig config = RemoteConfig.of(servers.addresses());
+    try (InProcessCluster servers =
+        new InProcessCluster(directory, 1, "--roles=events")
+            .startAll("--events-authentication=on")) {
+      RemoteConfig config = RemoteConfig.of(servers.addresses(Port.EVENTS));
       try (var nobody = RemoteEventLog.connect(config);
           var wrong = RemoteEventLog.connect(config.withLogin("admin", "wrong"));
           var admin = RemoteEventLog.connect(config.withLogin("admin", "changeit"));

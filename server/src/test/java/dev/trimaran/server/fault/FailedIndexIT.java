@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.ClusterSpec;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.Role;
-import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
@@ -14,6 +15,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,12 +50,15 @@ class FailedIndexIT {
   @Test
   void theProcessEndsWithAnErrorAndSaysWhich() throws Exception {
     String inTheWay = "events/index/00000000000000000000.idx";
-    try (ServerGroup group = ServerGroup.in(directory, "index")) {
-      var layout = new ClusterLayout(group, 1, Set.of(Role.EVENTS));
+    var spec =
+        new ClusterSpec(TestProgram.server(), Set.of(Role.EVENTS), 1, 1, false, Await.TIMEOUT);
+    try (var cluster = ClusterUnderTest.prepare(spec, directory)) {
+      ClusterLayout layout = cluster.layout();
       Files.createDirectories(layout.dataDirectory(1).resolve(inTheWay).resolve("no file"));
       ServerProcess process = layout.server(1);
-      process.start(layout.founder(1, TestProgram.server()));
-      // An error can mean that the server has exited, or that it was too slow to start or to reply.
+      cluster.launch(cluster.program(), 1);
+      cluster.awaitProbe(Port.EVENTS, "/readyz");
+      // An error can mean that the server has exited, or that it was too slow to reply.
       for (int attempt = 0; attempt < 5 && process.isAlive(); attempt++) {
         if (catchThrowable(() -> fillOneSegment(layout.address(1, Port.EVENTS))) == null) {
           break;

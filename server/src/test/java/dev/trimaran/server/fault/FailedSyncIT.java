@@ -5,27 +5,34 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.chaos.process.cluster.ClusterSpec;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.chaos.process.cluster.ServerProcess;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest;
-import dev.trimaran.server.cluster.RunningCluster;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A server process whose fsync fails acknowledges nothing more and ends. */
 class FailedSyncIT {
 
-  private static final Duration END_LIMIT = Duration.ofSeconds(15);
+  @TempDir static Path directory;
+
+  private static final Duration END_LIMIT = Await.TIMEOUT;
   private static final int FAULT = 1;
 
   @BeforeAll
@@ -55,7 +62,7 @@ class FailedSyncIT {
   }
 
   private static <R> R ask(
-      RunningCluster cluster, int node, Function<KVGrpc.KVBlockingStub, R> question) {
+      ClusterUnderTest cluster, int node, Function<KVGrpc.KVBlockingStub, R> question) {
     ManagedChannel channel =
         NettyChannelBuilder.forTarget(cluster.endpoints().get(node)).usePlaintext().build();
     try {
@@ -66,14 +73,21 @@ class FailedSyncIT {
     }
   }
 
-  private static void failSyncs(RunningCluster cluster, int node) throws IOException {
-    cluster.node(node).writeLine("fail");
-    String said = cluster.awaitLine(node, "syncs ");
+  private static String awaitLine(ClusterUnderTest cluster, int node, String text) {
+    ServerProcess server = cluster.servers().get(node);
+    return Await.value(
+        server.name() + " has logged " + text,
+        () -> server.log().stream().filter(line -> line.contains(text)).findFirst());
+  }
+
+  private static void failSyncs(ClusterUnderTest cluster, int node) throws Exception {
+    cluster.servers().get(node).writeLine("fail");
+    String said = awaitLine(cluster, node, "syncs ");
     require(said.contains(FailingSyncs.ARMED), said);
   }
 
   /** The first node may have led: what it had taken then ends without an outcome. */
-  private static void putDuringElection(RunningCluster cluster, String key) {
+  private static void putDuringElection(ClusterUnderTest cluster, String key) {
     for (int attempt = 0; attempt < 3; attempt++) {
       try {
         ask(cluster, 1, kv -> kv.put(put(key)));
@@ -87,25 +101,28 @@ class FailedSyncIT {
 
   @Test
   void aNodeAloneEndsAndAcknowledgesNothing() throws Exception {
-    try (var cluster = RunningCluster.start(program(), 1)) {
+    try (var cluster = TestProgram.startHealthy(program(), 1, directory)) {
       ask(cluster, 0, kv -> kv.put(put("before")));
       failSyncs(cluster, 0);
       assertThatThrownBy(() -> ask(cluster, 0, kv -> kv.put(put("after"))))
           .isInstanceOf(StatusRuntimeException.class);
-      assertThat(cluster.node(0).awaitExit(END_LIMIT)).isEqualTo(FAULT);
-      assertThat(cluster.awaitLine(0, "has failed with a fatal error"))
+      assertThat(cluster.servers().get(0).awaitExit(END_LIMIT)).isEqualTo(FAULT);
+      assertThat(awaitLine(cluster, 0, "has failed with a fatal error"))
           .contains("ends this process");
     }
   }
 
   @Test
   void theOthersGoOn() throws Exception {
-    try (var cluster = RunningCluster.start(program(), 3)) {
+    try (var cluster = ClusterUnderTest.prepare(ClusterSpec.of(program(), 3), directory)) {
+      cluster.launch(program(), 1);
+      cluster.launch(TestProgram.trimaran(), 2, 3);
+      cluster.awaitProbe(Port.CLIENT, "/health");
       ask(cluster, 0, kv -> kv.put(put("before")));
       failSyncs(cluster, 0);
       // Whichever leads: this write reaches the log of the first node too.
       putDuringElection(cluster, "during");
-      assertThat(cluster.node(0).awaitExit(END_LIMIT)).isEqualTo(FAULT);
+      assertThat(cluster.servers().get(0).awaitExit(END_LIMIT)).isEqualTo(FAULT);
       ask(cluster, 2, kv -> kv.put(put("after")));
       for (String key : new String[] {"before", "during", "after"}) {
         var range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();

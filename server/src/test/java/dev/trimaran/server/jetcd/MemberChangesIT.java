@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.server.cluster.RunningCluster;
+import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.Await;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.cluster.Member;
@@ -13,29 +16,31 @@ import io.etcd.jetcd.maintenance.StatusResponse;
 import io.etcd.jetcd.options.GetOption;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** etcdctl and jetcd each add a learner, promote it and remove the leader while writes continue. */
 @Tag("long")
 @Timeout(180)
 class MemberChangesIT {
 
+  @TempDir static Path directory;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final int LEARNER = 3;
+  private static final int LEARNER = 4;
 
   /** The member API, as one client program offers it. Each call goes to the given endpoint. */
   private interface Operator {
@@ -121,6 +126,7 @@ class MemberChangesIT {
         try {
           client.getKVClient().put(bytes("w/" + i), bytes("v")).get(3, TimeUnit.SECONDS);
           acknowledged.add("w/" + i);
+          Await.pause(Duration.ofMillis(5));
         } catch (ExecutionException | TimeoutException _) {
           // A write to the node that is exiting may fail. The test checks that writes resume.
         } catch (InterruptedException _) {
@@ -131,7 +137,7 @@ class MemberChangesIT {
 
     void awaitProgress() throws Exception {
       int target = acknowledged.size() + 20;
-      await(() -> acknowledged.size() >= target);
+      Await.until("writes are acknowledged", () -> acknowledged.size() >= target);
     }
 
     @Override
@@ -153,34 +159,36 @@ class MemberChangesIT {
   }
 
   private static void replaceTheLeader(Operator operator) throws Exception {
-    try (RunningCluster cluster = RunningCluster.start(TestProgram.trimaran(), 3);
+    try (ClusterUnderTest cluster = TestProgram.startHealthy(TestProgram.trimaran(), 3, directory);
         Writer writer = new Writer(cluster.endpoints());
         Client founders = client(cluster.endpoints())) {
       String first = cluster.endpoints().getFirst();
       writer.awaitProgress();
 
-      long id = operator.addLearner(first, cluster.reserveNode());
+      ClusterLayout layout = cluster.layout();
+      long id = operator.addLearner(first, "http://" + layout.address(LEARNER, Port.PEER));
       assertThatThrownBy(() -> operator.promote(first, id))
           .hasMessageContaining("can only promote a learner member which is in sync with leader");
-      cluster.joinReservedNode();
-      String learner = cluster.endpoints().get(LEARNER);
+      layout.server(LEARNER).start(layout.etcdMember(LEARNER, cluster.program(), "http"));
+      cluster.awaitProbe(Port.CLIENT, "/health");
+      String learner = layout.address(LEARNER, Port.CLIENT);
       assertThat(members(founders)).filteredOn(Member::isLearner).hasSize(1);
       assertThatThrownBy(() -> operator.promote(learner, id))
           .hasMessageContaining("rpc not supported for learner");
       writer.awaitProgress();
 
-      await(() -> isPromoted(operator, first, id));
+      Await.until("the learner is promoted", () -> isPromoted(operator, first, id));
       assertThat(members(founders)).hasSize(4).noneMatch(Member::isLearner);
       writer.awaitProgress();
 
       int leader = leader(cluster, founders);
       String endpoint = cluster.endpoints().get(leader);
       operator.remove(endpoint, status(founders, endpoint).getHeader().getMemberId());
-      assertThat(cluster.node(leader).awaitExit(TIMEOUT)).isZero();
+      assertThat(cluster.servers().get(leader).awaitExit(TIMEOUT)).isZero();
       writer.awaitProgress();
 
       // The new member must count now, because the cluster has lost two of its founders.
-      cluster.node((leader + 1) % 3).kill();
+      cluster.servers().get((leader + 1) % 3).kill();
       writer.awaitProgress();
       assertStored(learner, Set.copyOf(writer.acknowledged), "n" + (leader + 1));
       assertThat(cluster.crashReport()).isEmpty();
@@ -217,8 +225,8 @@ class MemberChangesIT {
   /**
    * Returns the index of the leader, which is a founder because the promotion causes no election.
    */
-  private static int leader(RunningCluster cluster, Client client) throws Exception {
-    for (int node = 0; node < LEARNER; node++) {
+  private static int leader(ClusterUnderTest cluster, Client client) throws Exception {
+    for (int node = 0; node < cluster.endpoints().size(); node++) {
       var status = status(client, cluster.endpoints().get(node));
       if (status.getLeader() == status.getHeader().getMemberId()) {
         return node;
@@ -247,13 +255,5 @@ class MemberChangesIT {
 
   private static <T> T get(CompletableFuture<T> future) throws Exception {
     return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private static void await(Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.call()) {
-      assertThat(deadline - System.nanoTime()).as("time left").isPositive();
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-    }
   }
 }

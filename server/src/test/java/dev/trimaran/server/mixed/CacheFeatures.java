@@ -113,7 +113,9 @@ final class CacheFeatures {
             token = send(cache, command.split(" ")).replaceAll("^.*, |]$", "");
             neverRun.remove(line);
           } catch (JedisDataException e) {
-            if (!line.startsWith("?") || !e.toString().contains("not allowed in cluster mode")) {
+            if (node.allSupport("0.3.0")
+                || !line.startsWith("?")
+                || !e.toString().contains("not allowed in cluster mode")) {
               throw new AssertionError(line + ": " + e.getMessage(), e);
             }
           }
@@ -131,6 +133,9 @@ final class CacheFeatures {
       for (String tag : tags(name)) {
         cache.eval("redis.call('set', KEYS[1], redis.call('time')[2])", 1, tag + "redis");
         cache.eval("pcall(function() server.call('incr', KEYS[1]) end)", 1, tag + "server");
+        if (node.allSupport("0.3.0")) {
+          assertThat(cache.get(tag + "server")).isEqualTo("1");
+        }
       }
       return holds(cache, name);
     }
@@ -152,6 +157,7 @@ final class CacheFeatures {
         loaded.add(
             cache.functionLoad(library.replace("NAME", name + "_new").replace("API", "server")));
       } catch (JedisDataException e) {
+        assertThat(node.allSupport("0.3.0")).as("rejected with %s", e).isFalse();
         assertThat(e).hasMessageContaining("upgrade all nodes");
         assertThat(cache.functionList(name + "_new")).isEmpty();
       }

@@ -1,5 +1,6 @@
 package dev.trimaran.server.mixed;
 
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
@@ -9,6 +10,8 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.kurrent.dbclient.KurrentDBClient;
 import io.kurrent.dbclient.KurrentDBConnectionString;
 import io.kurrent.dbclient.KurrentDBPersistentSubscriptionsClient;
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.stream.Collectors;
 import redis.clients.jedis.Jedis;
 
 /** Clients of all protocols for one node. */
@@ -16,24 +19,27 @@ final class Clients implements AutoCloseable {
 
   private static final int TIMEOUT_MS = 30_000;
 
-  private final MixedCluster cluster;
+  private final ClusterUnderTest cluster;
   private final int node;
   private final ManagedChannel store;
   private final ManagedChannel events;
   private final RemoteEventLog log;
   private final KurrentDBClient kurrent;
 
-  Clients(MixedCluster cluster, int node) {
+  Clients(ClusterUnderTest cluster, int node) {
     this.cluster = cluster;
     this.node = node;
     store = NettyChannelBuilder.forTarget(address(Port.CLIENT)).usePlaintext().build();
     events = NettyChannelBuilder.forTarget(address(Port.EVENTS)).usePlaintext().build();
     log = RemoteEventLog.connect(address(Port.EVENTS));
+    String seeds =
+        cluster.layout().running().stream()
+            .map(each -> cluster.layout().address(each, Port.EVENTS))
+            .collect(Collectors.joining(","));
     kurrent =
         KurrentDBClient.create(
             KurrentDBConnectionString.parseOrThrow(
-                "kurrentdb://%s?tls=false&defaultDeadline=%s"
-                    .formatted(cluster.addresses(Port.EVENTS), TIMEOUT_MS)));
+                "kurrentdb://%s?tls=false&defaultDeadline=%s".formatted(seeds, TIMEOUT_MS)));
   }
 
   /** New clients for another node, which the caller closes. */
@@ -41,8 +47,13 @@ final class Clients implements AutoCloseable {
     return new Clients(cluster, other);
   }
 
+  /** Returns whether the cluster's earlier release is the given release or a later one. */
+  boolean allSupport(String release) {
+    return Version.parse(cluster.program().name()).compareTo(Version.parse(release)) >= 0;
+  }
+
   String address(Port port) {
-    return cluster.address(node, port);
+    return cluster.layout().address(node, port);
   }
 
   /** For the stubs of etcd's services. */
@@ -70,7 +81,7 @@ final class Clients implements AutoCloseable {
 
   /** A new connection, which the caller closes. */
   Jedis cache() {
-    return new Jedis("127.0.0.1", cluster.port(node, Port.CACHE), TIMEOUT_MS);
+    return new Jedis("127.0.0.1", cluster.layout().port(node, Port.CACHE), TIMEOUT_MS);
   }
 
   /** Polls a condition that becomes true asynchronously. */

@@ -252,7 +252,7 @@ final class EventFeatures {
     var groups = node.groups();
     groups.createToStream(name, name + "-updated", group()).get();
     var update = UpdatePersistentSubscriptionToStreamOptions.get().checkpointUpperBound(1);
-    isAccepted(groups.updateToStream(name, name + "-updated", update));
+    isAccepted(node, groups.updateToStream(name, name + "-updated", update));
     groups.createToStream(name, name + "-deleted", group()).get();
     groups.deleteToStream(name, name + "-deleted").get();
     List<String> created = new ArrayList<>(List.of(name + "-updated"));
@@ -267,7 +267,7 @@ final class EventFeatures {
             group().startFrom(1000).maxSubscriberCount(1).enableExtraStatistics());
     for (var settings : unusual) {
       String group = name + "-" + created.size();
-      if (isAccepted(groups.createToStream(name, group, settings))) {
+      if (isAccepted(node, groups.createToStream(name, group, settings))) {
         created.add(group);
       }
     }
@@ -286,7 +286,7 @@ final class EventFeatures {
     for (var filter : filters) {
       String group = name + "-" + filters.indexOf(filter);
       var options = CreatePersistentSubscriptionToAllOptions.get().filter(filter.build());
-      if (isAccepted(node.groups().createToAll(group, options))) {
+      if (isAccepted(node, node.groups().createToAll(group, options))) {
         created.add(group);
       }
     }
@@ -296,11 +296,13 @@ final class EventFeatures {
     return listsGroups(name, created);
   }
 
-  private static boolean isAccepted(CompletableFuture<?> call) throws InterruptedException {
+  private static boolean isAccepted(Clients node, CompletableFuture<?> call)
+      throws InterruptedException {
     try {
       call.get();
       return true;
     } catch (ExecutionException e) {
+      assertThat(node.allSupport("0.3.0")).as("rejected with %s", e).isFalse();
       assertThat(Status.fromThrowable(e).getCode()).isNotEqualTo(Status.Code.DEADLINE_EXCEEDED);
       return false;
     }

@@ -16,6 +16,7 @@ import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
 import dev.trimaran.raft.client.etcd.AuthUserAddRequest;
+import dev.trimaran.raft.client.etcd.AuthUserListRequest;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.raft.client.etcd.Compare;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
@@ -58,7 +59,7 @@ final class KeyValueFeatures {
           new Feature("locks", KeyValueFeatures::locks),
           new Feature("elections", KeyValueFeatures::elections),
           new Feature("alarms", KeyValueFeatures::alarms),
-          new Feature("users are rejected", KeyValueFeatures::usersAreRejected),
+          new Feature("users of the key-value store", KeyValueFeatures::users),
           new Feature("the JSON gateway", KeyValueFeatures::gateway));
 
   /** Longer than the test runs. */
@@ -124,8 +125,15 @@ final class KeyValueFeatures {
     return holds(node, name, "nested", "failure");
   }
 
-  private static Check usersAreRejected(Clients node, String name) {
+  private static Check users(Clients node, String name) {
     var add = AuthUserAddRequest.newBuilder().setName(name).setPassword("password").build();
+    if (node.allSupport("0.3.0")) {
+      AuthGrpc.newBlockingStub(node.store()).userAdd(add);
+      var list = AuthUserListRequest.getDefaultInstance();
+      return old ->
+          assertThat(AuthGrpc.newBlockingStub(old.store()).userList(list).getUsersList())
+              .contains(name);
+    }
     assertThatThrownBy(() -> AuthGrpc.newBlockingStub(node.store()).userAdd(add))
         .hasMessageContainingAll("FAILED_PRECONDITION", "release 0.3.0");
     // An old node would stop at an auth command, and so would never apply this later write.
@@ -171,7 +179,7 @@ final class KeyValueFeatures {
     };
   }
 
-  /** Earlier releases lack the service, but hold the keys that its clients wait on. */
+  /** Early releases lack the service, but hold the keys that its clients wait on. */
   private static Check locks(Clients node, String name) {
     var locks = LockGrpc.newBlockingStub(node.store());
     var request = LockRequest.newBuilder().setName(copyFromUtf8(name));

@@ -3,7 +3,11 @@ package dev.trimaran.server.mixed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.client.etcd.MemberAddRequest;
@@ -13,24 +17,62 @@ import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.ListMembersRequest;
 import dev.trimaran.raft.client.members.MemberState;
 import dev.trimaran.raft.client.members.MembersGrpc;
+import dev.trimaran.raft.client.members.RemoveMemberRequest;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Channel;
 import java.util.List;
 
-/** Membership changes, which must wait until the upgrade is complete. */
+/** Membership changes, which need release 0.3.0 or later on every node. */
 final class MemberFeatures {
 
   static final List<Feature> ALL =
-      List.of(new Feature("membership changes are rejected", MemberFeatures::rejected));
+      List.of(
+          new Feature(
+              "membership changes",
+              (node, name) ->
+                  node.allSupport("0.3.0") ? accepted(node, name) : rejected(node, name)));
+
+  /** The node that joins after the upgrade. */
+  static final int JOINER = 4;
 
   private MemberFeatures() {}
 
+  private static String unusedAddress() {
+    return "127.0.0.1:" + FreePorts.pick();
+  }
+
+  /** Adds a member that never starts, and removes it through the event store's port. */
+  private static Feature.Check accepted(Clients node, String name) throws Exception {
+    var add = AddMemberRequest.newBuilder().setName(name).addPeerAddresses(unusedAddress()).build();
+    MembersGrpc.newBlockingStub(node.store()).add(add);
+    try (Clients old = node.at(3)) {
+      assertThat(state(old, name)).isEqualTo(MemberState.JOINING);
+    }
+    MembersGrpc.newBlockingStub(node.events())
+        .remove(RemoveMemberRequest.newBuilder().setMember(name).build());
+    node.await(name + " is removed", () -> state(node, name) == MemberState.REMOVED);
+    return old -> {
+      assertThat(state(old, name)).isEqualTo(MemberState.REMOVED);
+      assertHasFounders(old);
+    };
+  }
+
+  private static MemberState state(Clients node, String name) {
+    var request = ListMembersRequest.newBuilder().setLinearizable(true).setIncludeRemoved(true);
+    return MembersGrpc.newBlockingStub(node.store()).list(request.build()).getMembersList().stream()
+        .filter(member -> member.getName().equals(name))
+        .findAny()
+        .orElseThrow()
+        .getState();
+  }
+
   private static Feature.Check rejected(Clients node, String name) {
-    var add = AddMemberRequest.newBuilder().setName(name).addPeerAddresses("127.0.0.1:1").build();
+    var add = AddMemberRequest.newBuilder().setName(name).addPeerAddresses(unusedAddress()).build();
     for (Channel port : List.of(node.store(), node.events())) {
       assertThatThrownBy(() -> MembersGrpc.newBlockingStub(port).add(add))
           .hasMessageContainingAll("FAILED_PRECONDITION", "release 0.3.0");
     }
-    var etcdAdd = MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.1:1").build();
+    var etcdAdd = MemberAddRequest.newBuilder().addPeerURLs("http://" + unusedAddress()).build();
     assertThatThrownBy(() -> ClusterGrpc.newBlockingStub(node.store()).memberAdd(etcdAdd))
         .hasMessageContainingAll("FAILED_PRECONDITION", "release 0.3.0");
     assertHasFounders(node);
@@ -45,7 +87,8 @@ final class MemberFeatures {
   }
 
   /** Replaces n3 with n4 in a cluster whose nodes have all been upgraded. */
-  static void replaceThirdNode(MixedCluster cluster) throws Exception {
+  static void replaceThirdNode(ClusterUnderTest cluster, Program thisBuild) throws Exception {
+    ClusterLayout layout = cluster.layout();
     try (Clients node = new Clients(cluster, 1)) {
       var members = MembersGrpc.newBlockingStub(node.store());
       var list = ListMembersRequest.getDefaultInstance();
@@ -56,13 +99,13 @@ final class MemberFeatures {
                   .noneMatch(member -> member.getRelease().isEmpty()));
       members.add(
           AddMemberRequest.newBuilder()
-              .setName("n" + MixedCluster.JOINER)
-              .addPeerAddresses(cluster.address(MixedCluster.JOINER, Port.PEER))
+              .setName("n" + JOINER)
+              .addPeerAddresses(layout.address(JOINER, Port.PEER))
               .setReplaces("n3")
               .build());
-      cluster.startJoiner();
-      cluster.awaitRemoval(3);
-      cluster.awaitReady();
+      layout.server(JOINER).start(layout.joiner(JOINER, thisBuild, List.of(1)));
+      assertThat(layout.server(3).awaitExit(Await.TIMEOUT)).isZero();
+      MixedReleaseIT.awaitReady(cluster);
       assertThat(members.list(list.toBuilder().setLinearizable(true).build()).getMembersList())
           .allMatch(member -> member.getState() == MemberState.VOTER)
           .extracting(ClusterMember::getName)

@@ -3,8 +3,11 @@ package dev.trimaran.server.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.client.users.DetailsReq;
 import dev.trimaran.events.client.users.UsersGrpc;
+import dev.trimaran.server.InProcessCluster;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
@@ -12,7 +15,7 @@ import io.grpc.stub.MetadataUtils;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,13 +26,13 @@ final class AdminPasswordTest {
 
   @TempDir Path directory;
 
-  private static boolean logsIn(EventTrio store, int node, String password) {
+  private static boolean logsIn(InProcessCluster store, int node, String password) {
     var headers = new Metadata();
     headers.put(
         Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
         "Basic " + Base64.getEncoder().encodeToString(("admin:" + password).getBytes(UTF_8)));
     var users =
-        UsersGrpc.newBlockingStub(store.channel(node))
+        UsersGrpc.newBlockingStub(store.channel(node, Port.EVENTS))
             .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     var admin = DetailsReq.Options.newBuilder().setLoginName("admin");
     try {
@@ -40,13 +43,9 @@ final class AdminPasswordTest {
     }
   }
 
-  /** A hash of each try takes its time, so this asks some times a second. */
-  private static void await(EventTrio store, String password) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    for (int node = 0; node < 3; node++) {
-      while (!logsIn(store, node, password)) {
-        assertThat(System.nanoTime()).isLessThan(end);
-      }
+  private static void assertAllAccept(InProcessCluster store, String password) {
+    for (int node : List.of(1, 2, 3)) {
+      Await.asserted(() -> assertThat(logsIn(store, node, password)).as("n%s", node).isTrue());
     }
   }
 
@@ -58,15 +57,15 @@ final class AdminPasswordTest {
   @Test
   void adminGetsThePasswordOfTheFirstStart() throws Exception {
     String on = "--events-authentication=on";
-    EventTrio first = new EventTrio(directory, on, file("own"));
+    InProcessCluster first = new InProcessCluster(directory, 3, "--roles=events", on, file("own"));
     try (first) {
-      first.start();
-      await(first, "own");
-      assertThat(logsIn(first, 1, "changeit")).isFalse();
+      first.startAll();
+      assertAllAccept(first, "own");
+      assertThat(logsIn(first, 2, "changeit")).isFalse();
     }
-    try (EventTrio second = first.again(on, file("another")).start()) {
-      await(second, "own");
-      assertThat(logsIn(second, 2, "another")).isFalse();
+    try (InProcessCluster second = first.startAll(file("another"))) {
+      assertAllAccept(second, "own");
+      assertThat(logsIn(second, 3, "another")).isFalse();
     }
   }
 }

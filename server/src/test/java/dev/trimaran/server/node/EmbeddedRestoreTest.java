@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.embedded.EmbeddedEvents;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -15,6 +16,7 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.server.InProcessCluster;
 import dev.trimaran.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +70,8 @@ class EmbeddedRestoreTest {
   @Test
   void aClusterGoesOnWithTheEventsOfAnEmbeddedStore() throws Exception {
     Path embedded = directory.resolve("embedded");
-    EventTrio cluster = new EventTrio(directory.resolve("cluster"));
+    InProcessCluster cluster =
+        new InProcessCluster(directory.resolve("cluster"), 3, "--roles=events");
     Read everything = Read.matching(EventQuery.ALL);
     List<String> before;
     List<String> stream;
@@ -79,7 +82,7 @@ class EmbeddedRestoreTest {
       store.truncate("s-1", 10);
       before = all(store, everything);
       stream = all(store, Read.stream("s-1"));
-      ServerConfig first = cluster.configs().getFirst();
+      ServerConfig first = cluster.config(1);
       assertThatThrownBy(() -> EventRestore.run(first, embedded)).hasMessageContaining("in use");
     }
     assertThat(before).hasSizeGreaterThan(EVENTS - 20);
@@ -87,9 +90,11 @@ class EmbeddedRestoreTest {
       assertThat(EventRestore.run(config, embedded)).isGreaterThanOrEqualTo(EVENTS);
     }
     try (cluster) {
-      cluster.start();
-      for (int node = 0; node < 3; node++) {
-        var log = RemoteEventLog.over(List.of(cluster.channel(node)), Duration.ofSeconds(30));
+      cluster.startAll();
+      for (int node = 1; node <= 3; node++) {
+        var log =
+            RemoteEventLog.over(
+                List.of(cluster.channel(node, Port.EVENTS)), Duration.ofSeconds(30));
         assertThat(all(log, everything)).isEqualTo(before);
         assertThat(all(log, Read.stream("s-1"))).isEqualTo(stream);
         assertThat(append(log, EVENTS + 5 * node)).isInstanceOf(AppendResult.Written.class);

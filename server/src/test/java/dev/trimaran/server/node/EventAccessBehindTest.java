@@ -1,5 +1,7 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.launch;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -8,6 +10,8 @@ import dev.trimaran.events.client.gossip.GossipGrpc;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.users.DetailsReq;
 import dev.trimaran.events.client.users.UsersGrpc;
+import dev.trimaran.server.InProcessCluster;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -22,7 +26,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,10 +44,11 @@ class EventAccessBehindTest {
   /** The others may know another password: the one of a new store opens nothing here. */
   @Test
   void letsNobodyInBeforeItHasCaughtUp() throws Exception {
-    ServerConfig config = new EventTrio(directory, "--events-authentication=on").configs().get(0);
-    try (RaftHost host = RaftHost.open(config);
-        EventServer alone = EventServer.start(host, config, List.of())) {
-      int port = alone.address().port();
+    ServerConfig config =
+        new InProcessCluster(directory, 3, "--roles=events", "--events-authentication=on")
+            .config(1);
+    try (RunningRoles alone = launch(config)) {
+      int port = requireNonNull(alone.events()).address().port();
       ManagedChannel channel =
           NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
       try {

@@ -1,5 +1,9 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.join;
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -26,9 +30,7 @@ import dev.trimaran.events.client.users.DeleteReq;
 import dev.trimaran.events.client.users.DetailsReq;
 import dev.trimaran.events.client.users.DisableReq;
 import dev.trimaran.events.client.users.UsersGrpc;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -45,7 +47,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -64,33 +65,23 @@ class EventAccessTest {
 
   @TempDir Path directory;
 
-  private RaftHost host;
-  private EventServer server;
+  private RunningRoles node;
   private ManagedChannel channel;
 
   @BeforeEach
   void start() throws Exception {
-    List<String> words =
-        List.of(
-            "--roles=events",
-            "--name=n1",
-            "--data-dir=" + directory.resolve("n1"),
-            "--events-listen=127.0.0.1:0",
-            "--events-authentication=on",
-            "--listen-peer=127.0.0.1:0");
-    ServerConfig config = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    host = RaftHost.open(config);
-    server = EventServer.start(host, config, List.of());
-    server.ready().orTimeout(20, TimeUnit.SECONDS).join();
+    ServerConfig config = single(directory, "--roles=events", "--events-authentication=on");
+    node = startReady(config);
     channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", server.address().port()).usePlaintext().build();
+        NettyChannelBuilder.forAddress("127.0.0.1", requireNonNull(node.events()).address().port())
+            .usePlaintext()
+            .build();
   }
 
   @AfterEach
   void stop() {
     channel.shutdownNow();
-    server.close();
-    host.close();
+    node.close();
   }
 
   private static <S extends AbstractStub<S>> S as(String credentials, S stub) {
@@ -182,7 +173,7 @@ class EventAccessTest {
             .build());
     call.onCompleted();
     try {
-      done.orTimeout(20, TimeUnit.SECONDS).join();
+      join(done);
     } catch (CompletionException e) {
       if (e.getCause() instanceof StatusRuntimeException status) {
         throw status;
@@ -383,7 +374,7 @@ class EventAccessTest {
     append("bob:secret", "links", "$>", "0@$user-bob");
     append("bob:secret", "links", "$>", "0@s");
     assertThat(read("bob:secret", "links")).containsExactly("unresolved", "1");
-    assertThat(read(ADMIN, "links")).noneMatch("unresolved"::equals);
+    assertThat(read(ADMIN, "links")).hasSize(2).noneMatch("unresolved"::equals);
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -11,10 +14,9 @@ import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.StreamsGrpc;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.net.URI;
@@ -22,9 +24,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,16 +44,11 @@ class EventGroupMetricsTest {
   /** Asks until the page has it. */
   private static void until(EventServer server, String path, String pattern) throws Exception {
     var request = HttpRequest.newBuilder(URI.create("http://" + server.address() + path)).build();
-    Pattern wanted = Pattern.compile(pattern);
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+
     try (HttpClient client = HttpClient.newHttpClient()) {
-      while (true) {
-        String page = client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        if (wanted.matcher(page).find()) {
-          return;
-        }
-        assertThat(System.nanoTime()).as("still %s", page).isLessThan(end);
-      }
+      Await.asserted(() ->
+          assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).body())
+              .containsPattern(pattern));
     }
   }
 
@@ -128,17 +122,9 @@ class EventGroupMetricsTest {
 
   @Test
   void theOldestUnacknowledgedMessageAgesAlsoWithoutConsumers() throws Exception {
-    List<String> words =
-        List.of(
-            "--roles=events",
-            "--name=n1",
-            "--data-dir=" + directory.resolve("n1"),
-            "--events-listen=127.0.0.1:0",
-            "--listen-peer=127.0.0.1:0");
-    ServerConfig config = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(20, TimeUnit.SECONDS).join();
+    ServerConfig config = single(directory, "--roles=events");
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       ManagedChannel channel =
           NettyChannelBuilder.forTarget(server.address().toString()).usePlaintext().build();
       try {

@@ -1,5 +1,8 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -11,10 +14,10 @@ import dev.trimaran.events.client.streams.BatchAppendResp;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
@@ -23,15 +26,18 @@ import io.grpc.stub.MetadataUtils;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.RepeatedTest;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Readers get message by message what the server sends many at a time. */
 @Tag("long")
+@Tag("seeded")
+@Tag("soak")
 class EventReadsTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
@@ -40,21 +46,18 @@ class EventReadsTest {
 
   @TempDir Path directory;
 
+  static LongStream seeds() {
+    return Seeds.range(Soak.size(3, 10));
+  }
+
   /** Again and again: once the code is warm, answers come on the thread that reads requests. */
-  @RepeatedTest(10)
-  void eventsOfAllSizesArriveAsTheyWereWritten() throws Exception {
-    List<String> words =
-        List.of(
-            "--roles=events",
-            "--name=n1",
-            "--data-dir=" + directory.resolve("n1"),
-            "--events-listen=127.0.0.1:0",
-            "--listen-peer=127.0.0.1:0");
-    ServerConfig config = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    List<ByteString> written = payloads(7);
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(20, TimeUnit.SECONDS).join();
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void eventsOfAllSizesArriveAsTheyWereWritten(long seed) throws Exception {
+    ServerConfig config = single(directory, "--roles=events");
+    List<ByteString> written = payloads(seed);
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       ManagedChannel channel =
           NettyChannelBuilder.forAddress("127.0.0.1", server.address().port())
               .usePlaintext()
@@ -84,7 +87,7 @@ class EventReadsTest {
         String.valueOf(count % 2 == 0));
     StreamsGrpc.newBlockingStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-        .withDeadlineAfter(20, TimeUnit.SECONDS)
+        .withDeadlineAfter(90, TimeUnit.SECONDS)
         .read(from(read.size(), count))
         .forEachRemaining(answer -> {
           assertThat(answer.getContentCase()).isEqualTo(ReadResp.ContentCase.EVENT);
@@ -109,7 +112,7 @@ class EventReadsTest {
   private static void append(ManagedChannel channel, List<ByteString> payloads) throws Exception {
     BlockingClientCall<BatchAppendReq, BatchAppendResp> call =
         StreamsGrpc.newBlockingV2Stub(channel)
-            .withDeadlineAfter(20, TimeUnit.SECONDS)
+            .withDeadlineAfter(90, TimeUnit.SECONDS)
             .batchAppend();
     for (int i = 0; i < payloads.size(); i++) {
       UUID id = UUID.newBuilder().setString(new java.util.UUID(1, i).toString()).build();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupTransfer;
 import dev.trimaran.events.client.archive.BackupWriter;
@@ -12,13 +13,16 @@ import dev.trimaran.events.client.backup.ReadLogReq;
 import dev.trimaran.events.client.backup.ReadLogResp;
 import dev.trimaran.events.client.streams.AppendResp;
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.server.InProcessCluster;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,14 +44,16 @@ class EventRestoreTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private static AppendResp append(EventTrio store, int node, int number) throws Exception {
+  private static AppendResp append(InProcessCluster store, int node, int number) throws Exception {
     String metadata = "{\"n\":" + number + "}";
-    return store.append(node, number, metadata, ByteString.copyFrom(new byte[EVENT_BYTES]));
+    return EventCalls.append(
+        store, node, number, metadata, ByteString.copyFrom(new byte[EVENT_BYTES]));
   }
 
   /** Takes the backup from the leader, which ends after a few pages, then from the others. */
-  private static long backUpAcrossALossOfTheLeader(EventTrio cluster, Path to) throws IOException {
-    int leader = cluster.leader();
+  private static long backUpAcrossALossOfTheLeader(InProcessCluster cluster, int leader, Path to)
+      throws IOException {
+
     AtomicInteger pages = new AtomicInteger();
     try (BackupWriter writer = Backup.open(to).write(1 << 20)) {
       BackupTransfer transfer =
@@ -58,10 +64,10 @@ class EventRestoreTest {
                   cluster.stop(leader);
                 }
               });
-      assertThatThrownBy(() -> transfer.run(read(cluster.channel(leader))))
+      assertThatThrownBy(() -> transfer.run(read(cluster.channel(leader, Port.EVENTS))))
           .isInstanceOf(StatusRuntimeException.class);
       assertThat(writer.lastIndex()).as("a part had come").isPositive();
-      return transfer.run(read(cluster.channel((leader + 1) % 3)));
+      return transfer.run(read(cluster.channel(leader % 3 + 1, Port.EVENTS)));
     }
   }
 
@@ -76,27 +82,29 @@ class EventRestoreTest {
     Path backup = directory.resolve("backup");
     List<ReadResp.ReadEvent> expected;
     long position;
-    try (EventTrio cluster = new EventTrio(directory.resolve("old")).start()) {
+    try (InProcessCluster cluster =
+        new InProcessCluster(directory.resolve("old"), 3, "--roles=events").startAll()) {
       for (int i = 0; i < BEFORE; i++) {
-        assertThat(append(cluster, 0, i).hasSuccess()).isTrue();
+        assertThat(append(cluster, 1, i).hasSuccess()).isTrue();
       }
-      int writer = (cluster.leader() + 1) % 3;
+      int leader = EventCalls.leader(cluster);
+      int writer = leader % 3 + 1;
       AtomicBoolean enough = new AtomicBoolean();
       CompletableFuture<Integer> load = load(cluster, writer, enough);
-      position = backUpAcrossALossOfTheLeader(cluster, backup);
+      position = backUpAcrossALossOfTheLeader(cluster, leader, backup);
       enough.set(true);
       int appended = load.get(60, TimeUnit.SECONDS);
-      expected = cluster.all(writer);
+      expected = EventCalls.all(cluster, writer);
       assertThat(expected).hasSize(appended);
       assertThat(position).isBetween((long) BEFORE, (long) appended);
     }
-    EventTrio restored = new EventTrio(directory.resolve("new"));
+    InProcessCluster restored = new InProcessCluster(directory.resolve("new"), 3, "--roles=events");
     Path elsewhere = directory.resolve("disk");
     Files.createDirectories(elsewhere.resolve("lost+found"));
-    Path link = restored.configs().get(0).member().dataDir();
+    Path link = restored.config(1).member().dataDir();
     Files.createDirectories(directory.resolve("new"));
     Files.createSymbolicLink(link, elsewhere);
-    Path mounted = Files.createDirectory(restored.configs().get(1).member().dataDir());
+    Path mounted = Files.createDirectory(restored.config(2).member().dataDir());
     Object inode = Files.readAttributes(mounted, BasicFileAttributes.class).fileKey();
     for (ServerConfig config : restored.configs()) {
       assertThat(EventRestore.run(config, backup)).isEqualTo(position);
@@ -107,11 +115,11 @@ class EventRestoreTest {
         .as("a mounted directory can't be replaced")
         .isEqualTo(inode);
     try (restored) {
-      restored.start();
-      for (int node = 0; node < 3; node++) {
-        assertThat(restored.all(node)).isEqualTo(expected.subList(0, (int) position));
+      restored.startAll();
+      for (int node = 1; node <= 3; node++) {
+        assertThat(EventCalls.all(restored, node)).isEqualTo(expected.subList(0, (int) position));
       }
-      AppendResp next = append(restored, 1, 1_000_000);
+      AppendResp next = append(restored, 2, 1_000_000);
       assertThat(next.getSuccess().getCurrentRevision()).isEqualTo(position);
       assertThat(next.getSuccess().getPosition().getCommitPosition()).isEqualTo(position + 1);
     }
@@ -122,7 +130,7 @@ class EventRestoreTest {
    * because the returned count would otherwise miss an event that may have been written.
    */
   private static CompletableFuture<Integer> load(
-      EventTrio cluster, int node, AtomicBoolean enough) {
+      InProcessCluster cluster, int node, AtomicBoolean enough) {
     CompletableFuture<Integer> appended =
         new CompletableFuture<Integer>().orTimeout(120, TimeUnit.SECONDS);
     Thread.ofVirtual()
@@ -138,6 +146,7 @@ class EventRestoreTest {
               } catch (StatusRuntimeException | io.grpc.StatusException | ExecutionException e) {
                 isOutcomeUnknown = true;
               }
+              Await.pause(Duration.ofMillis(10));
             }
             appended.complete(next);
           } catch (Exception | AssertionError e) {
@@ -149,7 +158,8 @@ class EventRestoreTest {
 
   @Test
   void noServerStartsOnWhatWasRestoredInPart() throws Exception {
-    ServerConfig config = new EventTrio(directory.resolve("part")).configs().getFirst();
+    ServerConfig config =
+        new InProcessCluster(directory.resolve("part"), 3, "--roles=events").config(1);
     Path data = config.member().dataDir();
     DataDirectory.beginRestore(data);
     Path rest = Files.createDirectories(data.resolve("group-0000000000000002/wal"));
@@ -165,8 +175,8 @@ class EventRestoreTest {
   @Test
   void whatIsNoWholeBackupOrNoEmptyDirectoryIsRefused() throws Exception {
     Path backup = directory.resolve("backup");
-    EventTrio cluster = new EventTrio(directory.resolve("one"));
-    ServerConfig config = cluster.configs().getFirst();
+    InProcessCluster cluster = new InProcessCluster(directory.resolve("one"), 3, "--roles=events");
+    ServerConfig config = cluster.config(1);
     assertThatThrownBy(() -> EventRestore.run(config, backup))
         .hasMessageContaining("there is no backup in " + backup);
     try (BackupWriter writer = Backup.open(backup).write(1)) {

@@ -1,6 +1,9 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.launch;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,9 +18,8 @@ import dev.trimaran.events.client.users.ChangePasswordReq;
 import dev.trimaran.events.client.users.CreateReq;
 import dev.trimaran.events.client.users.DetailsReq;
 import dev.trimaran.events.client.users.UsersGrpc;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.InProcessCluster;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -32,11 +34,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,16 +44,7 @@ class EventServerTest {
   @TempDir Path directory;
 
   private ServerConfig config(String... more) {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "--roles=events",
-                "--name=n1",
-                "--data-dir=" + directory.resolve("n1"),
-                "--events-listen=127.0.0.1:0",
-                "--listen-peer=127.0.0.1:0"));
-    words.addAll(List.of(more));
-    return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
+    return new InProcessCluster(directory, 1, "--roles=events").config(1, more);
   }
 
   private static HttpResponse<String> get(EventServer server, String path)
@@ -69,9 +58,8 @@ class EventServerTest {
   @Test
   void answersOverHttpAsKurrentDbDoes() throws Exception {
     ServerConfig config = config();
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(20, TimeUnit.SECONDS).join();
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       assertThat(get(server, "/health/live").statusCode()).isEqualTo(204);
       assertThat(get(server, "/health/live?liveCode=200").statusCode()).isEqualTo(200);
       assertThat(get(server, "/health/ready").statusCode()).isEqualTo(204);
@@ -110,9 +98,8 @@ class EventServerTest {
 
   /** Does something with the services of a node that runs for so long. */
   private static void serve(ServerConfig config, Work work) throws Exception {
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(20, TimeUnit.SECONDS).join();
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       ManagedChannel channel =
           NettyChannelBuilder.forAddress("127.0.0.1", server.address().port())
               .usePlaintext()
@@ -190,9 +177,9 @@ class EventServerTest {
 
   @Test
   void withoutALeaderItLivesButIsNotReady() throws Exception {
-    ServerConfig config = config("--initial-cluster=n1=127.0.0.1:1,n2=127.0.0.1:2,n3=127.0.0.1:3");
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
+    ServerConfig config = new InProcessCluster(directory, 3, "--roles=events").config(1);
+    try (RunningRoles alone = launch(config)) {
+      EventServer server = requireNonNull(alone.events());
       assertThat(get(server, "/health/live").statusCode()).isEqualTo(204);
       assertThat(get(server, "/health/ready").statusCode()).isEqualTo(503);
       assertThat(get(server, "/info").body()).contains("\"state\":\"unknown\"");

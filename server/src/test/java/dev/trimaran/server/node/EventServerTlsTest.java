@@ -1,5 +1,8 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.tls.Tls;
@@ -12,9 +15,7 @@ import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -30,8 +31,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,19 +49,14 @@ class EventServerTlsTest {
             .write(directory, "server");
     Path certificate = files.certificate();
     Path key = files.key();
-    List<String> words =
-        List.of(
+    ServerConfig config =
+        single(
+            directory,
             "--roles=events",
-            "--name=n1",
-            "--data-dir=" + directory.resolve("n1"),
-            "--events-listen=127.0.0.1:0",
             "--events-tls-cert=" + certificate,
-            "--events-tls-key=" + key,
-            "--listen-peer=127.0.0.1:0");
-    ServerConfig config = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(20, TimeUnit.SECONDS).join();
+            "--events-tls-key=" + key);
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       for (HttpClient.Version version :
           List.of(HttpClient.Version.HTTP_1_1, HttpClient.Version.HTTP_2)) {
         HttpResponse<String> info = https(server, certificate, version);

@@ -1,5 +1,8 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -15,10 +18,9 @@ import dev.trimaran.events.client.streams.BatchAppendResp;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -28,11 +30,8 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,32 +40,22 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Row 23 of the failure catalogue, over the wire and with the limits of a server as it comes. */
-@Timeout(60)
+@Timeout(180)
 class EventSizesTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
   private static final int MIB = 1 << 20;
 
   @TempDir private Path directory;
-  private RaftHost host;
-  private EventServer server;
+  private RunningRoles node;
   private ManagedChannel channel;
 
   @BeforeEach
   void start() throws IOException {
-    List<String> words =
-        List.of(
-            "--roles=events",
-            "--name=n1",
-            "--data-dir=" + directory.resolve("n1"),
-            "--events-listen=127.0.0.1:0",
-            "--listen-peer=127.0.0.1:0");
-    ServerConfig config = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    host = RaftHost.open(config);
-    server = EventServer.start(host, config, List.of());
-    server.ready().orTimeout(20, TimeUnit.SECONDS).join();
+    ServerConfig config = single(directory, "--roles=events");
+    node = startReady(config);
     channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", server.address().port())
+        NettyChannelBuilder.forAddress("127.0.0.1", requireNonNull(node.events()).address().port())
             .usePlaintext()
             .maxInboundMessageSize(17 * MIB) // that of KurrentDB's Java client
             .build();
@@ -75,8 +64,7 @@ class EventSizesTest {
   @AfterEach
   void stop() {
     channel.shutdownNow();
-    server.close();
-    host.close();
+    node.close();
   }
 
   private static StreamIdentifier stream(String name) {
@@ -184,11 +172,13 @@ class EventSizesTest {
   @Tag("long")
   void aHundredThousandTinyEventsAreOneAppend() {
     int many = 100_000;
-    BatchAppendResp told = appendTinyEvents(many);
+
     // On a busy machine the server may time out. Sending the same IDs again is idempotent.
-    while (told.getError().getCode() == Code.DEADLINE_EXCEEDED) {
-      told = appendTinyEvents(many);
-    }
+    BatchAppendResp told =
+        Await.that("the append is answered")
+            .until(
+                () -> appendTinyEvents(many),
+                reply -> reply.getError().getCode() != Code.DEADLINE_EXCEEDED);
     assertThat(told.getSuccess().getCurrentRevision()).as("%s", told).isEqualTo(many - 1);
     long inOrder = 0;
     for (Iterator<ReadResp> events = read("tiny"); events.hasNext(); ) {

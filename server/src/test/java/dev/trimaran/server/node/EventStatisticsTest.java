@@ -1,10 +1,11 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,8 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,18 +40,9 @@ class EventStatisticsTest {
 
   @Test
   void figuresAreForUsersAndProbesForEverybody() throws Exception {
-    List<String> words =
-        List.of(
-            "--roles=events",
-            "--name=n1",
-            "--data-dir=" + directory.resolve("n1"),
-            "--events-listen=127.0.0.1:0",
-            "--events-authentication=on",
-            "--listen-peer=127.0.0.1:0");
-    ServerConfig config = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(20, TimeUnit.SECONDS).join();
+    ServerConfig config = single(directory, "--roles=events", "--events-authentication=on");
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       for (String path : List.of("/stats", "/metrics")) {
         assertThat(status(server, path, "")).isEqualTo(401);
         assertThat(status(server, path, "admin:wrong")).isEqualTo(401);

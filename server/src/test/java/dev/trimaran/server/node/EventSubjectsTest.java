@@ -1,11 +1,13 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.launch;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupTransfer;
 import dev.trimaran.events.client.archive.BackupWriter;
@@ -16,7 +18,9 @@ import dev.trimaran.events.client.subjects.ForgetReq;
 import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.client.subjects.SubjectsGrpc;
+import dev.trimaran.server.InProcessCluster;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.testsupport.Await;
 import io.grpc.StatusException;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -27,8 +31,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,8 +55,9 @@ class EventSubjectsTest {
     masterKeys = Files.writeString(directory.resolve("master.key"), "0f".repeat(32) + "\n");
   }
 
-  private EventTrio trio(String name) throws IOException {
-    return new EventTrio(directory.resolve(name), "--events-master-key-file=" + masterKeys);
+  private InProcessCluster trio(String name) throws IOException {
+    return new InProcessCluster(
+        directory.resolve(name), 3, "--roles=events", "--events-master-key-file=" + masterKeys);
   }
 
   /** Files below a directory that hold some bytes. */
@@ -93,30 +96,30 @@ class EventSubjectsTest {
     return events.stream().map(event -> event.getEvent().getData()).toList();
   }
 
-  private static void backUp(EventTrio store, Path to) throws IOException {
+  private static void backUp(InProcessCluster store, Path to) throws IOException {
     try (BackupWriter writer = Backup.open(to).write(1 << 20)) {
       long position =
           new BackupTransfer(writer, (_, _) -> {})
-              .run(BackupGrpc.newBlockingStub(store.channel(0))::read);
+              .run(BackupGrpc.newBlockingStub(store.channel(1, Port.EVENTS))::read);
       assertThat(position).isEqualTo(2);
     }
   }
 
-  private static SubjectsGrpc.SubjectsBlockingStub subjects(EventTrio store, int node) {
-    return SubjectsGrpc.newBlockingStub(store.channel(node));
+  private static SubjectsGrpc.SubjectsBlockingStub subjects(InProcessCluster store, int node) {
+    return SubjectsGrpc.newBlockingStub(store.channel(node, Port.EVENTS));
   }
 
   @Test
   @Tag("long")
   void theFirstMasterKeyWorksAlsoWhereTheFlagToRejoinWasLeft() throws Exception {
-    EventTrio before = new EventTrio(directory.resolve("flag"));
+    InProcessCluster before = new InProcessCluster(directory.resolve("flag"), 3, "--roles=events");
     try (before) {
-      before.start();
+      before.startAll();
     }
     String[] flags = {"--initial-cluster-state=rejoin", "--events-master-key-file=" + masterKeys};
-    try (EventTrio after = before.again(flags).start()) {
-      assertThat(after.append(0, 1, ANNA, SECRET).hasSuccess()).isTrue();
-      assertThat(data(after.all(1))).containsExactly(SECRET);
+    try (InProcessCluster after = before.startAll(flags)) {
+      assertThat(EventCalls.append(after, 1, 1, ANNA, SECRET).hasSuccess()).isTrue();
+      assertThat(data(EventCalls.all(after, 2))).containsExactly(SECRET);
     }
   }
 
@@ -125,37 +128,39 @@ class EventSubjectsTest {
   void whoIsForgottenIsForgottenEverywhere() throws Exception {
     Path backup = directory.resolve("backup");
     List<SubjectKey> keys = new ArrayList<>();
-    try (EventTrio store = trio("old").start()) {
-      assertThat(store.append(0, 1, ANNA, SECRET).hasSuccess()).isTrue();
-      assertThat(store.append(1, 2, BERT, OTHER).hasSuccess()).isTrue();
-      for (int node = 0; node < 3; node++) {
-        assertThat(data(store.all(node))).containsExactly(SECRET, OTHER);
+    try (InProcessCluster store = trio("old").startAll()) {
+      assertThat(EventCalls.append(store, 1, 1, ANNA, SECRET).hasSuccess()).isTrue();
+      assertThat(EventCalls.append(store, 2, 2, BERT, OTHER).hasSuccess()).isTrue();
+      for (int node = 1; node <= 3; node++) {
+        assertThat(data(EventCalls.all(store, node))).containsExactly(SECRET, OTHER);
       }
       assertThat(holding(directory, SECRET)).as("the plain text is on no disk").isEmpty();
       backUp(store, backup);
-      subjects(store, 0).export(ExportReq.getDefaultInstance()).forEachRemaining(keys::add);
+      subjects(store, 1).export(ExportReq.getDefaultInstance()).forEachRemaining(keys::add);
       assertThat(keys).extracting(SubjectKey::getSubject).containsOnly("anna", "bert");
 
-      ForgetReq anna = ForgetReq.newBuilder().setSubject("anna").build();
-      assertThat(subjects(store, 2).forget(anna).getForgotten()).isTrue();
-      assertThat(subjects(store, 1).forget(anna).getForgotten()).as("twice").isFalse();
-      for (int node = 0; node < 3; node++) {
-        ReadResp.ReadEvent.RecordedEvent event = store.all(node).getFirst().getEvent();
-        assertThat(event.getData()).isEmpty();
-        assertThat(event.getCustomMetadata().toString(UTF_8))
-            .isEqualTo("{\"$subject\":\"anna\",\"n\":1,\"$shredded\":true}");
-      }
       ByteString wrapped =
           keys.stream()
               .filter(key -> key.getSubject().equals("anna"))
               .findFirst()
               .orElseThrow()
               .getWrapped();
-      while (!holding(directory.resolve("old"), wrapped).isEmpty()) {
-        LockSupport.parkNanos(50_000_000); // until each node has erased it
+      assertThat(holding(directory.resolve("old"), wrapped)).as("files with the key").isNotEmpty();
+      ForgetReq anna = ForgetReq.newBuilder().setSubject("anna").build();
+      assertThat(subjects(store, 3).forget(anna).getForgotten()).isTrue();
+      assertThat(subjects(store, 2).forget(anna).getForgotten()).as("twice").isFalse();
+      for (int node = 1; node <= 3; node++) {
+        ReadResp.ReadEvent.RecordedEvent event = EventCalls.all(store, node).getFirst().getEvent();
+        assertThat(event.getData()).isEmpty();
+        assertThat(event.getCustomMetadata().toString(UTF_8))
+            .isEqualTo("{\"$subject\":\"anna\",\"n\":1,\"$shredded\":true}");
       }
-      assertThat(store.append(0, 3, ANNA, OTHER).hasSuccess()).as("she may come back").isTrue();
-      assertThat(data(store.all(1))).containsExactly(ByteString.EMPTY, OTHER, OTHER);
+
+      Await.asserted(() -> assertThat(holding(directory.resolve("old"), wrapped)).isEmpty());
+      assertThat(EventCalls.append(store, 1, 3, ANNA, OTHER).hasSuccess())
+          .as("she may come back")
+          .isTrue();
+      assertThat(data(EventCalls.all(store, 2))).containsExactly(ByteString.EMPTY, OTHER, OTHER);
     }
     aBackupFromBeforeBringsNothingBack(backup, keys);
   }
@@ -163,22 +168,27 @@ class EventSubjectsTest {
   /** Nor do its nodes know living subjects until they are given the keys. */
   private void aBackupFromBeforeBringsNothingBack(Path backup, List<SubjectKey> keys)
       throws Exception {
-    EventTrio restored = trio("new");
+    InProcessCluster restored = trio("new");
     for (ServerConfig config : restored.configs()) {
       assertThat(EventRestore.run(config, backup)).isEqualTo(2);
     }
     try (restored) {
-      restored.start();
-      assertThat(data(restored.all(0))).containsExactly(ByteString.EMPTY, ByteString.EMPTY);
-      assertThat(restored.append(0, 4, BERT, SECRET).hasSuccess()).as("before the keys").isTrue();
+      restored.startAll();
+      assertThat(data(EventCalls.all(restored, 1)))
+          .containsExactly(ByteString.EMPTY, ByteString.EMPTY);
+      assertThat(EventCalls.append(restored, 1, 4, BERT, SECRET).hasSuccess())
+          .as("before the keys")
+          .isTrue();
       SubjectKey bert =
           keys.stream().filter(key -> key.getSubject().equals("bert")).findFirst().orElseThrow();
       var answer = new java.util.concurrent.CompletableFuture<ImportResp>();
-      var call = SubjectsGrpc.newStub(restored.channel(1)).import_(new Answer<>(answer));
+      var call =
+          SubjectsGrpc.newStub(restored.channel(2, Port.EVENTS)).import_(new Answer<>(answer));
       call.onNext(bert);
       call.onCompleted();
       assertThat(answer.join().getTaken()).isEqualTo(1);
-      assertThat(data(restored.all(2))).containsExactly(ByteString.EMPTY, OTHER, SECRET);
+      assertThat(data(EventCalls.all(restored, 3)))
+          .containsExactly(ByteString.EMPTY, OTHER, SECRET);
     }
   }
 
@@ -200,47 +210,22 @@ class EventSubjectsTest {
 
   @Test
   void aNodeThatHasKeysDoesNotStartWithoutTheMasterKey() throws Exception {
-    ServerConfig with = trio("one").configs().getFirst();
-    try (RaftHost host = RaftHost.open(with);
-        EventServer server = EventServer.start(host, with, List.of())) {
-      assertThat(server.address().port()).isPositive();
-    }
-    ServerConfig.Events events = with.events();
-    ServerConfig without =
-        new ServerConfig(
-            with.roles(),
-            with.member(),
-            with.cluster(),
-            with.client(),
-            with.raft(),
-            with.store(),
-            with.cache(),
-            new ServerConfig.Events(
-                events.listen(),
-                events.advertise(),
-                events.authentication(),
-                events.limits(),
-                Optional.empty(),
-                Optional.empty(),
-                false),
-            with.log(),
-            with.inspection(),
-            with.security());
-    try (RaftHost host = RaftHost.open(without)) {
-      assertThatThrownBy(() -> EventServer.start(host, without, List.of()))
-          .isInstanceOf(IOException.class)
-          .hasMessageContaining("stores encryption keys for data subjects, but no master key");
-    }
+    var cluster = new InProcessCluster(directory, 3, "--roles=events");
+    launch(cluster.config(1, "--events-master-key-file=" + masterKeys)).close();
+    assertThatThrownBy(() -> launch(cluster.config(1)).close())
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("stores encryption keys for data subjects, but no master key");
   }
 
   @Test
   @Tag("long")
   void withoutAMasterKeyAnEventOfASubjectIsRefusedAndNotWrittenInClear() throws Exception {
-    try (EventTrio store = new EventTrio(directory.resolve("clear")).start()) {
-      assertThatThrownBy(() -> store.append(0, 1, ANNA, SECRET))
+    try (InProcessCluster store =
+        new InProcessCluster(directory.resolve("clear"), 3, "--roles=events").startAll()) {
+      assertThatThrownBy(() -> EventCalls.append(store, 1, 1, ANNA, SECRET))
           .isInstanceOf(StatusException.class)
           .hasMessageContaining("this event store has no master key");
-      assertThat(store.all(0)).isEmpty();
+      assertThat(EventCalls.all(store, 1)).isEmpty();
       assertThat(holding(directory, SECRET)).isEmpty();
     }
   }

@@ -1,12 +1,13 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.kv;
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.cluster.HttpExchange;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
 import io.grpc.ManagedChannel;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -14,9 +15,6 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -34,20 +32,14 @@ class GatewayLifecycleTest {
   private static final String WATCH = "{'create_request':{'key':'dw=='}}";
 
   @TempDir static Path directory;
-  private static RunningStore store;
+  private static RunningRoles store;
   private static String endpoint;
   private static boolean stopped;
 
   @BeforeAll
   static void start() throws IOException {
-    var words =
-        List.of(
-            "--data-dir=" + directory, "--listen-client=127.0.0.1:0", "--listen-peer=127.0.0.1:0");
-    store =
-        RunningStore.start(
-            ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of())));
-    store.node().publish().orTimeout(20, TimeUnit.SECONDS).join();
-    endpoint = "127.0.0.1:" + store.node().clientPorts().getFirst();
+    store = startReady(single(directory));
+    endpoint = "127.0.0.1:" + kv(store).clientPorts().getFirst();
   }
 
   @AfterAll
@@ -153,7 +145,7 @@ class GatewayLifecycleTest {
         assertThat(queue.message()).contains("create_revision");
       }
       assertThat(queue.message()).contains("DELETE");
-      assertThat(answer("lock/lock", lock, "Grpc-Timeout: 20m")).startsWith("504 ");
+      assertThat(answer("lock/lock", lock, "Grpc-Timeout: 500m")).startsWith("504 ");
       assertThat(queue.message()).contains("create_revision");
       assertThat(queue.message()).contains("DELETE");
     }

@@ -12,6 +12,7 @@ import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.wal.WalConfig;
 import dev.trimaran.server.http.HttpRoute;
+import dev.trimaran.testsupport.Await;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -37,11 +38,7 @@ class HealthTest {
         RaftNode node =
             RaftNode.start(
                 world.world(), RaftNodeConfig.of(SELF, 7, Set.of(SELF)).withWal(wal), machine)) {
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-      while (!node.isDiskFull()) { // which it looks at with its first tick
-        node.readIndex().get(20, TimeUnit.SECONDS);
-        assertThat(System.nanoTime()).isLessThan(end);
-      }
+      Await.until("the node has noticed the full disk", node::isDiskFull);
       var routes = new Health(node, machine.reader(), Map.of(), () -> "").routes();
       HttpRoute health = Objects.requireNonNull(routes.get("/health"));
       var reply = health.handle("").toCompletableFuture().get(20, TimeUnit.SECONDS);

@@ -1,20 +1,18 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.MemberList;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -25,13 +23,7 @@ class HostedGroupsTest {
   @TempDir Path directory;
 
   private ServerConfig config(String state) {
-    List<String> flags =
-        List.of(
-            "--data-dir=" + directory,
-            "--listen-peer=127.0.0.1:0",
-            "--listen-client=127.0.0.1:0",
-            "--initial-cluster-state=" + state);
-    return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, flags, Map.of()));
+    return single(directory, "--initial-cluster-state=" + state);
   }
 
   private List<Long> rejoining(String state, NodeIdentity identity) throws IOException {
@@ -57,9 +49,7 @@ class HostedGroupsTest {
         alone.withList(new MemberList(9, 0, List.of(alone.member(), other), groups));
     assertThat(rejoining("rejoin", identity)).containsExactly(1L, 2L, 3L, 4L);
 
-    try (RunningStore store = RunningStore.start(config("new"))) {
-      store.node().publish().join();
-    }
+    startReady(config("new")).close();
     assertThat(rejoining("rejoin", identity)).containsExactly(HostedGroups.EVENTS);
     assertThat(rejoining("existing", identity)).isEmpty();
   }

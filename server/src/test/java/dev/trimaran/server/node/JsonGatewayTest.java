@@ -1,10 +1,11 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.kv;
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -15,9 +16,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,17 +29,11 @@ class JsonGatewayTest {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   @TempDir static Path directory;
-  private static RunningStore store;
+  private static RunningRoles store;
 
   @BeforeAll
   static void start() throws Exception {
-    var words =
-        List.of(
-            "--data-dir=" + directory, "--listen-client=127.0.0.1:0", "--listen-peer=127.0.0.1:0");
-    store =
-        RunningStore.start(
-            ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of())));
-    store.node().publish().orTimeout(20, TimeUnit.SECONDS).join();
+    store = startReady(single(directory));
   }
 
   @AfterAll
@@ -52,7 +44,7 @@ class JsonGatewayTest {
 
   private static HttpRequest.Builder post(String path, String body) {
     return HttpRequest.newBuilder(
-            URI.create("http://127.0.0.1:" + store.node().clientPorts().getFirst() + path))
+            URI.create("http://127.0.0.1:" + kv(store).clientPorts().getFirst() + path))
         .POST(HttpRequest.BodyPublishers.ofString(body));
   }
 

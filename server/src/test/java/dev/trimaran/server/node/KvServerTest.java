@@ -1,5 +1,9 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.join;
+import static dev.trimaran.server.InProcessCluster.kv;
+import static dev.trimaran.server.InProcessCluster.launch;
+import static dev.trimaran.server.InProcessCluster.single;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,11 +24,11 @@ import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.KvMachine;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.InProcessCluster;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeIdentity;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
@@ -35,11 +39,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,15 +51,7 @@ class KvServerTest {
   @TempDir Path directory;
 
   private ServerConfig config(String... more) {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "--name=n1",
-                "--data-dir=" + directory.resolve("n1"),
-                "--listen-client=127.0.0.1:0",
-                "--listen-peer=127.0.0.1:0"));
-    words.addAll(List.of(more));
-    return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
+    return single(directory.resolve("n1"), more);
   }
 
   private static HttpResponse<String> get(KvServer node, String path)
@@ -69,13 +63,13 @@ class KvServerTest {
   }
 
   private static void publish(KvServer node) {
-    node.publish().orTimeout(20, TimeUnit.SECONDS).join();
+    join(node.publish());
   }
 
   @Test
   void servesProbesAsEtcdDoes() throws Exception {
-    try (RunningStore store = RunningStore.start(config())) {
-      KvServer node = store.node();
+    try (RunningRoles store = launch(config())) {
+      KvServer node = kv(store);
       publish(node);
       assertThat(get(node, "/health").body()).isEqualTo("{\"health\":\"true\"}");
       assertThat(get(node, "/version").body())
@@ -99,26 +93,25 @@ class KvServerTest {
 
   @Test
   void theStoreTakesNoMoreThanTheHeapCarries() throws Exception {
-    try (RunningStore store = RunningStore.start(config("--quota-bytes=-1"))) {
+    try (RunningRoles store = launch(config("--quota-bytes=-1"))) {
       long third = Runtime.getRuntime().maxMemory() / 3;
-      assertThat(get(store.node(), "/metrics").body())
+      assertThat(get(kv(store), "/metrics").body())
           .contains("etcd_server_quota_backend_bytes " + (double) third + "\n");
     }
   }
 
   @Test
   void aCallIsCountedInTheHistogramsOfEtcdsAlerts() throws Exception {
-    try (RunningStore store = RunningStore.start(config())) {
-      publish(store.node());
-      URI put =
-          URI.create("http://127.0.0.1:" + store.node().clientPorts().getFirst() + "/v3/kv/put");
+    try (RunningRoles store = launch(config())) {
+      publish(kv(store));
+      URI put = URI.create("http://127.0.0.1:" + kv(store).clientPorts().getFirst() + "/v3/kv/put");
       try (HttpClient client =
           HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
         var body = HttpRequest.BodyPublishers.ofString("{\"key\":\"YQ==\"}");
         client.send(
             HttpRequest.newBuilder(put).POST(body).build(), HttpResponse.BodyHandlers.discarding());
       }
-      assertThat(get(store.node(), "/metrics").body())
+      assertThat(get(kv(store), "/metrics").body())
           .containsPattern("etcd_disk_backend_commit_duration_seconds_count [1-9]")
           .contains(
               "grpc_server_handling_seconds_count{grpc_method=\"Put\","
@@ -129,8 +122,8 @@ class KvServerTest {
   /** A probe that fails restarts the nodes just when somebody frees space. */
   @Test
   void probesPassOverTheAlarmsThatTheyExclude() throws Exception {
-    try (RunningStore store = RunningStore.start(config())) {
-      KvServer node = store.node();
+    try (RunningRoles store = launch(config())) {
+      KvServer node = kv(store);
       publish(node);
       ManagedChannel channel = channel(node);
       alarm(channel, AlarmAction.ACTIVATE, AlarmType.NOSPACE);
@@ -165,8 +158,8 @@ class KvServerTest {
   @Test
   @Tag("slow")
   void callsAreCountedUnderTheNamesThatDashboardsOfEtcdRead() throws Exception {
-    try (RunningStore store = RunningStore.start(config("--quota-bytes=1000000"))) {
-      KvServer node = store.node();
+    try (RunningRoles store = launch(config("--quota-bytes=1000000"))) {
+      KvServer node = kv(store);
       publish(node);
       ManagedChannel channel = channel(node);
       KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel);
@@ -203,8 +196,8 @@ class KvServerTest {
   @Test
   @Tag("slow")
   void aWatchWhoseClientDisconnectsIsCountedAsCanceled() throws Exception {
-    try (RunningStore store = RunningStore.start(config())) {
-      KvServer node = store.node();
+    try (RunningRoles store = launch(config())) {
+      KvServer node = kv(store);
       publish(node);
       String labels =
           "grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"} ";
@@ -239,20 +232,15 @@ class KvServerTest {
 
   /** Returns the metrics once they contain the line. A call is counted after its response. */
   private static String awaitMetric(KvServer node, String line) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-    String metrics;
-    do {
-      metrics = get(node, "/metrics").body();
-    } while (!metrics.contains(line) && System.nanoTime() - end < 0);
-    assertThat(metrics.contains(line)).as(line).isTrue();
-    return metrics;
+    Await.asserted(() -> assertThat(get(node, "/metrics").body()).contains(line));
+    return get(node, "/metrics").body();
   }
 
   @Test
   void withoutALeaderItLivesButIsNotHealthy() throws Exception {
-    String cluster = "--initial-cluster=n1=127.0.0.1:1,n2=127.0.0.1:2,n3=127.0.0.1:3";
-    try (RunningStore store = RunningStore.start(config(cluster))) {
-      KvServer node = store.node();
+
+    try (RunningRoles store = launch(new InProcessCluster(directory, 3).config(1))) {
+      KvServer node = kv(store);
       HttpResponse<String> health = get(node, "/health");
       assertThat(health.statusCode()).isEqualTo(503);
       assertThat(health.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}");
@@ -270,16 +258,16 @@ class KvServerTest {
   void whatWasWrittenIsThereAfterARestart() throws Exception {
     ByteString key = ByteString.copyFromUtf8("k");
     String id;
-    try (RunningStore store = RunningStore.start(config())) {
-      KvServer node = store.node();
+    try (RunningRoles store = launch(config())) {
+      KvServer node = kv(store);
       publish(node);
       id = node.memberId();
       ManagedChannel channel = channel(node);
       KVGrpc.newBlockingStub(channel).put(PutRequest.newBuilder().setKey(key).build());
       channel.shutdownNow();
     }
-    try (RunningStore store = RunningStore.start(config("--initial-cluster-state=existing"))) {
-      KvServer node = store.node();
+    try (RunningRoles store = launch(config("--initial-cluster-state=existing"))) {
+      KvServer node = kv(store);
       publish(node);
       assertThat(node.memberId()).isEqualTo(id);
       ManagedChannel channel = channel(node);
@@ -320,11 +308,11 @@ class KvServerTest {
               .setKey(ByteString.copyFromUtf8("k"))
               .setValue(ByteString.copyFromUtf8("old"))
               .build();
-      alone.propose(KvCommand.put(put)).orTimeout(20, TimeUnit.SECONDS).join();
+      join(alone.propose(KvCommand.put(put)));
     }
-    try (RunningStore store = RunningStore.start(config)) {
-      publish(store.node());
-      ManagedChannel channel = channel(store.node());
+    try (RunningRoles store = launch(config)) {
+      publish(kv(store));
+      ManagedChannel channel = channel(kv(store));
       var range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
       assertThat(KVGrpc.newBlockingStub(channel).range(range).getKvs(0).getValue().toStringUtf8())
           .isEqualTo("old");
@@ -341,21 +329,23 @@ class KvServerTest {
   @Test
   @Tag("slow")
   void refusesWhatItCannotHave() throws Exception {
-    assertThatThrownBy(() -> RunningStore.start(config("--initial-cluster-state=existing")))
+    assertThatThrownBy(() -> launch(config("--initial-cluster-state=existing")))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is empty, but --initial-cluster-state is existing");
-    try (RunningStore store = RunningStore.start(config())) {
-      KvServer node = store.node();
+    try (RunningRoles store = launch(config())) {
+      KvServer node = kv(store);
       int taken = node.clientPorts().getFirst();
       assertThatThrownBy(() ->
-              RunningStore.start(
+              launch(
                   config(
                       "--data-dir=" + directory.resolve("n2"),
                       "--listen-client=127.0.0.1:" + taken)))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("cannot listen for clients on")
           .hasMessageContaining("--listen-client");
-      assertThatThrownBy(() -> RunningStore.start(config())).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> launch(config()))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("in use");
     }
   }
 }

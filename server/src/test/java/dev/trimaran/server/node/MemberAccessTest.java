@@ -1,9 +1,14 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.kv;
+import static dev.trimaran.server.InProcessCluster.launch;
+import static dev.trimaran.server.InProcessCluster.single;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
@@ -132,15 +137,8 @@ class MemberAccessTest {
   @Test
   @Tag("slow")
   void theRuleFollowsTheStoresAuthentication(@TempDir Path directory) throws Exception {
-    var words =
-        List.of(
-            "--data-dir=" + directory,
-            "--listen-client=127.0.0.1:0",
-            "--listen-peer=127.0.0.1:0",
-            "--bcrypt-cost=4");
-    var settings = ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of());
-    try (var store = RunningStore.start(ConfigReader.read(settings))) {
-      MemberAccess access = store.host().memberService().access();
+    try (var store = launch(single(directory, "--bcrypt-cost=4"))) {
+      MemberAccess access = requireNonNull(store.host()).memberService().access();
       assertThat(mayChange(access, Port.EVENTS, REMOTE)).isTrue();
       post(store, "/v3/auth/user/add", "{\"name\":\"root\"}");
       post(store, "/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
@@ -153,24 +151,16 @@ class MemberAccessTest {
   @Test
   @Tag("slow")
   void etcdsMemberApiFollowsTheRule(@TempDir Path directory) throws Exception {
-    var words =
-        List.of(
-            "--data-dir=" + directory,
-            "--listen-client=127.0.0.1:0",
-            "--listen-peer=127.0.0.1:0",
-            "--roles=kv,cache");
     var password = Map.of("TRIMARAN_CACHE_PASSWORD", "secret");
-    var settings = ResolvedSettings.of(Dialect.TRIMARAN, words, password);
-    try (var store = RunningStore.start(ConfigReader.read(settings))) {
+    try (var store = launch(single(directory, password, List.of("--roles=kv,cache")))) {
       assertThat(post(store, "/v3/cluster/member/remove", "{\"ID\":1}")).isEqualTo(403);
       assertThat(post(store, "/v3/cluster/member/list", "")).isEqualTo(200);
     }
   }
 
-  private static int post(RunningStore store, String path, String body) {
+  private static int post(RunningRoles store, String path, String body) {
     var response = new Response(new CompletableFuture<>());
-    store
-        .node()
+    kv(store)
         .gateway()
         .post(path, Map.of(), REMOTE, body.getBytes(StandardCharsets.UTF_8), response);
     return response.reply().join().status();

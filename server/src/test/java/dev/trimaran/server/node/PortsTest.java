@@ -1,5 +1,8 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.kv;
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -8,9 +11,8 @@ import dev.trimaran.raft.client.etcd.LeaseKeepAliveRequest;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.raft.client.etcd.WatchRequest;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
@@ -18,7 +20,6 @@ import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -54,16 +55,12 @@ class PortsTest {
   /** Clients take any other end for good: UNAVAILABLE makes them go on at another node. */
   @Test
   void aNodeThatStopsEndsItsStreamsAsUnavailable() throws Exception {
-    var words =
-        List.of(
-            "--data-dir=" + directory, "--listen-client=127.0.0.1:0", "--listen-peer=127.0.0.1:0");
-    var config = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
+
     List<CompletableFuture<Status>> ends = new ArrayList<>();
     CountDownLatch begun = new CountDownLatch(2 * STREAMS);
     ManagedChannel channel;
-    try (RunningStore store = RunningStore.start(config)) {
-      store.node().publish().orTimeout(20, TimeUnit.SECONDS).join();
-      int port = store.node().clientPorts().getFirst();
+    try (RunningRoles store = startReady(single(directory))) {
+      int port = kv(store).clientPorts().getFirst();
       channel = NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
       for (int i = 0; i < STREAMS; i++) {
         ends.add(new CompletableFuture<>());
@@ -76,7 +73,7 @@ class PortsTest {
             .leaseKeepAlive(new Stream<>(begun, ends.getLast()))
             .onNext(LeaseKeepAliveRequest.newBuilder().setID(7).build());
       }
-      assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
+      Await.until("all streams have begun", () -> begun.getCount() == 0);
     }
     for (CompletableFuture<Status> end : ends) {
       assertThat(end.orTimeout(20, TimeUnit.SECONDS).join().getCode())

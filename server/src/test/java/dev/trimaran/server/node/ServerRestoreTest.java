@@ -1,5 +1,7 @@
 package dev.trimaran.server.node;
 
+import static dev.trimaran.server.InProcessCluster.kv;
+import static dev.trimaran.server.InProcessCluster.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +19,7 @@ import dev.trimaran.raft.kv.backup.EtcdSnapshotWriter;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.KvMachine;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
@@ -170,17 +173,16 @@ class ServerRestoreTest {
 
     Files.createFile(data.resolve("restore.unfinished"));
     Files.copy(directory.resolve("store.db"), data.resolve("store.db"));
-    assertThatThrownBy(() -> RunningStore.start(config(flags(""))))
-        .hasMessageContaining("interrupted");
+    assertThatThrownBy(() -> launch(config(flags("")))).hasMessageContaining("interrupted");
     assertThatThrownBy(() -> restore("--restore @data/store.db")).hasMessageContaining("inside");
     restore("--restore @store.db --bump-revision 100");
 
     assertThat(new ClusterFile(data).read().orElseThrow().clusterId()).isNotEqualTo(firstClusterId);
     for (long revision = 103; revision <= 104; revision++) {
-      try (RunningStore store = RunningStore.start(config(flags("")));
+      try (RunningRoles store = launch(config(flags("")));
           var client =
-              KvClient.connect(List.of("127.0.0.1:" + store.node().clientPorts().getFirst()))) {
-        store.node().publish().join();
+              KvClient.connect(List.of("127.0.0.1:" + kv(store).clientPorts().getFirst()))) {
+        kv(store).publish().join();
         assertThat(client.get("a").join().getKvs(0).getModRevision()).isEqualTo(2);
         assertThat(client.put("b", "").join().getHeader().getRevision()).isEqualTo(revision);
       }

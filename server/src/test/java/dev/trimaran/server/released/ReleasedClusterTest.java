@@ -1,15 +1,17 @@
 package dev.trimaran.server.released;
 
+import static dev.trimaran.server.InProcessCluster.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.server.cluster.Concurrently;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.HostPort;
@@ -34,11 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,9 +56,20 @@ import redis.clients.jedis.Jedis;
  * with {@code trimaran up} and compares all of the data.
  */
 @Timeout(120)
+@Tag("slow")
 class ReleasedClusterTest {
 
   private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+  /** The roles are started separately, because the members have moved to other ports. */
+  private record AllRoles(CacheServer cache, RaftHost host, EventServer events, KvServer store) {
+    void close() {
+      events.close();
+      store.close();
+      host.close();
+      cache.close();
+    }
+  }
 
   @TempDir static Path directory;
 
@@ -84,8 +97,8 @@ class ReleasedClusterTest {
               KvServer.start(host, config, List.of())));
     }
     for (AllRoles node : nodes) {
-      node.events().ready().orTimeout(60, TimeUnit.SECONDS).join();
-      node.store().publish().orTimeout(60, TimeUnit.SECONDS).join();
+      join(node.events().ready());
+      join(node.store().publish());
     }
   }
 
@@ -117,7 +130,7 @@ class ReleasedClusterTest {
 
   @AfterAll
   static void close() {
-    nodes.forEach(AllRoles::close);
+    Concurrently.forEach(nodes, AllRoles::close);
   }
 
   /** The lines of a section of {@code expected.txt}. */
@@ -134,6 +147,7 @@ class ReleasedClusterTest {
   void keysWithTheirRevisionsAndLeases() throws IOException {
     List<String> keys =
         expected("key-value store").stream().filter(line -> line.startsWith("b'")).toList();
+    assertThat(keys).isNotEmpty();
     ByteString all = ByteString.copyFrom(new byte[1]);
     RangeRequest range = RangeRequest.newBuilder().setKey(all).setRangeEnd(all).build();
     for (AllRoles node : nodes) {

@@ -1,15 +1,19 @@
 package dev.trimaran.server.released;
 
+import static dev.trimaran.server.InProcessCluster.single;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.server.config.ServerConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -47,6 +51,22 @@ record ReleasedData(Path directory) {
       }
     }
     return new ReleasedData(directory);
+  }
+
+  /**
+   * Returns the settings of a node of all roles, with the identity of the node that wrote the data.
+   */
+  ServerConfig config(Path data, String... more) {
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "--roles=kv,events,cache",
+                "--initial-cluster=n1=127.0.0.1:2380",
+                "--cache-append-only=true",
+                "--cache-save=",
+                "--events-master-key-file=" + path("master.key")));
+    words.addAll(List.of(more));
+    return single(data, Map.of(), words);
   }
 
   Path path(String name) {

@@ -1,12 +1,16 @@
 package dev.trimaran.server.released;
 
+import static dev.trimaran.server.InProcessCluster.kv;
+import static dev.trimaran.server.InProcessCluster.launch;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static dev.trimaran.server.released.ReleasedData.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.client.subjects.SubjectsGrpc;
@@ -24,6 +28,7 @@ import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
@@ -31,7 +36,7 @@ import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.node.CacheServer;
 import dev.trimaran.server.node.EventRestore;
 import dev.trimaran.server.node.EventServer;
-import dev.trimaran.server.node.RaftHost;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -74,12 +79,12 @@ class ReleasedDataTest {
   @TempDir static Path directory;
 
   private static ReleasedData released;
-  private static AllRoles node;
+  private static RunningRoles node;
 
   @BeforeAll
   static void open() throws IOException {
     released = ReleasedData.unpack(directory);
-    node = AllRoles.start(AllRoles.config(released, released.path("data")));
+    node = startReady(released.config(released.path("data")));
   }
 
   @AfterAll
@@ -95,7 +100,7 @@ class ReleasedDataTest {
 
   @Test
   void keysAndTheirHistory() throws IOException {
-    ManagedChannel channel = channel(node.store().clientPorts().getFirst());
+    ManagedChannel channel = channel(kv(node).clientPorts().getFirst());
     KVGrpc.KVBlockingStub store = KVGrpc.newBlockingStub(channel);
     ByteString all = ByteString.copyFrom(new byte[1]);
     RangeRequest range = RangeRequest.newBuilder().setKey(all).setRangeEnd(all).build();
@@ -127,7 +132,7 @@ class ReleasedDataTest {
 
   @Test
   void cachedValuesOfEachType() throws IOException {
-    assertThat(cached(node.cache())).isEqualTo(ReleasedData.expected("cache.txt"));
+    assertThat(cached(requireNonNull(node.cache()))).isEqualTo(ReleasedData.expected("cache.txt"));
   }
 
   /** The second node begins empty, and in the end it alone has the data. */
@@ -153,15 +158,14 @@ class ReleasedDataTest {
             "--cache-bus-listen=" + ports.get(2),
             "--cache-cluster-listen=" + ports.get(3));
     var joining = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, second, Map.of()));
-    try (var n1 = AllRoles.start(AllRoles.config(copy, copy.path("data"), first));
+    try (var n1 = launch(copy.config(copy.path("data"), first));
         var n2 = CacheServer.start(joining, null, LinkFaults.NONE)) {
-      CompletableFuture.allOf(n1.cache().ready(), n2.ready()).get(60, TimeUnit.SECONDS);
+      CompletableFuture.allOf(requireNonNull(n1.cache()).ready(), n2.ready())
+          .get(60, TimeUnit.SECONDS);
       assertThat(cached(n2)).isEqualTo(ReleasedData.expected("cache.txt"));
-      try (Jedis client = client(n1.cache())) {
+      try (Jedis client = client(requireNonNull(n1.cache()))) {
         client.sendCommand(() -> "RING".getBytes(UTF_8), "REMOVE", "n1");
-        while (!client.info("ring").contains("ring_in_sets_of:0")) {
-          client.blpop(0.1, "nothing");
-        }
+        Await.until("n1 has no replica", () -> client.info("ring").contains("ring_in_sets_of:0"));
       }
       assertThat(cached(n2)).isEqualTo(ReleasedData.expected("cache.txt"));
     }
@@ -210,7 +214,8 @@ class ReleasedDataTest {
   @Test
   @Tag("slow")
   void eventsAndTheirPositions() throws Exception {
-    assertThat(events(node.events(), NEXT_POSITION)).isEqualTo(ReleasedData.expected("events.txt"));
+    assertThat(events(requireNonNull(node.events()), NEXT_POSITION))
+        .isEqualTo(ReleasedData.expected("events.txt"));
   }
 
   /** The released events, as lines. */
@@ -259,7 +264,7 @@ class ReleasedDataTest {
 
   @Test
   void persistentSubscriptions() throws Exception {
-    KurrentDBClient client = client(node.events());
+    KurrentDBClient client = client(requireNonNull(node.events()));
     var groups = KurrentDBPersistentSubscriptionsClient.from(client).listAll();
     assertThat(groups.get(60, TimeUnit.SECONDS))
         .map(group -> group.getEventSource() + " " + group.getGroupName())
@@ -273,11 +278,10 @@ class ReleasedDataTest {
   @Test
   @Tag("slow")
   void backupAndExportedKeys() throws Exception {
-    ServerConfig config = AllRoles.config(released, directory.resolve("restored"));
+    ServerConfig config = released.config(directory.resolve("restored"));
     long next = EventRestore.run(config, released.path("backup"));
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(60, TimeUnit.SECONDS).join();
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       ManagedChannel channel = channel(server.address().port());
       assertThat(imported(channel, released.path("keys.bin"))).isEqualTo(1);
       channel.shutdownNow();
@@ -320,7 +324,7 @@ class ReleasedDataTest {
   /** It goes on where it was, and is not made anew. */
   @Test
   void readModel() throws Exception {
-    assertThat(balancesAfterADeposit(released, node.events()))
+    assertThat(balancesAfterADeposit(released, requireNonNull(node.events())))
         .containsExactly("a0 196", "a1 153", "a2 159", "a3 165", "a4 171", "a5 177", "a6 1183");
   }
 

@@ -1,6 +1,9 @@
 package dev.trimaran.server.released;
 
+import static dev.trimaran.server.InProcessCluster.single;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.log.Append;
@@ -12,17 +15,12 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
-import dev.trimaran.server.config.ConfigReader;
-import dev.trimaran.server.config.Dialect;
-import dev.trimaran.server.config.ResolvedSettings;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.node.EventServer;
-import dev.trimaran.server.node.RaftHost;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,21 +69,9 @@ class ReleasedRulesTest {
   @Test
   void oldAppendsAreJudgedAsTheyWereAndNewOnesByTheNewRule() throws Exception {
     Path data = ReleasedData.unpack("repetitions.zip", directory).path("data");
-    ServerConfig config =
-        ConfigReader.read(
-            ResolvedSettings.of(
-                Dialect.TRIMARAN,
-                List.of(
-                    "--name=n1",
-                    "--roles=events",
-                    "--data-dir=" + data,
-                    "--initial-cluster=n1=127.0.0.1:2380",
-                    "--listen-peer=127.0.0.1:0",
-                    "--events-listen=127.0.0.1:0"),
-                Map.of()));
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(60, TimeUnit.SECONDS).join();
+    ServerConfig config = single(data, "--roles=events", "--initial-cluster=n1=127.0.0.1:2380");
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       try (var log = RemoteEventLog.connect(server.address().toString())) {
         assertThat(all(log))
             .containsExactly(

@@ -1,19 +1,19 @@
 package dev.trimaran.server.released;
 
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.node.EventRestore;
 import dev.trimaran.server.node.EventServer;
-import dev.trimaran.server.node.RaftHost;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,10 +34,9 @@ class ReleasedSubjectsTest {
   @Test
   void keysOfSubjectsAndAReadModel() throws Exception {
     ReleasedData released = ReleasedData.unpack(ARCHIVE, directory);
-    ServerConfig config = AllRoles.config(released, released.path("data"));
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(60, TimeUnit.SECONDS).join();
+    ServerConfig config = released.config(released.path("data"));
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       assertOnlyAnnIsReadable(server);
       assertThat(ReleasedDataTest.balancesAfterADeposit(released, server))
           .containsExactly("a0 10", "a1 11", "a2 12", "a3 13", "a4 14", "a5 15", "a6 1016");
@@ -47,11 +46,10 @@ class ReleasedSubjectsTest {
   @Test
   void backupAndExportedKeys() throws Exception {
     ReleasedData released = ReleasedData.unpack(ARCHIVE, directory);
-    ServerConfig config = AllRoles.config(released, directory.resolve("restored"));
+    ServerConfig config = released.config(directory.resolve("restored"));
     EventRestore.run(config, released.path("backup"));
-    try (RaftHost host = RaftHost.open(config);
-        EventServer server = EventServer.start(host, config, List.of())) {
-      server.ready().orTimeout(60, TimeUnit.SECONDS).join();
+    try (RunningRoles running = startReady(config)) {
+      EventServer server = requireNonNull(running.events());
       ManagedChannel channel = ReleasedDataTest.channel(server.address().port());
       assertThat(ReleasedDataTest.imported(channel, released.path("keys.bin"))).isEqualTo(1);
       channel.shutdownNow();
