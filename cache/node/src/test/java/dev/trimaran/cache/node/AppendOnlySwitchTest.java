@@ -3,22 +3,18 @@ package dev.trimaran.cache.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
-import dev.trimaran.io.SystemClock;
-import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,27 +27,14 @@ final class AppendOnlySwitchTest {
   @TempDir Path directory;
 
   /** A node with its files, and one client. */
-  private record Running(FileDisk disk, CacheNode node, Socket socket, BufferedReader in)
+  private record Running(FileDisk disk, RunningCache node, Socket socket, BufferedReader in)
       implements AutoCloseable {
 
     static Running on(Path directory, boolean appendOnly) throws IOException {
       FileDisk disk = FileDisk.open(directory, "test-cache");
-      CacheConfig config =
-          new CacheConfig(
-              new CacheConfig.Listeners(
-                  List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
-                  "auto",
-                  Optional.empty(),
-                  100,
-                  0),
-              new CacheConfig.Memory(0, "noeviction", 16),
-              new Durability(appendOnly, SyncPolicy.ALWAYS, List.of()),
-              Optional.empty(),
-              "");
-      CacheNode node =
-          CacheNode.start(
-              config, new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk));
-      InetSocketAddress address = node.addresses().getFirst();
+      RunningCache node =
+          RunningCache.start(disk, new Durability(appendOnly, SyncPolicy.ALWAYS, List.of()));
+      InetSocketAddress address = node.address();
       Socket socket = new Socket(address.getAddress(), address.getPort());
       return new Running(
           disk,

@@ -7,6 +7,7 @@ import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,11 +37,10 @@ final class BusyScriptTest {
     return client;
   }
 
-  private static void awaitBusy(PlainClient other) throws IOException {
-    String answer = other.ask("PING");
-    while (answer.equals("+PONG")) {
-      answer = other.ask("PING");
-    }
+  private static void awaitBusy(PlainClient other) {
+    String answer =
+        Await.that("the script is busy")
+            .until(() -> other.ask("PING"), reply -> !reply.equals("+PONG"));
     assertThat(answer).startsWith("-BUSY Redis is busy running a script");
   }
 
@@ -109,9 +109,8 @@ final class BusyScriptTest {
         awaitBusy(other);
       }
       assertThat(other.ask("SCRIPT KILL")).isEqualTo("+OK");
-      while (!other.text("INFO clients").contains("connected_clients:1\r")) {
-        Thread.onSpinWait();
-      }
+      Await.until(
+          "the client is gone", () -> other.text("INFO clients").contains("connected_clients:1\r"));
     }
   }
 

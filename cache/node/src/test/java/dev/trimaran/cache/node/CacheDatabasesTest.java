@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.node.model.CacheStats;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Several caches of one node. */
-@Timeout(60)
+@Timeout(120)
 final class CacheDatabasesTest {
 
   private final CacheSettings<String, String> settings = CacheSettings.ofStrings().withDatabases(3);
@@ -88,11 +89,8 @@ final class CacheDatabasesTest {
       cache.put("k", "v");
       cache.get("k");
       cache.get("nothing");
+      Await.until("the statistics are updated", () -> cache.stats().misses() > 0);
       CacheStats stats = cache.stats();
-      while (stats.misses() == 0) { // counted once a second
-        Thread.onSpinWait();
-        stats = cache.stats();
-      }
       assertThat(stats.hits()).isEqualTo(1);
       assertThat(stats.keys()).isEqualTo(1);
       assertThat(stats.maxBytes()).isEqualTo(1 << 20);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.execution.Inside;
@@ -99,10 +100,7 @@ final class CacheEdgeCasesTest {
   @Test
   void aFailedStartHasReleasedItsPortWhenItThrows() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    int free;
-    try (ServerSocket probe = new ServerSocket(0, 1, loopback)) {
-      free = probe.getLocalPort();
-    }
+    int free = FreePorts.pick();
     InetSocketAddress twice = new InetSocketAddress(loopback, free);
     CacheConfig config =
         new CacheConfig(

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,10 +20,8 @@ final class CacheListenTest {
 
   private final BlockingQueue<CacheEvent<String, String>> received = new LinkedBlockingQueue<>();
 
-  private CacheEvent<String, String> next() throws InterruptedException {
-    CacheEvent<String, String> event = received.poll(10, TimeUnit.SECONDS);
-    assertThat(event).isNotNull();
-    return event;
+  private CacheEvent<String, String> next() {
+    return Await.value("an event arrives", () -> Optional.ofNullable(received.poll()));
   }
 
   @Test
@@ -76,7 +74,7 @@ final class CacheListenTest {
       CountDownLatch begun = new CountDownLatch(1);
       cache.listen(event -> {
         begun.countDown();
-        await(go);
+        Await.until("the test releases this thread", () -> go.getCount() == 0);
         received.add(event);
       });
       cache.put("first", "v");
@@ -91,14 +89,6 @@ final class CacheListenTest {
       cache.put("last", "v");
       assertThat(next()).isEqualTo(new CacheEvent.Lost<>(90));
       assertThat(next()).isEqualTo(new CacheEvent.Created<>("last", Optional.of("v")));
-    }
-  }
-
-  private static void await(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
     }
   }
 

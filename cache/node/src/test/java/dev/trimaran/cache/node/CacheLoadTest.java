@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -34,14 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loading, several keys at once and times to live of a cache in the process. */
 final class CacheLoadTest {
-
-  private static void await(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
-  }
 
   /** One client that writes lines. */
   private record Line(Socket socket, BufferedReader in) implements AutoCloseable {
@@ -83,7 +77,7 @@ final class CacheLoadTest {
                     mine,
                     _ -> {
                       begun.countDown();
-                      await(begun);
+                      Await.until("all loads have started", () -> begun.getCount() == 0);
                       return cache.getOrLoad((mine + 1) % keys, _ -> "late");
                     })));
       }
@@ -157,7 +151,7 @@ final class CacheLoadTest {
                   key -> {
                     throw new IllegalStateException("another loads it");
                   }));
-      untilOneWaits(client);
+      Await.until("the load blocks", () -> hasBlockedClient(client));
       assertThat(client.ask("SETLEASE k " + token + " theirs")).isEqualTo(":1");
       assertThat(answer.get()).isEqualTo("theirs");
     }
@@ -177,7 +171,7 @@ final class CacheLoadTest {
                   key -> {
                     int read = source.get();
                     loading.countDown();
-                    await(removed);
+                    Await.until("the key is removed", () -> removed.getCount() == 0);
                     return "v" + read;
                   }));
       loading.await();
@@ -199,7 +193,7 @@ final class CacheLoadTest {
       try (Line client = Line.to(cache.address().orElseThrow())) {
         client.ask("GETLEASE k 60000");
         waiting = threads.submit(() -> cache.getOrLoad("k", key -> "never"));
-        untilOneWaits(client);
+        Await.until("the load blocks", () -> hasBlockedClient(client));
       }
       cache.close();
       assertThatThrownBy(waiting::get)
@@ -210,17 +204,16 @@ final class CacheLoadTest {
     }
   }
 
-  private static void untilOneWaits(Line client) throws IOException {
+  private static boolean hasBlockedClient(Line client) throws IOException {
     boolean waits = false;
-    while (!waits) {
-      client.send("INFO clients");
-      client.send("PING end");
-      String line = client.in().readLine();
-      while (!line.equals("end")) {
-        waits |= line.equals("blocked_clients:1");
-        line = client.in().readLine();
-      }
+    client.send("INFO clients");
+    client.send("PING end");
+    String line = client.in().readLine();
+    while (!line.equals("end")) {
+      waits |= line.equals("blocked_clients:1");
+      line = client.in().readLine();
     }
+    return waits;
   }
 
   @Test
@@ -242,7 +235,6 @@ final class CacheLoadTest {
                   }))
           .isEqualTo("v");
     }
-    long until = System.nanoTime() + fresh.toNanos();
     // What is on disk says when it becomes stale, too.
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         Cache<String, String> cache =
@@ -251,20 +243,25 @@ final class CacheLoadTest {
       CountDownLatch go = new CountDownLatch(1);
       CountDownLatch stored = new CountDownLatch(1);
       cache.listen(event -> stored.countDown());
-      int after = 0;
-      while (after < 100) {
-        String loaded =
-            cache.getOrRefresh(
-                "k",
-                life,
-                life.plusSeconds(1),
-                key -> {
-                  loads.incrementAndGet();
-                  await(go);
-                  return "w";
-                });
-        assertThat(loaded).isEqualTo("v");
-        after += System.nanoTime() > until ? 1 : 0;
+      Callable<String> read =
+          () ->
+              cache.getOrRefresh(
+                  "k",
+                  life,
+                  life.plusSeconds(1),
+                  key -> {
+                    loads.incrementAndGet();
+                    Await.until("the test releases this thread", () -> go.getCount() == 0);
+                    return "w";
+                  });
+      Await.until(
+          "the refresh starts",
+          () -> {
+            assertThat(read.call()).isEqualTo("v");
+            return loads.get() > 0;
+          });
+      for (int i = 0; i < 100; i++) {
+        assertThat(read.call()).isEqualTo("v");
       }
       go.countDown();
       stored.await();

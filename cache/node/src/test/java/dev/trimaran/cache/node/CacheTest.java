@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -55,7 +56,7 @@ final class CacheTest {
                     "answer",
                     key -> {
                       loads.incrementAndGet();
-                      await(release);
+                      Await.until("the test releases this thread", () -> release.getCount() == 0);
                       return key + "!";
                     })));
       }
@@ -64,14 +65,6 @@ final class CacheTest {
         assertThat(answer.get()).isEqualTo("answer!");
       }
       assertThat(loads).hasValue(1);
-    }
-  }
-
-  private static void await(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
     }
   }
 

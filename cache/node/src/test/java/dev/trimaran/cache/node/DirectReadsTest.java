@@ -9,6 +9,7 @@ import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -171,9 +172,8 @@ final class DirectReadsTest {
     fixture.onClockRead =
         () -> {
           if (Thread.currentThread() == read.thread && stamped.complete(null)) {
-            while (!halfway.isDone()) {
-              Thread.yield();
-            }
+            // Unlike join(), polling does not put this thread into the state WAITING.
+            Await.until("the write is in its intermediate state", halfway::isDone);
           }
         };
     fixture.node.listen((_, _, _, _) -> {
@@ -284,9 +284,9 @@ final class DirectReadsTest {
     }
 
     void awaitParkedOrDone() {
-      while (thread.getState() != Thread.State.WAITING && !result.isDone()) {
-        Thread.yield();
-      }
+      Await.until(
+          "the read blocks or completes",
+          () -> thread.getState() == Thread.State.WAITING || result.isDone());
     }
   }
 }

@@ -2,9 +2,17 @@ package dev.trimaran.cache.node;
 
 import static dev.trimaran.cache.node.SequentialCache.ABSENT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.node.execution.Inside;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.ChildJvm;
+import dev.trimaran.testsupport.Soak;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +21,10 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.StressOptions;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.params.SetParams;
@@ -26,41 +34,39 @@ import redis.clients.jedis.params.SetParams;
  * client writes to it through its port.
  */
 @Tag("long")
+@Tag("soak")
 final class EmbeddedLincheckTest {
 
-  private static EmbeddedFixture fixture;
-
-  @BeforeAll
-  static void start() {
-    fixture = new EmbeddedFixture(CacheSettings.ofStrings());
-    // With LRU and a manual clock, a read changes no access statistics and is therefore optimistic.
-    fixture.port.configSet("maxmemory-policy", "allkeys-lru");
-    // A read takes far less time than a request, so the two would rarely overlap without a delay.
-    fixture.onClockRead = () -> spinUpTo(100_000);
-  }
-
-  @AfterAll
-  static void stop() {
-    fixture.close();
-  }
-
-  private static void spinUpTo(long nanos) {
-    long start = System.nanoTime();
-    long delay = ThreadLocalRandom.current().nextLong(nanos);
-    while (System.nanoTime() - start < delay) {
-      Thread.onSpinWait();
+  /** Lincheck installs an agent that instruments classes, so it must not share a JVM with tests. */
+  @Test
+  @Timeout(600)
+  void readsAndWritesAreLinearizable(@TempDir Path directory) throws Exception {
+    List<String> command = new ArrayList<>(ChildJvm.java(Operations.class.getName(), "512m"));
+    command.add(Integer.toString(Soak.size(15, 40)));
+    Path log = directory.resolve("lincheck.log");
+    Process child =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      assertThat(child.waitFor()).as(Files.readString(log)).isZero();
+    } finally {
+      child.destroyForcibly();
     }
   }
 
-  @Test
-  void readsAndWritesAreLinearizable() {
+  private static void check(EmbeddedFixture fixture, int scenarios) {
+    // With LRU and a manual clock, a read changes no access statistics and is therefore optimistic.
+    fixture.port.configSet("maxmemory-policy", "allkeys-lru");
+    // A read takes far less time than a request, so the two would rarely overlap without a delay.
+    fixture.onClockRead =
+        () -> Await.pause(Duration.ofNanos(ThreadLocalRandom.current().nextLong(100_000)));
+
     new StressOptions()
         .sequentialSpecification(SequentialCache.class)
         .threads(2)
         .actorsBefore(2)
         .actorsPerThread(6)
         .actorsAfter(1)
-        .iterations(Integer.getInteger("lincheck.scenarios", 40))
+        .iterations(scenarios)
         .invocationsPerIteration(15)
         .minimizeFailedScenario(false)
         .check(Operations.class);
@@ -74,11 +80,20 @@ final class EmbeddedLincheckTest {
     /** The operations that share the one Redis connection. */
     private static final String PORT = "port";
 
+    private static final EmbeddedFixture fixture = new EmbeddedFixture(CacheSettings.ofStrings());
+
     private final long expiryMs = fixture.nowMs + 500;
 
     public Operations() {
       fixture.port.flushAll();
       fixture.port.mset("0", "0", "1", "0");
+    }
+
+    /** Checks the number of random scenarios that the argument specifies. */
+    public static void main(String[] args) {
+      try (fixture) {
+        check(fixture, Integer.parseInt(args[0]));
+      }
     }
 
     @Operation

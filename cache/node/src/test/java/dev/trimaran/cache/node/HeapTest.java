@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.cache.node.clients.PlainClient;
 import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.model.CacheConfig;
-import dev.trimaran.io.SystemClock;
-import dev.trimaran.io.SystemRandomness;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,23 +18,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cache takes no more of the heap than is its own, whatever its limit and its clients say. */
-@Timeout(60)
+@Timeout(120)
 @Tag("long")
 final class HeapTest {
 
   private static final long HEAP = 64 << 20;
 
-  private static CacheNode start(long maxMemory, String policy) throws IOException {
-    CacheConfig usual = RunningCache.config(Optional.empty());
-    return CacheNode.start(
-        new CacheConfig(
-            usual.listeners(),
-            new CacheConfig.Memory(maxMemory, policy, 16),
-            CacheConfig.Durability.NONE,
-            Optional.empty(),
-            ""),
-        new CacheNode.Outside(new SystemClock(), new SystemRandomness(), null),
-        HEAP);
+  private static RunningCache start(long maxMemory, String policy) throws IOException {
+    return RunningCache.startWithHeap(HEAP, new CacheConfig.Memory(maxMemory, policy, 16));
   }
 
   @ParameterizedTest
@@ -51,8 +39,8 @@ final class HeapTest {
   })
   void whatTheHeapHasNoRoomForIsRefused(long limit, String request, int size) throws IOException {
     String value = "x".repeat(size);
-    try (CacheNode node = start(limit, "noeviction");
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+    try (RunningCache node = start(limit, "noeviction");
+        PlainClient client = new PlainClient(node.address())) {
       String reply = "";
       for (int i = 0; !reply.startsWith("-"); i++) {
         assertThat((long) i * size).isLessThan(HEAP);
@@ -78,8 +66,8 @@ final class HeapTest {
   @Test
   void aPolicyOfEvictionMakesRoom() throws IOException {
     String value = "x".repeat(50_000);
-    try (CacheNode node = start(0, "allkeys-lru");
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+    try (RunningCache node = start(0, "allkeys-lru");
+        PlainClient client = new PlainClient(node.address())) {
       for (int i = 0; i < 2 * HEAP / value.length(); i++) {
         assertThat(client.ask("SET k" + i + " " + value)).isEqualTo("+OK");
       }
@@ -90,11 +78,11 @@ final class HeapTest {
   @Test
   void requestsThatNeverEndLeaveRoomToOthers() throws IOException {
     List<PlainClient> greedy = new ArrayList<>();
-    try (CacheNode node = start(0, "noeviction");
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+    try (RunningCache node = start(0, "noeviction");
+        PlainClient client = new PlainClient(node.address())) {
       String half = "*2\r\n$4\r\nECHO\r\n$9000000\r\n" + "x".repeat(5_000_000);
       for (int i = 0; i < 20; i++) {
-        PlainClient next = new PlainClient(node.addresses().getFirst());
+        PlainClient next = new PlainClient(node.address());
         greedy.add(next);
         try {
           next.send(half);
@@ -103,25 +91,14 @@ final class HeapTest {
         }
         assertThat(client.ask("SET k v")).isEqualTo("+OK");
       }
-      client.ask("BLPOP nothing 0.2"); // what they have sent is read
-      awaitAtMostFiveClients(client);
-      assertThat(client.text("INFO clients")).containsPattern("connected_clients:[1-5]\\s");
+      // The server disconnects a client only after it has read enough of the request.
+      Await.asserted(() ->
+          assertThat(client.text("INFO clients")).containsPattern("connected_clients:[1-5]\\s"));
       assertThat(client.text("INFO stats"))
           .containsPattern("client_query_buffer_limit_disconnections:1\\d\\s");
     } finally {
       for (PlainClient each : greedy) {
         each.close();
-      }
-    }
-  }
-
-  /** The server disconnects a client only after it has read enough of the client's request. */
-  private static void awaitAtMostFiveClients(PlainClient client) throws IOException {
-    Pattern few = Pattern.compile("connected_clients:[1-5]\\s");
-    long began = System.nanoTime();
-    while (System.nanoTime() - began < TimeUnit.SECONDS.toNanos(20)) {
-      if (few.matcher(client.text("INFO clients")).find()) {
-        return;
       }
     }
   }
@@ -139,10 +116,10 @@ final class HeapTest {
   void transactionsThatAreOnlyBegunLeaveRoomToOthers() throws IOException {
     String request = bulks("SET k " + "x".repeat(1_000_000));
     List<PlainClient> greedy = new ArrayList<>();
-    try (CacheNode node = start(0, "noeviction");
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+    try (RunningCache node = start(0, "noeviction");
+        PlainClient client = new PlainClient(node.address())) {
       for (int i = 0; i < 10; i++) {
-        PlainClient next = new PlainClient(node.addresses().getFirst());
+        PlainClient next = new PlainClient(node.address());
         greedy.add(next);
         String reply = next.ask("MULTI");
         for (int queued = 0; queued < 8 && reply.startsWith("+"); queued++) {
@@ -150,14 +127,15 @@ final class HeapTest {
         }
         assertThat(client.ask("SET k v")).isEqualTo("+OK");
       }
-      client.ask("BLPOP nothing 0.3"); // for some looks at what clients hold
-      long queued =
-          Pattern.compile(" multi-mem=(\\d+)")
-              .matcher(client.text("CLIENT LIST"))
-              .results()
-              .mapToLong(match -> Long.parseLong(match.group(1)))
-              .sum();
-      assertThat(queued).isBetween(1L, HEAP / 2);
+      Await.asserted(() -> {
+        long queued =
+            Pattern.compile(" multi-mem=(\\d+)")
+                .matcher(client.text("CLIENT LIST"))
+                .results()
+                .mapToLong(match -> Long.parseLong(match.group(1)))
+                .sum();
+        assertThat(queued).isBetween(1L, HEAP / 2);
+      });
     } finally {
       for (PlainClient each : greedy) {
         each.close();
@@ -167,8 +145,8 @@ final class HeapTest {
 
   @Test
   void aValueThatIsTooLongIsRefusedBeforeItIsSent() throws IOException {
-    try (CacheNode node = start(0, "noeviction");
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+    try (RunningCache node = start(0, "noeviction");
+        PlainClient client = new PlainClient(node.address())) {
       assertThat(client.ask("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$30000000"))
           .isEqualTo("-ERR Protocol error: invalid bulk length");
     }

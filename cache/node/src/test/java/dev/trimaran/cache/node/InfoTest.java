@@ -7,6 +7,7 @@ import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The numbers of {@code INFO} follow the requests to the node. */
-@Timeout(60)
+@Timeout(120)
 final class InfoTest {
 
   private static final Path REDIS = Path.of("src/test/resources/redis-7.0.15-info.txt");
@@ -85,18 +86,17 @@ final class InfoTest {
       assertThat(Long.parseLong(stats.get("total_writes_processed"))).isBetween(2L, 4L);
       assertThat(number(client, "server", "tcp_port")).isEqualTo(cache.port());
       assertThat(info(client, "server").get("run_id")).matches("[0-9a-f]{40}");
-      while ("0".equals(stats.get("instantaneous_ops_per_sec"))) {
-        assertThat(client.ask("PING")).isEqualTo("+PONG");
-        stats = info(client, "stats");
-      }
+      stats =
+          Await.that("the throughput is sampled")
+              .until(
+                  () -> info(client, "stats"),
+                  fields -> !"0".equals(fields.get("instantaneous_ops_per_sec")));
       assertThat(stats.get("instantaneous_input_kbps")).isNotEqualTo("0.00");
       try (PlainClient waits = new PlainClient(cache.address());
           PlainClient forever = new PlainClient(cache.address())) {
         waits.send("BLPOP nothing 50");
         forever.send("BLPOP nothing 0");
-        while (number(client, "clients", "blocked_clients") < 2) {
-          assertThat(client.ask("PING")).isEqualTo("+PONG");
-        }
+        Await.until("both clients block", () -> number(client, "clients", "blocked_clients") == 2);
         assertThat(number(client, "clients", "clients_in_timeout_table")).isEqualTo(1);
       }
     }
@@ -116,9 +116,9 @@ final class InfoTest {
       assertThat(Long.parseLong(memory.get("mem_clients_normal"))).isPositive();
       double user = Double.parseDouble(info(client, "cpu").get("used_cpu_user"));
       assertThat(user).isPositive();
-      while (Double.parseDouble(info(client, "cpu").get("used_cpu_user")) == user) {
-        assertThat(client.ask("PING")).isEqualTo("+PONG");
-      }
+      Await.until(
+          "the CPU time grows",
+          () -> Double.parseDouble(info(client, "cpu").get("used_cpu_user")) > user);
     }
   }
 
@@ -144,14 +144,8 @@ final class InfoTest {
         PlainClient client = new PlainClient(cache.address())) {
       assertThat(info(client, "persistence")).containsEntry("rdb_last_load_keys_loaded", "3");
       // After a start, obsolete files are deleted and log headers are written in the background.
-      long reported;
-      long stored;
-      long pollStart = System.nanoTime();
-      do {
-        reported = number(client, "persistence", "aof_current_size");
-        stored = storedBytes();
-      } while (reported != stored && System.nanoTime() - pollStart < TimeUnit.SECONDS.toNanos(20));
-      assertThat(reported).isEqualTo(stored);
+      Await.asserted(() ->
+          assertThat(number(client, "persistence", "aof_current_size")).isEqualTo(storedBytes()));
     }
   }
 

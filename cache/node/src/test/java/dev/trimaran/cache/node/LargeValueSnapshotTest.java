@@ -4,18 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.node.clients.PlainClient;
 import dev.trimaran.cache.node.clients.RunningCache;
-import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
-import dev.trimaran.io.SystemClock;
-import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,15 +39,9 @@ final class LargeValueSnapshotTest {
   private String replyAfter(List<String> requests, String question) throws IOException {
     Durability durability =
         new Durability(false, SyncPolicy.ALWAYS, List.of(new SavePoint(3600, 1)));
-    CacheConfig defaults = RunningCache.config(Optional.empty());
-    CacheConfig config =
-        new CacheConfig(
-            defaults.listeners(), defaults.memory(), durability, Optional.empty(), "", "yes");
     try (FileDisk disk = FileDisk.open(directory, "test");
-        CacheNode node =
-            CacheNode.start(
-                config, new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk));
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+        RunningCache node = RunningCache.start(disk, durability);
+        PlainClient client = new PlainClient(node.address())) {
       for (String request : requests) {
         String reply = client.ask(request);
         assertThat(reply).doesNotStartWith("-");

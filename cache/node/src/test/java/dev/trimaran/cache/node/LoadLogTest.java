@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.node.clients.PlainClient;
 import dev.trimaran.cache.node.clients.RunningCache;
-import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
-import dev.trimaran.io.SystemClock;
-import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -16,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,18 +24,8 @@ final class LoadLogTest {
 
   @TempDir Path directory;
 
-  private static CacheNode start(FileDisk disk, boolean appendOnly) throws IOException {
-    CacheConfig usual = RunningCache.config(Optional.empty());
-    CacheConfig config =
-        new CacheConfig(
-            usual.listeners(),
-            usual.memory(),
-            new Durability(appendOnly, SyncPolicy.NO, List.of()),
-            Optional.empty(),
-            "",
-            "yes");
-    return CacheNode.start(
-        config, new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk));
+  private static RunningCache start(FileDisk disk, boolean appendOnly) throws IOException {
+    return RunningCache.start(disk, new Durability(appendOnly, SyncPolicy.NO, List.of()));
   }
 
   /** The latest file of a kind, which is in use. */
@@ -61,9 +47,9 @@ final class LoadLogTest {
   @Test
   void allIsAsItWas() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
-        CacheNode node = start(disk, true);
-        PlainClient client = new PlainClient(node.addresses().getFirst());
-        PlainClient waiting = new PlainClient(node.addresses().getFirst())) {
+        RunningCache node = start(disk, true);
+        PlainClient client = new PlainClient(node.address());
+        PlainClient waiting = new PlainClient(node.address())) {
       waiting.send("BLPOP list 0");
       client.ask("SET text 1");
       client.ask("SET mortal x EX 1000");
@@ -99,8 +85,8 @@ final class LoadLogTest {
           .containsExactly("*2", "$4", "list", "$5", "third");
     }
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
-        CacheNode node = start(disk, true);
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+        RunningCache node = start(disk, true);
+        PlainClient client = new PlainClient(node.address())) {
       assertThat(client.text("GET text")).isEqualTo("2");
       assertThat(client.ask("DBSIZE")).isEqualTo(":4");
     }
@@ -109,8 +95,8 @@ final class LoadLogTest {
   @Test
   void whatTheLogLacksIsGone() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
-        CacheNode node = start(disk, true);
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+        RunningCache node = start(disk, true);
+        PlainClient client = new PlainClient(node.address())) {
       client.ask("SET first 1");
       client.ask("DEBUG LOADAOF");
       long first = Files.size(latest(".log"));
@@ -140,8 +126,8 @@ final class LoadLogTest {
   @Test
   void aDamagedLogChangesNothing() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
-        CacheNode node = start(disk, true);
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+        RunningCache node = start(disk, true);
+        PlainClient client = new PlainClient(node.address())) {
       client.ask("SET first 1");
       assertThat(client.ask("SAVE")).isEqualTo("+OK");
       cut(".snapshot", Files.size(latest(".snapshot")) - 1);
@@ -155,8 +141,8 @@ final class LoadLogTest {
   @Test
   void withoutALogThereIsNothingToLoad() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
-        CacheNode node = start(disk, false);
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+        RunningCache node = start(disk, false);
+        PlainClient client = new PlainClient(node.address())) {
       client.ask("SET first 1");
       assertThat(client.ask("DEBUG LOADAOF")).startsWith("-ERR the append-only log is disabled");
       assertThat(client.ask("DBSIZE")).isEqualTo(":1");

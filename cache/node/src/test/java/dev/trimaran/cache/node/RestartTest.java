@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.node.clients.PlainClient;
 import dev.trimaran.cache.node.clients.RunningCache;
-import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
-import dev.trimaran.io.SystemClock;
-import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,14 +42,9 @@ final class RestartTest {
 
   private void start(boolean log, Use use) throws IOException {
     Durability kept = new Durability(log, SyncPolicy.ALWAYS, List.of(new SavePoint(3600, 1)));
-    CacheConfig usual = RunningCache.config(Optional.empty());
-    CacheConfig config =
-        new CacheConfig(usual.listeners(), usual.memory(), kept, Optional.empty(), "", "yes");
     try (FileDisk disk = FileDisk.open(directory, "test");
-        CacheNode node =
-            CacheNode.start(
-                config, new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk));
-        PlainClient client = new PlainClient(node.addresses().getFirst())) {
+        RunningCache node = RunningCache.start(disk, kept);
+        PlainClient client = new PlainClient(node.address())) {
       use.by(client);
     }
   }

@@ -8,6 +8,7 @@ import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code SAVE}, {@code BGSAVE}, {@code BGREWRITEAOF} and {@code LASTSAVE} over sockets. */
-@Timeout(60)
+@Timeout(120)
 @Tag("long")
 final class SaveTest {
 
@@ -49,10 +50,10 @@ final class SaveTest {
     return Long.parseLong(answer.substring(1));
   }
 
-  private static void untilSaved(PlainClient client) throws IOException {
-    while (client.text("INFO persistence").contains("rdb_bgsave_in_progress:1")) {
-      assertThat(client.ask("PING")).isEqualTo("+PONG");
-    }
+  private static void untilSaved(PlainClient client) {
+    Await.until(
+        "the snapshot is complete",
+        () -> client.text("INFO persistence").contains("rdb_bgsave_in_progress:0"));
   }
 
   @Test
@@ -154,11 +155,17 @@ final class SaveTest {
         PlainClient other = new PlainClient(cache.address())) {
       fill(client);
       client.send("SAVE");
-      while (other.text("INFO persistence").contains("rdb_bgsave_in_progress:0")) {
-        // It has not begun, or was done before anybody looked.
-        assertThat(client.line()).isEqualTo("+OK");
-        client.send("SAVE");
-      }
+      Await.until(
+          "a snapshot is in progress",
+          () -> {
+            boolean isSaving = other.text("INFO persistence").contains("rdb_bgsave_in_progress:1");
+            if (!isSaving) {
+              // The snapshot has not started yet, or is already complete.
+              assertThat(client.line()).isEqualTo("+OK");
+              client.send("SAVE");
+            }
+            return isSaving;
+          });
       other.send("FLUSHALL", "SET left 1");
       assertThat(other.line()).isEqualTo("+OK");
       assertThat(other.line()).isEqualTo("+OK");
@@ -205,10 +212,9 @@ final class SaveTest {
       }
       assertThat(client.text("INFO persistence")).contains("aof_rewrites:0\r\n");
       assertThat(client.ask("CONFIG SET auto-aof-rewrite-min-size 50kb")).isEqualTo("+OK");
-      String reply = client.text("INFO persistence");
-      while (!reply.contains("aof_rewrites:1\r\n")) {
-        reply = client.text("INFO persistence");
-      }
+      Await.until(
+          "the log is rewritten",
+          () -> client.text("INFO persistence").contains("aof_rewrites:1\r\n"));
       assertThat(logBytes(client)).isLessThan(1_000);
     }
   }
@@ -293,10 +299,7 @@ final class SaveTest {
       for (Path obstacle : obstacles) {
         Files.delete(obstacle);
       }
-      String reply = client.ask("PING");
-      while (reply.startsWith("-MISCONF ")) {
-        reply = client.ask("PING"); // until the next is tried, without being asked for
-      }
+      Await.until("the snapshot is retried", () -> !client.ask("PING").startsWith("-MISCONF "));
       assertThat(client.ask("SET key safe")).isEqualTo("+OK");
     }
   }

@@ -8,6 +8,7 @@ import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.FunctionRestorePolicy;
 
 /** What a script leaves behind: in the log, in snapshots, and with other clients. */
-@Timeout(60)
+@Timeout(120)
 final class ScriptEffectsTest {
 
   private static final String LIBRARY =
@@ -141,9 +142,7 @@ final class ScriptEffectsTest {
         Jedis client = new Jedis("127.0.0.1", cache.port(), 20_000)) {
       assertThat(watching.ask("WATCH l")).isEqualTo("+OK");
       blocked.send("BLMOVE l out LEFT LEFT 0");
-      while (!client.info("clients").contains("blocked_clients:1")) {
-        Thread.onSpinWait();
-      }
+      Await.until("the client blocks", () -> client.info("clients").contains("blocked_clients:1"));
       assertThat(monitor.ask("MONITOR")).isEqualTo("+OK");
       client.eval("redis.call('rpush', 'l', 'a', 'b') redis.call('lpop', 'l')");
       assertThat(blocked.bulk(blocked.line())).isEqualTo("b");

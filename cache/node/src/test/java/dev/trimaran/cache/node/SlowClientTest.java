@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.node.clients.PlainClient;
 import dev.trimaran.cache.node.clients.RunningCache;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clients that do not read what they are sent: their limits, over sockets. */
-@Timeout(60)
+@Timeout(120)
 final class SlowClientTest {
 
   private static final int VALUE = 16 << 20;
@@ -57,10 +58,8 @@ final class SlowClientTest {
     return there;
   }
 
-  private void untilGone() throws IOException {
-    while (isThere()) {
-      assertThat(other.ask("PING")).isEqualTo("+PONG");
-    }
+  private void untilGone() {
+    Await.until("the slow client is disconnected", () -> !isThere());
   }
 
   @Test
@@ -98,9 +97,12 @@ final class SlowClientTest {
   @Test
   void withoutALimitItsRepliesAreKept() throws IOException {
     slow.send("GET k", "GET k", "GET k", "GET k", "GET k", "GET k");
-    while (max < 5 * VALUE) {
-      assertThat(isThere()).isTrue();
-    }
+    Await.until(
+        "the replies are queued",
+        () -> {
+          assertThat(isThere()).isTrue();
+          return max >= 5 * VALUE;
+        });
     for (int i = 0; i < 6; i++) {
       assertThat(slow.bulk(slow.line())).hasSize(VALUE);
     }

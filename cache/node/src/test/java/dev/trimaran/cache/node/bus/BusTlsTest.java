@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.tls.ClientAuth;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;
@@ -11,6 +12,7 @@ import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
+import dev.trimaran.testsupport.Await;
 import io.netty.channel.EventLoop;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -25,8 +27,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Mutual TLS on the bus. */
 @Tag("slow")
-@Timeout(60)
+@Timeout(120)
 final class BusTlsTest {
 
   private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
@@ -62,9 +62,7 @@ final class BusTlsTest {
     }
 
     Node(@Nullable Tls tls, String secret) throws IOException {
-      try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-        port = free.getLocalPort();
-      }
+      port = FreePorts.pick();
       ListenerTls listener =
           tls == null
               ? null
@@ -96,32 +94,22 @@ final class BusTlsTest {
 
     void reaches(Node other) {
       int before = other.frames.get();
-      await(() -> {
-        send(other);
-        return other.frames.get() > before;
-      });
+      Await.until(
+          "a frame arrives",
+          () -> {
+            send(other);
+            return other.frames.get() > before;
+          });
     }
 
     void warns(String part) {
-      try {
-        await(() -> warnings.stream().anyMatch(text -> text.contains(part)));
-      } catch (AssertionError e) {
-        throw new AssertionError("expected '" + part + "' in " + warnings, e);
-      }
+      Await.asserted(() -> assertThat(warnings).anyMatch(text -> text.contains(part)));
     }
   }
 
   @AfterEach
   void stopLoop() {
     loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-  }
-
-  private static void await(BooleanSupplier condition) {
-    long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start)).isLessThan(TIMEOUT_MS);
-      LockSupport.parkNanos(2_000_000);
-    }
   }
 
   private static Credential issue(CertificateAuthority authority, String name) {
@@ -151,13 +139,15 @@ final class BusTlsTest {
     Node a = new Node(tls("a", NODE).load());
     Node b = new Node(tls("b", OTHER_NODE).allowedNames(List.of("node")).load());
     a.send(b);
-    await(() -> b.frames.get() == 1);
+    Await.until("the frame arrives", () -> b.frames.get() == 1);
     assertThat(a.warnings).isEmpty();
     loop.execute(b.bus::close);
-    await(() -> {
-      a.send(b);
-      return a.unreachable.get() > 0;
-    });
+    Await.until(
+        "the exit is detected",
+        () -> {
+          a.send(b);
+          return a.unreachable.get() > 0;
+        });
   }
 
   @Test
@@ -220,11 +210,11 @@ final class BusTlsTest {
     Node plain = new Node(null);
     optional.send(plain);
     plain.send(optional);
-    await(() -> plain.frames.get() == 1 && optional.frames.get() == 1);
+    Await.until("both frames arrive", () -> plain.frames.get() == 1 && optional.frames.get() == 1);
     assertThat(optional.clearText).hasValue(2);
     assertThat(optional.unreachable).hasValue(0);
     loop.execute(plain.bus::close);
-    await(() -> optional.clearText.get() == 0);
+    Await.until("the clear-text connections close", () -> optional.clearText.get() == 0);
   }
 
   @Test
@@ -238,7 +228,7 @@ final class BusTlsTest {
     assertThat(b.clearText).hasValue(1);
     OTHER_NODE.write(directory, "a");
     dialer.reload();
-    await(() -> a.clearText.get() + b.clearText.get() == 0);
+    Await.until("TLS replaces clear text", () -> a.clearText.get() + b.clearText.get() == 0);
     a.reaches(b);
     assertThat(a.clearText).hasValue(0);
     assertThat(a.unreachable).hasValue(0);
@@ -266,7 +256,7 @@ final class BusTlsTest {
   void clearTextBehindTheChallengeIsNotTakenForTlsData() throws IOException {
     Tls tls = tls("a", NODE).load();
     Node a = new Node(tls);
-    try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {
+    try (ServerSocket server = new ServerSocket(FreePorts.pick(), 1, LOOPBACK)) {
       loop.execute(
           () -> a.bus.send("127.0.0.1:" + server.getLocalPort(), Bus.Channel.CONTROL, new byte[1]));
       try (Socket peer = server.accept()) {

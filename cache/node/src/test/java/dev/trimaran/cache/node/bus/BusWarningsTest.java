@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.bus;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.node.listener.Transport;
 import io.netty.channel.EventLoop;
@@ -51,7 +52,7 @@ final class BusWarningsTest implements TcpBus.Receiver {
   }
 
   private static ServerSocket listen() throws IOException {
-    return new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+    return new ServerSocket(FreePorts.pick(), 1, InetAddress.ofLiteral("127.0.0.1"));
   }
 
   @Test
@@ -75,10 +76,7 @@ final class BusWarningsTest implements TcpBus.Receiver {
 
   @Test
   void bothEndsReportDifferentSecrets() throws IOException, InterruptedException {
-    InetSocketAddress address;
-    try (ServerSocket free = listen()) {
-      address = (InetSocketAddress) free.getLocalSocketAddress();
-    }
+    var address = new InetSocketAddress("127.0.0.1", FreePorts.pick());
     bus("another").listen(address);
     dial(address.getPort());
     assertThat(List.of(warnings.take(), warnings.take()))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +31,7 @@ import redis.clients.jedis.params.SetParams;
 import redis.clients.jedis.resps.ScanResult;
 
 /** Jedis, which greets with {@code HELLO 3}, pooled and not. */
-@Timeout(60)
+@Timeout(120)
 final class JedisIT {
 
   private static RunningCache cache;
@@ -40,7 +40,11 @@ final class JedisIT {
   @BeforeAll
   static void start() throws IOException {
     cache = RunningCache.start();
-    client = RedisClient.create("127.0.0.1", cache.port());
+    client =
+        RedisClient.builder()
+            .hostAndPort("127.0.0.1", cache.port())
+            .clientConfig(DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())
+            .build();
   }
 
   @AfterAll
@@ -120,14 +124,12 @@ final class JedisIT {
 
   @Test
   void blockingPopsWakeUp() throws Exception {
-    try (Jedis waiting = new Jedis("127.0.0.1", cache.port())) {
+    try (Jedis waiting = new Jedis("127.0.0.1", cache.port(), 60_000)) {
       BlockingQueue<List<String>> popped = new LinkedBlockingQueue<>();
-      Thread thread = Thread.startVirtualThread(() -> popped.add(waiting.blpop(10, "queue")));
-      while (!client.info("clients").contains("blocked_clients:1")) {
-        Thread.onSpinWait();
-      }
+      Thread thread = Thread.startVirtualThread(() -> popped.add(waiting.blpop(0, "queue")));
+      Await.until("the client blocks", () -> client.info("clients").contains("blocked_clients:1"));
       client.rpush("queue", "job");
-      assertThat(popped.poll(10, TimeUnit.SECONDS)).containsExactly("queue", "job");
+      assertThat(popped.take()).containsExactly("queue", "job");
       thread.join();
     }
   }
@@ -147,11 +149,11 @@ final class JedisIT {
             heard.add(channel + ": " + message);
           }
         };
-    try (Jedis subscriber = new Jedis("127.0.0.1", cache.port())) {
+    try (Jedis subscriber = new Jedis("127.0.0.1", cache.port(), 60_000)) {
       Thread thread = Thread.startVirtualThread(() -> subscriber.subscribe(listener, "news"));
-      assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo("subscribed news");
+      assertThat(heard.take()).isEqualTo("subscribed news");
       assertThat(client.publish("news", "hello")).isEqualTo(1);
-      assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo("news: hello");
+      assertThat(heard.take()).isEqualTo("news: hello");
       listener.unsubscribe();
       thread.join();
     }

@@ -94,7 +94,7 @@ final class LettuceIT {
       commands.publish("news", "hello");
       TransactionResult result = commands.exec();
       assertThat(result.size()).isEqualTo(2);
-      assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo("news: hello");
+      assertThat(heard.take()).isEqualTo("news: hello");
     }
   }
 }

@@ -7,11 +7,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 
 /** A client that writes lines and reads what it likes, when it likes. */
 public final class PlainClient implements AutoCloseable {
 
-  private static final int TIMEOUT_MS = 20_000;
+  private static final int TIMEOUT_MS = 60_000;
 
   private final Socket socket;
   private final InputStream in;
@@ -66,15 +67,15 @@ public final class PlainClient implements AutoCloseable {
   }
 
   /** Reads on until the server closes; answers how much that was. */
-  public long drain() {
+  public long drain() throws IOException {
     long bytes = 0;
     byte[] into = new byte[1 << 16];
     try {
       for (int read = in.read(into); read >= 0; read = in.read(into)) {
         bytes += read;
       }
-    } catch (IOException reset) {
-      // as good as closed
+    } catch (SocketException reset) {
+      // A reset also closes the connection, but a timeout does not.
     }
     return bytes;
   }

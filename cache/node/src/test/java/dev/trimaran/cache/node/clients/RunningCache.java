@@ -3,6 +3,8 @@ package dev.trimaran.cache.node.clients;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.node.CacheNode;
 import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.cache.node.model.CacheConfig.Durability;
+import dev.trimaran.cache.node.model.CacheConfig.Memory;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.io.SystemRandomness;
 import java.io.IOException;
@@ -10,14 +12,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** A cache on a free port of loopback, which keeps nothing. */
+/** A standalone cache node in this JVM, on a loopback port. */
 public final class RunningCache implements AutoCloseable {
+
+  private static final Memory MEMORY = new Memory(64L << 20, "noeviction", 16);
+  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   private final CacheNode node;
 
-  private RunningCache(CacheNode node) {
-    this.node = node;
+  private RunningCache(CacheConfig config, @Nullable Disk disk, long heapBytes) throws IOException {
+    var outside = new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk);
+    node = CacheNode.start(config, outside, heapBytes);
   }
 
   public static RunningCache start() throws IOException {
@@ -25,62 +32,56 @@ public final class RunningCache implements AutoCloseable {
   }
 
   public static RunningCache start(Optional<String> password) throws IOException {
-    return new RunningCache(
-        CacheNode.start(
-            config(password),
-            new CacheNode.Outside(new SystemClock(), new SystemRandomness(), null)));
+    return start(password, Optional.empty());
   }
 
   public static RunningCache start(Optional<String> password, Optional<CacheConfig.Tls> tls)
       throws IOException {
     return new RunningCache(
-        CacheNode.start(
-            config(password, tls),
-            new CacheNode.Outside(new SystemClock(), new SystemRandomness(), null)));
+        new CacheConfig(listeners(tls), MEMORY, Durability.NONE, password, ""), null, HEAP_BYTES);
   }
 
-  /** On a disk, whose owner closes it after the cache. */
-  public static RunningCache start(Disk disk, CacheConfig.Durability durability)
-      throws IOException {
-    CacheConfig usual = config(Optional.empty());
-    return new RunningCache(
-        CacheNode.start(
-            new CacheConfig(usual.listeners(), usual.memory(), durability, Optional.empty(), ""),
-            new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk)));
+  /** Starts a cache that allows {@code DEBUG}. The caller closes the disk after the cache. */
+  public static RunningCache start(Disk disk, Durability durability) throws IOException {
+    return new RunningCache(config(MEMORY, durability, "yes", false), disk, HEAP_BYTES);
   }
 
-  /** Starts a cache that leaves out unsupported data when it imports the files on the disk. */
+  /** Starts a cache that omits unsupported data when it imports the files on the disk. */
   public static RunningCache startSkippingUnsupported(Disk disk) throws IOException {
-    CacheConfig usual = config(Optional.empty());
+    return new RunningCache(config(MEMORY, Durability.NONE, "no", true), disk, HEAP_BYTES);
+  }
+
+  /** Starts a cache with the defaults of Redis, which has no memory limit. */
+  public static RunningCache startLikeRedis() throws IOException {
+    return startLikeRedis("no");
+  }
+
+  public static RunningCache startLikeRedis(String debugCommand) throws IOException {
+    Memory unlimited = new Memory(0, "noeviction", 16);
     return new RunningCache(
-        CacheNode.start(
-            new CacheConfig(
-                usual.listeners(),
-                usual.memory(),
-                usual.durability(),
-                Optional.empty(),
-                "",
-                "no",
-                true),
-            new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk)));
+        config(unlimited, Durability.NONE, debugCommand, false), null, HEAP_BYTES);
   }
 
-  public static CacheConfig config(Optional<String> password) {
-    return config(password, Optional.empty());
+  /** Starts a cache that may use only {@code heapBytes} of the heap. */
+  public static RunningCache startWithHeap(long heapBytes, Memory memory) throws IOException {
+    return new RunningCache(config(memory, Durability.NONE, "no", false), null, heapBytes);
   }
 
-  private static CacheConfig config(Optional<String> password, Optional<CacheConfig.Tls> tls) {
+  private static CacheConfig config(
+      Memory memory, Durability durability, String debugCommand, boolean skipsUnsupported) {
     return new CacheConfig(
-        new CacheConfig.Listeners(
-            List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
-            "auto",
-            tls,
-            1000,
-            0),
-        new CacheConfig.Memory(64L * 1024 * 1024, "noeviction", 16),
-        CacheConfig.Durability.NONE,
-        password,
-        "");
+        listeners(Optional.empty()),
+        memory,
+        durability,
+        Optional.empty(),
+        "",
+        debugCommand,
+        skipsUnsupported);
+  }
+
+  private static CacheConfig.Listeners listeners(Optional<CacheConfig.Tls> tls) {
+    var anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    return new CacheConfig.Listeners(List.of(anyPort), "auto", tls, 10_000, 0);
   }
 
   public CacheNode node() {

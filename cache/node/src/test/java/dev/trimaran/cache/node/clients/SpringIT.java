@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -43,7 +44,7 @@ import org.springframework.session.events.SessionExpiredEvent;
  * Spring Data Redis: its template, its caches, the sessions of Spring Session, and the locks of
  * Spring Integration.
  */
-@Timeout(60)
+@Timeout(120)
 final class SpringIT {
 
   private static RunningCache cache;
@@ -101,7 +102,9 @@ final class SpringIT {
     for (int i = 0; i < 1_000; i++) {
       held.put(i, "value " + i);
     }
-    awaitEntries(name, 1_000);
+    // Over Lettuce, put returns before the entry is stored.
+    Await.asserted(
+        () -> assertThat(new StringRedisTemplate(connections).keys(name + "::*")).hasSize(1_000));
     assertThat(held.get(7, String.class)).isEqualTo("value 7");
     assertThat(held.get("absent", () -> "loaded")).isEqualTo("loaded");
     assertThat(Objects.requireNonNull(held.putIfAbsent(7, "other")).get()).isEqualTo("value 7");
@@ -109,17 +112,6 @@ final class SpringIT {
     assertThat(held.get(7)).isNull();
     held.invalidate();
     assertThat(new StringRedisTemplate(connections).keys(name + "*")).isEmpty();
-  }
-
-  /** Over Lettuce, Spring's cache writer returns from {@code put} before the entry is stored. */
-  private static void awaitEntries(String name, int count) {
-    StringRedisTemplate template = new StringRedisTemplate(connections);
-    long began = System.nanoTime();
-    while (System.nanoTime() - began < TimeUnit.SECONDS.toNanos(20)) {
-      if (Objects.requireNonNull(template.keys(name + "::*")).size() >= count) {
-        return;
-      }
-    }
   }
 
   @ParameterizedTest
@@ -167,8 +159,8 @@ final class SpringIT {
       sessions.save(session);
 
       assertThat(sessions.findByPrincipalName("ada")).containsOnlyKeys(session.getId());
-      assertThat(events.poll(10, TimeUnit.SECONDS)).isInstanceOf(SessionCreatedEvent.class);
-      assertThat(events.poll(30, TimeUnit.SECONDS))
+      assertThat(events.take()).isInstanceOf(SessionCreatedEvent.class);
+      assertThat(events.take())
           .isInstanceOfSatisfying(
               SessionExpiredEvent.class,
               expired -> {

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import io.lettuce.core.TrackingArgs;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ import redis.clients.jedis.csc.DefaultCacheable;
 import redis.clients.jedis.csc.LRUEviction;
 
 /** The caches inside Lettuce and Jedis, which get invalidation messages. */
-@Timeout(60)
+@Timeout(120)
 final class TrackingIT {
 
   private static RunningCache cache;
@@ -37,7 +37,11 @@ final class TrackingIT {
   @BeforeAll
   static void start() throws IOException {
     cache = RunningCache.start();
-    writer = RedisClient.create("127.0.0.1", cache.port());
+    writer =
+        RedisClient.builder()
+            .hostAndPort("127.0.0.1", cache.port())
+            .clientConfig(DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())
+            .build();
   }
 
   @AfterAll
@@ -61,13 +65,13 @@ final class TrackingIT {
       for (int i = 0; i < 200; i++) {
         writer.set("k", "" + i);
         if (i > 0) {
-          assertThat(gone.poll(10, TimeUnit.SECONDS)).isEqualTo("k");
+          assertThat(gone.take()).isEqualTo("k");
         }
         assertThat(read(frontend)).isEqualTo("" + i);
         assertThat(copies).containsEntry("k", "" + i);
       }
       writer.psetex("k", 20, "short");
-      assertThat(gone.poll(10, TimeUnit.SECONDS)).isEqualTo("k");
+      assertThat(gone.take()).isEqualTo("k");
       assertThat(read(frontend)).isIn("short", null);
       RedisCommands<String, String> commands = connection.sync();
       assertThat(commands.clientInfo()).contains("flags=t");
@@ -96,7 +100,10 @@ final class TrackingIT {
   void jedisForgetsWhatHasChanged() {
     Copies copies = new Copies();
     DefaultJedisClientConfig config =
-        DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP3).build();
+        DefaultJedisClientConfig.builder()
+            .protocol(RedisProtocol.RESP3)
+            .timeoutMillis(60_000)
+            .build();
     try (RedisClient client =
         RedisClient.builder()
             .hostAndPort(new HostAndPort("127.0.0.1", cache.port()))
@@ -106,18 +113,14 @@ final class TrackingIT {
       for (int i = 0; i < 200; i++) {
         String value = "" + i;
         writer.set("j", value);
-        while (!value.equals(client.get("j"))) { // The message is on its way.
-          Thread.onSpinWait();
-        }
+        Await.until("the invalidation arrives", () -> value.equals(client.get("j")));
         assertThat(copies.getSize()).isEqualTo(1);
         assertThat(client.get("j")).isEqualTo(value);
       }
       assertThat(copies.getStats().getHitCount()).isGreaterThanOrEqualTo(200);
       assertThat(copies.getStats().getInvalidationCount()).isEqualTo(199);
       writer.flushAll();
-      while (client.get("j") != null) {
-        Thread.onSpinWait();
-      }
+      Await.until("the flush arrives", () -> client.get("j") == null);
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -64,12 +65,8 @@ final class ClusterDiskTest {
   }
 
   /** Libraries reach the other nodes asynchronously, through the cluster's table. */
-  private static void awaitLibrary(PlainClient client) throws IOException {
-    for (int attempt = 0; attempt < 100_000; attempt++) {
-      if (client.text("FUNCTION DUMP").contains("name=lib")) {
-        return;
-      }
-    }
+  private static void awaitLibrary(PlainClient client) {
+    Await.until("the library arrives", () -> client.text("FUNCTION DUMP").contains("name=lib"));
   }
 
   private interface Use {

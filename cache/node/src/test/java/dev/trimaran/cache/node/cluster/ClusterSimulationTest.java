@@ -6,6 +6,7 @@ import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class ClusterSimulationTest {
 
-  private static final long FIRST_SEED = Long.getLong("sim.seed", Long.getLong("sim.firstSeed", 1));
-  private static final int SEEDS =
-      Long.getLong("sim.seed") == null ? Integer.getInteger("sim.seeds", 8) : 1;
+  private static final int SEEDS = 8;
   private static final String KIND = System.getProperty("sim.kind", "");
   private static final int MAX_SEEDS_PER_BUG = 1000;
 
@@ -33,14 +32,17 @@ final class ClusterSimulationTest {
   private static final int MAX_FAILURES = 3;
 
   @Test
+  @Tag("slow")
+  @Tag("seeded")
   void allInvariantsHold() {
     List<AssertionError> failures = new ArrayList<>();
-    for (long seed = FIRST_SEED;
-        seed < FIRST_SEED + SEEDS && failures.size() < MAX_FAILURES;
-        seed++) {
-      if (!SeededRun.Kind.of(seed).name().startsWith(KIND)) {
-        continue;
-      }
+    long[] seeds =
+        Seeds.range(SEEDS)
+            .filter(seed -> SeededRun.Kind.of(seed).name().startsWith(KIND))
+            .toArray();
+    assertThat(seeds).as("seeds of the kind '%s'", KIND).isNotEmpty();
+    for (int i = 0; i < seeds.length && failures.size() < MAX_FAILURES; i++) {
+      long seed = seeds[i];
       try {
         SeedRunner.once(seed, simulation -> SeededRun.run(simulation, Set.of()));
       } catch (AssertionError e) {
@@ -54,8 +56,9 @@ final class ClusterSimulationTest {
   }
 
   @Test
+  @Tag("seeded")
   void aRunDependsOnlyOnItsSeed() {
-    SeedRunner.twice(FIRST_SEED, simulation -> SeededRun.run(simulation, Set.of()));
+    SeedRunner.twice(Seeds.first(), simulation -> SeededRun.run(simulation, Set.of()));
   }
 
   /** The only replica of a key crashes, restarts, and is removed while it still reads its files. */
@@ -96,8 +99,9 @@ final class ClusterSimulationTest {
   void theLevelOneLosesWrites() {
     long acknowledged = 0;
     long lost = 0;
-    for (int run = 0; run < SEEDS || (lost == 0 && run < MAX_SEEDS_PER_BUG); run++) {
-      long seed = FIRST_SEED + run;
+    for (long seed = 1;
+        seed <= Seeds.count(1) || (lost == 0 && seed <= MAX_SEEDS_PER_BUG);
+        seed++) {
       SimulatedCluster cluster =
           new SimulatedCluster(
               new Simulation(seed),
@@ -116,7 +120,7 @@ final class ClusterSimulationTest {
   @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "REPLICA_REMOVES"})
   @Tag("long")
   void aPlantedBugIsFound(ClusterBug bug) {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + MAX_SEEDS_PER_BUG; seed++) {
+    for (long seed = 1; seed <= MAX_SEEDS_PER_BUG; seed++) {
       try {
         SeededRun.run(new Simulation(seed), Set.of(bug));
       } catch (AssertionError found) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.core.store.packed.View;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,10 +170,9 @@ final class LargeValuesTest {
   }
 
   @Test
+  @Tag("seeded")
   void writesToLargeKeysDuringTheResyncReachTheReplica() {
-    for (long seed = 1; seed <= Long.getLong("slices.seeds", 2); seed++) {
-      assertThat(resyncsUnderWrites(cluster(false), WRITES, seed)).as("seed %d", seed).isTrue();
-    }
+    Seeds.forEach(2, seed -> assertThat(resyncsUnderWrites(cluster(false), WRITES, seed)).isTrue());
   }
 
   @Test
@@ -180,7 +180,7 @@ final class LargeValuesTest {
     moveFromKeyInTransit(cluster(false));
     assertThatThrownBy(
             () -> moveFromKeyInTransit(cluster(false, ClusterBug.EFFECT_ON_DEFERRED_KEY)))
-        .isInstanceOf(AssertionError.class);
+        .hasMessageContaining("replicas at the same version are equal");
   }
 
   private static void moveFromKeyInTransit(Scenario story) {
@@ -217,7 +217,7 @@ final class LargeValuesTest {
     restartDuringTransfer(cluster(true));
     assertThatThrownBy(
             () -> restartDuringTransfer(cluster(true, ClusterBug.SLICE_HAS_FINAL_VERSION)))
-        .isInstanceOf(AssertionError.class);
+        .hasMessageContaining("replicas at the same version are equal");
   }
 
   private static void restartDuringTransfer(Scenario story) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores the snapshots of a sharded cluster into clusters of other sizes and kinds. */
@@ -105,6 +105,7 @@ final class RestoreTest {
     cluster.settle();
     SimulatedClient client = cluster.connect("n2");
     assertThat(cluster.ask(client, "DBSIZE")).isEqualTo(Integer.toString(KEYS));
+
     for (int i = 0; i < KEYS; i++) {
       assertThat(cluster.ask(client, "GET key" + i)).isEqualTo("new");
     }
@@ -134,10 +135,13 @@ final class RestoreTest {
 
   @ParameterizedTest
   @Tag("slow")
-  @EnumSource(names = {"RESTORE_KEEPS_OUTDATED", "RESTORE_DOES_NOT_WAIT"})
-  void aPlantedBugIsFound(ClusterBug bug) {
+  @CsvSource({
+    "RESTORE_KEEPS_OUTDATED, replicas at the same version are equal",
+    "RESTORE_DOES_NOT_WAIT, the cluster was restored before this node joined"
+  })
+  void aPlantedBugIsFound(ClusterBug bug, String violation) {
     assertThatThrownBy(() -> restoreWithOldSnapshotFirst(SHARDED.with(Set.of(bug))))
-        .isInstanceOf(AssertionError.class);
+        .hasMessageContaining(violation);
   }
 
   @ParameterizedTest

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.node.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.table.Member;
@@ -21,11 +21,10 @@ import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -35,10 +34,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 public final class RunningCluster implements AutoCloseable {
 
   private static final int VOTERS = 3;
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /** A busy test machine must not cause failovers. */
   private static final RingRules RULES = new RingRules(1, 3000, 64L << 20, 8L << 20, Set.of());
@@ -131,16 +128,9 @@ public final class RunningCluster implements AutoCloseable {
   }
 
   private InetSocketAddress address(String kind, int number) {
-    return addresses.computeIfAbsent(kind + number, _ -> freeAddress());
-  }
-
-  private InetSocketAddress freeAddress() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      InetSocketAddress free = (InetSocketAddress) socket.getLocalSocketAddress();
-      return addresses.containsValue(free) ? freeAddress() : free;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return addresses.computeIfAbsent(
+        kind + number,
+        _ -> new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()));
   }
 
   private String text(String kind, int number) {
@@ -179,19 +169,20 @@ public final class RunningCluster implements AutoCloseable {
     return sum;
   }
 
-  public void settle() throws IOException {
-    long began = System.nanoTime();
-    while (sum("ring_ready") < running.size() || sum("ring_vnodes_moving") > 0) {
-      assertThat(System.nanoTime() - began).as("the cluster settles").isLessThan(PATIENCE_NANOS);
-      LockSupport.parkNanos(20_000_000);
-    }
+  public void settle() {
+    Await.until(
+        "the cluster settles",
+        () -> sum("ring_ready") == running.size() && sum("ring_vnodes_moving") == 0);
   }
 
   /** Stops nodes at once, as a signal does. */
   public void stop(int... numbers) throws IOException {
     List<Running> some = Arrays.stream(numbers).mapToObj(running::remove).toList();
     try (ExecutorService side = Executors.newVirtualThreadPerTaskExecutor()) {
-      some.forEach(each -> side.execute(each.node()::close));
+      some.stream()
+          .map(each -> CompletableFuture.runAsync(each.node()::close, side))
+          .toList()
+          .forEach(CompletableFuture::join);
     }
     synchronized (this) {
       Arrays.stream(numbers).forEach(voters::remove);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.node.cluster.RunningCluster;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,10 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A whole cluster is one Redis on each of its nodes, and its copy has what its primary has. */
+@Tag("soak")
 final class ClusterDifferentialIT {
 
-  private static final int COMMANDS = Integer.getInteger("differential.commands", 3000);
-  private static final long SEED = Long.getLong("differential.seed", 1);
+  private static final int COMMANDS = Soak.size(3_000, 30_000);
+  private static final long SEED = Seeds.first();
   private static final List<String> OF_VALUES =
       List.of(
           "string",
@@ -64,6 +67,7 @@ final class ClusterDifferentialIT {
                   true),
               new PrintStream(report, true, UTF_8));
       assertThat(result.found()).as(report.toString(UTF_8)).isEmpty();
+      assertThat(result.missing()).isEmpty();
       assertThat(result.commands()).isGreaterThanOrEqualTo(COMMANDS);
     }
   }
@@ -90,7 +94,7 @@ final class ClusterDifferentialIT {
               step.commands().forEach(_ -> primary.read());
             }
           }
-          assertThat(haveOneDigest(primary, copy)).as("after sequence %d", seed).isTrue();
+          assertSameDigest(primary, copy, seed);
         }
       }
       assertThat(cluster.sum("ring_failed_effects_total")).isZero();
@@ -99,10 +103,12 @@ final class ClusterDifferentialIT {
     }
   }
 
-  /** A key may expire between the two questions. */
-  private static boolean haveOneDigest(RespConnection one, RespConnection other) {
-    return IntStream.range(0, 50)
-        .anyMatch(_ ->
-            one.call("DEBUG", "DIGEST").string().equals(other.call("DEBUG", "DIGEST").string()));
+  /** A key may expire between the two requests. */
+  private static void assertSameDigest(RespConnection primary, RespConnection replica, long seed) {
+    Await.asserted(() ->
+        assertThat(replica.call("DEBUG", "DIGEST").string())
+            .as("after the sequence of seed %d", seed)
+            .matches("[0-9a-f]{40}")
+            .isEqualTo(primary.call("DEBUG", "DIGEST").string()));
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.node.clients.RunningCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class CommandKeysTest {
   @Test
   void keysAreWhereRedisHasThemAndUsedAsThere() throws IOException {
     Map<String, String> ours = new TreeMap<>();
-    try (NodeUnderTest node = NodeUnderTest.start(0);
+    try (RunningCache node = RunningCache.startLikeRedis();
         RespConnection client = new RespConnection(node.address())) {
       client.call("COMMAND").items().forEach(command -> collect(command, ours));
     }

@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.differential;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.node.clients.RunningCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class CommandPageTest {
 
   @BeforeAll
   static void ask() throws IOException {
-    try (NodeUnderTest node = NodeUnderTest.start(0);
+    try (RunningCache node = RunningCache.startLikeRedis();
         RespConnection client = new RespConnection(node.address())) {
       Map<String, Answer> docs = pairs(client.call("COMMAND", "DOCS"));
       for (Answer info : client.call("COMMAND").items()) {

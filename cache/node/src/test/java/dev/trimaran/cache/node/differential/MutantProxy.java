@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.differential;
 
+import dev.trimaran.base.net.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,7 +23,7 @@ final class MutantProxy implements AutoCloseable {
     this.server = server;
     this.from = from;
     this.to = to;
-    listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    listener = new ServerSocket(FreePorts.pick(), 50, InetAddress.getLoopbackAddress());
     Thread.ofVirtual().start(this::accept);
   }
 

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.node.clients.RunningCache;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,13 +16,13 @@ final class OperatorsTest {
 
   @Test
   void debugIsForThoseWhomTheConfigurationNames() throws IOException {
-    try (NodeUnderTest node = NodeUnderTest.start(0, "no");
+    try (RunningCache node = RunningCache.startLikeRedis("no");
         RespConnection client = new RespConnection(node.address())) {
       assertThat(client.call("DEBUG", "SLEEP", "0").rawText()).startsWith(FORBIDDEN);
       assertThat(client.call("CONFIG", "SET", "enable-debug-command", "yes").rawText())
           .startsWith("-ERR CONFIG SET failed");
     }
-    try (NodeUnderTest node = NodeUnderTest.start(0, "local");
+    try (RunningCache node = RunningCache.startLikeRedis("local");
         RespConnection client = new RespConnection(node.address())) {
       assertThat(client.call("DEBUG", "SLEEP", "0").rawText()).isEqualTo("+OK\r\n");
     }
@@ -29,7 +30,7 @@ final class OperatorsTest {
 
   @Test
   void debugServesTheTestsOfClients() throws IOException {
-    try (NodeUnderTest node = NodeUnderTest.start(0, "yes");
+    try (RunningCache node = RunningCache.startLikeRedis("yes");
         RespConnection client = new RespConnection(node.address())) {
       client.call("SET", "a", "1");
       assertThat(client.call("DEBUG", "OBJECT", "a").rawText())
@@ -52,7 +53,7 @@ final class OperatorsTest {
 
   @Test
   void whatHasExpiredStaysInMemoryWhileActiveExpiryIsOff() throws IOException {
-    try (NodeUnderTest node = NodeUnderTest.start(0, "yes");
+    try (RunningCache node = RunningCache.startLikeRedis("yes");
         RespConnection client = new RespConnection(node.address())) {
       client.call("DEBUG", "SET-ACTIVE-EXPIRE", "0");
       client.call("SET", "short", "x", "PX", "1");
@@ -68,7 +69,7 @@ final class OperatorsTest {
 
   @Test
   void aSleepIsSeenInSlowlogAndLatency() throws IOException {
-    try (NodeUnderTest node = NodeUnderTest.start(0, "yes");
+    try (RunningCache node = RunningCache.startLikeRedis("yes");
         RespConnection client = new RespConnection(node.address())) {
       assertThat(client.call("LATENCY", "GRAPH", "command").rawText())
           .isEqualTo("-ERR No samples available for event 'command'\r\n");
@@ -87,7 +88,7 @@ final class OperatorsTest {
 
   @Test
   void memoryIsToldInRedissWords() throws IOException {
-    try (NodeUnderTest node = NodeUnderTest.start(0, "no");
+    try (RunningCache node = RunningCache.startLikeRedis("no");
         RespConnection client = new RespConnection(node.address())) {
       client.call("SET", "a", "1");
       List<String> stats = client.call("MEMORY", "STATS").leaves();

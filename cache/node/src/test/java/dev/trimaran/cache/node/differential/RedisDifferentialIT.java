@@ -2,6 +2,9 @@ package dev.trimaran.cache.node.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.node.clients.RunningCache;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -23,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A short run of the differential test; the long one is {@link RedisDifferential} by hand. */
+/**
+ * Compares a node with Redis, and checks that {@link RedisDifferential} detects a faulty server.
+ */
 final class RedisDifferentialIT {
 
   private static final List<String> FAMILIES =
@@ -38,13 +43,11 @@ final class RedisDifferentialIT {
           "geo",
           "expiry",
           "script");
-  private static final int COMMANDS = Integer.getInteger("differential.commands", 3_000);
-  private static final int COMMANDS_ALONE = Integer.getInteger("differential.alone", 400);
+  private static final int COMMANDS = Soak.size(3_000, 30_000);
+  private static final int COMMANDS_ALONE = Soak.size(400, 2_400);
 
   /** Streams seldom wait, and have more states to reach. */
   private static final int COMMANDS_ON_STREAMS = 10 * COMMANDS_ALONE;
-
-  private static final long SEED = Long.getLong("differential.seed", 1);
 
   @TempDir Path directory;
 
@@ -70,7 +73,8 @@ final class RedisDifferentialIT {
       throws IOException {
     ByteArrayOutputStream report = new ByteArrayOutputStream();
     RedisDifferential.Settings settings =
-        new RedisDifferential.Settings(left, right, commands, SEED, resp, families, 5, true);
+        new RedisDifferential.Settings(
+            left, right, commands, Seeds.first(), resp, families, 5, true);
     RedisDifferential.Result result =
         RedisDifferential.run(settings, new PrintStream(report, true, StandardCharsets.UTF_8));
     return new Run(result, report.toString(StandardCharsets.UTF_8));
@@ -78,9 +82,10 @@ final class RedisDifferentialIT {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  @Tag("soak")
   void ourNodeAnswersAsRedisDoes(int resp) throws IOException {
     try (RedisProcess redis = RedisProcess.start(directory);
-        NodeUnderTest node = NodeUnderTest.start(0)) {
+        RunningCache node = RunningCache.startLikeRedis()) {
       Run run = run(redis.address(), node.address(), resp, FAMILIES);
       assertThat(run.result().found()).as(run.report()).isEmpty();
       assertThat(run.result().missing()).isEmpty();
@@ -88,18 +93,18 @@ final class RedisDifferentialIT {
     }
   }
 
-  /**
-   * The families that are not mixed, each beside servers of its own: most of their time is waits.
-   */
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  @Tag("long")
-  void everyOtherFamilyIsAnsweredAsRedisDoes(int resp) throws Exception {
+  /** These families mostly wait, so they run concurrently, each with its own servers. */
+  @Test
+  @Tag("soak")
+  void everyOtherFamilyIsAnsweredAsRedisDoes() throws Exception {
     List<String> others =
         CommandGrammar.FAMILIES.stream().filter(family -> !FAMILIES.contains(family)).toList();
     Map<String, Future<Run>> runs = new TreeMap<>();
     try (ExecutorService side = Executors.newVirtualThreadPerTaskExecutor()) {
-      others.forEach(family -> runs.put(family, side.submit(() -> alone(family, resp))));
+      for (int resp : List.of(2, 3)) {
+        others.forEach(
+            family -> runs.put(family + " RESP" + resp, side.submit(() -> alone(family, resp))));
+      }
     }
     Set<String> missing = new TreeSet<>();
     for (Map.Entry<String, Future<Run>> one : runs.entrySet()) {
@@ -114,10 +119,11 @@ final class RedisDifferentialIT {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("long")
+  @Tag("soak")
   void recentCommandsAreAnsweredAsRedis8Does(int resp) throws IOException {
     RedisProcess.assumeInstalled(RedisProcess.Program.REDIS_8);
     try (RedisProcess redis = RedisProcess.start(RedisProcess.Program.REDIS_8, directory);
-        NodeUnderTest node = NodeUnderTest.start(0)) {
+        RunningCache node = RunningCache.startLikeRedis()) {
       Run run = run(redis.address(), node.address(), resp, List.of(CommandGrammar.RECENT));
       assertThat(run.result().found()).as(run.report()).isEmpty();
       assertThat(run.result().missing()).isEmpty();
@@ -126,7 +132,7 @@ final class RedisDifferentialIT {
 
   private Run alone(String family, int resp) throws IOException {
     try (RedisProcess redis = RedisProcess.start(directory);
-        NodeUnderTest node = NodeUnderTest.start(0)) {
+        RunningCache node = RunningCache.startLikeRedis()) {
       int commands = family.equals("stream") ? COMMANDS_ON_STREAMS : COMMANDS_ALONE;
       return run(redis.address(), node.address(), resp, List.of(family), commands);
     }
@@ -135,6 +141,7 @@ final class RedisDifferentialIT {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("long")
+  @Tag("soak")
   void twoRedisServersDoNotDiffer(int resp) throws IOException {
     try (RedisProcess redis = RedisProcess.start(directory);
         RedisProcess other = RedisProcess.start(directory)) {
@@ -169,6 +176,7 @@ final class RedisDifferentialIT {
               2,
               List.of("string", "bits", "hyperloglog", "hash", "list", "set", "zset", "expiry"));
       assertThat(run.result().found()).isNotEmpty();
+      assertThat(run.report()).contains("SADD t1");
     }
   }
 
@@ -176,6 +184,6 @@ final class RedisDifferentialIT {
   void everyExplainedDifferenceIsInTheReference() throws IOException {
     Set<String> ids = Set.copyOf(new ExpectedDifferences().ids());
     String reference = DifferencesPage.text();
-    assertThat(ids).allSatisfy(id -> assertThat(reference).contains("| " + id + " |"));
+    assertThat(ids).isNotEmpty().allSatisfy(id -> assertThat(reference).contains("| " + id + " |"));
   }
 }

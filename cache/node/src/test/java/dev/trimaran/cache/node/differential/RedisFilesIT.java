@@ -7,6 +7,7 @@ import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.differential.RedisProcess.Program;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,9 +76,9 @@ final class RedisFilesIT {
 
   private static void rewriteLog(RespConnection redis) {
     run(redis, "BGREWRITEAOF");
-    while (!run(redis, "INFO", "persistence").string().contains("aof_rewrite_in_progress:0")) {
-      Thread.onSpinWait();
-    }
+    Await.until(
+        "the log is rewritten",
+        () -> run(redis, "INFO", "persistence").string().contains("aof_rewrite_in_progress:0"));
   }
 
   @ParameterizedTest

@@ -2,23 +2,21 @@ package dev.trimaran.cache.node.differential;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** A Redis or Valkey server on a free port. By default it is Redis 7.0, and writes no files. */
 final class RedisProcess implements AutoCloseable {
 
-  private static final int TRIES = 200;
-  private static final int MAX_STARTS = 3;
   private static final Set<Program> REPORTED = ConcurrentHashMap.newKeySet();
 
   /** The servers that the tests compare with. {@code .ci/install --long} installs all of them. */
@@ -80,21 +78,9 @@ final class RedisProcess implements AutoCloseable {
     return start(Program.REDIS_7, directory);
   }
 
-  /** Another server can take the free port before Redis listens on it, so a start is retried. */
   static RedisProcess start(Program program, Path directory, String... options) throws IOException {
-    for (int attempt = 0; attempt < MAX_STARTS; attempt++) {
-      RedisProcess redis = launch(program, directory, options);
-      if (redis.answers()) {
-        return redis;
-      }
-      redis.close();
-    }
-    throw new IOException("redis-server did not answer in " + MAX_STARTS + " starts");
-  }
-
-  private static RedisProcess launch(Program program, Path directory, String... options)
-      throws IOException {
-    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
+    InetSocketAddress address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick());
     ProcessBuilder builder =
         new ProcessBuilder(
             program.path,
@@ -112,25 +98,26 @@ final class RedisProcess implements AutoCloseable {
     builder.environment().put("LC_ALL", "C");
     builder.directory(directory.toFile());
     builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    return new RedisProcess(builder.start(), address);
+    RedisProcess redis = new RedisProcess(builder.start(), address);
+    try {
+      Await.that(program + " answers")
+          .ignoreExceptionsInstanceOf(ConnectException.class)
+          .until(redis::answers);
+    } catch (RuntimeException e) {
+      redis.close();
+      throw e;
+    }
+    return redis;
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  private boolean answers() throws IOException {
+    if (!process.isAlive()) {
+      throw new IllegalStateException("the server exited with status " + process.exitValue());
     }
-  }
-
-  private boolean answers() {
-    for (int i = 0; i < TRIES && process.isAlive(); i++) {
-      try (RespConnection connection = new RespConnection(address)) {
-        String info = connection.call("INFO", "server").string();
-        return info.contains("process_id:" + process.pid() + "\r\n");
-      } catch (IOException e) {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
-      }
+    try (RespConnection connection = new RespConnection(address)) {
+      String info = connection.call("INFO", "server").string();
+      return info.contains("process_id:" + process.pid() + "\r\n");
     }
-    return false;
   }
 
   InetSocketAddress address() {

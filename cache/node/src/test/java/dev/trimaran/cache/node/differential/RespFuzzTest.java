@@ -2,29 +2,26 @@ package dev.trimaran.cache.node.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.node.clients.RunningCache;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Hostile bytes over sockets: the node goes on, closes what it must, and holds no more for it. The
- * seed is fixed; others with {@code -Dfuzz.seed=7 -Dfuzz.rounds=100000}.
- */
+/** The node survives malformed requests, closes their connections, and retains no memory. */
 @Tag("slow")
 final class RespFuzzTest {
 
-  private static final long SEED = Long.getLong("fuzz.seed", 1);
-  private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 400);
-  private static final int TIMEOUT_MS = 10_000;
+  private static final int ROUNDS = 400;
+  private static final int TIMEOUT_MS = 60_000;
   private static final long ALLOWED_BYTES = 96L << 20;
   private static final List<String> FRAMES =
       List.of(
@@ -40,26 +37,20 @@ final class RespFuzzTest {
           "*2\r\n$9\r\nSUBSCRIBE\r\n$1\r\nc\r\n",
           "SET k \"quoted \\x41\"\r\n");
 
-  private final Random random = new Random(SEED);
-  private final NodeUnderTest node;
+  private final RunningCache node;
 
   RespFuzzTest() throws IOException {
-    node = NodeUnderTest.start(0);
+    node = RunningCache.startLikeRedis();
   }
 
   @AfterEach
   void stillServesAndHasForgottenTheOthers() throws IOException {
-    try (RespConnection connection = new RespConnection(node.address())) {
+    try (node;
+        RespConnection connection = new RespConnection(node.address())) {
       assertThat(connection.call("SET", "alive", "yes").string()).isEqualTo("OK");
       assertThat(connection.call("GET", "alive").string()).isEqualTo("yes");
-      for (int i = 0; i < 400 && node.clients() != 1; i++) {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
-      }
-      assertThat(node.clients())
-          .as("clients that are left, with this one; seed " + SEED)
-          .isEqualTo(1);
+      Await.asserted(() -> assertThat(node.node().stats().clients()).isEqualTo(1));
     }
-    node.close();
   }
 
   private Socket connect() throws IOException {
@@ -84,39 +75,51 @@ final class RespFuzzTest {
   }
 
   @Test
+  @Tag("seeded")
   void randomBytes() throws IOException {
-    for (int i = 0; i < ROUNDS; i++) {
-      byte[] bytes = new byte[random.nextInt(2000)];
-      random.nextBytes(bytes);
-      exchange(bytes);
-    }
+    Seeds.forEach(
+        ROUNDS,
+        seed -> {
+          SplittableRandom random = new SplittableRandom(seed);
+          byte[] bytes = new byte[random.nextInt(2000)];
+          random.nextBytes(bytes);
+          exchange(bytes);
+        });
   }
 
   @Test
+  @Tag("seeded")
   void randomBytesThatLookLikeTheProtocol() throws IOException {
     String alphabet = "*$:+-_,#%~|>(=!0123456789\r\n\r\n\r\n PINGset\"'\\x";
-    for (int i = 0; i < ROUNDS; i++) {
-      byte[] bytes = new byte[random.nextInt(300)];
-      for (int at = 0; at < bytes.length; at++) {
-        bytes[at] = (byte) alphabet.charAt(random.nextInt(alphabet.length()));
-      }
-      exchange(bytes);
-    }
+    Seeds.forEach(
+        ROUNDS,
+        seed -> {
+          SplittableRandom random = new SplittableRandom(seed);
+          byte[] bytes = new byte[random.nextInt(300)];
+          for (int at = 0; at < bytes.length; at++) {
+            bytes[at] = (byte) alphabet.charAt(random.nextInt(alphabet.length()));
+          }
+          exchange(bytes);
+        });
   }
 
   @Test
+  @Tag("seeded")
   void goodFramesWithBytesExchanged() throws IOException {
-    for (int i = 0; i < ROUNDS; i++) {
-      StringBuilder text = new StringBuilder();
-      for (int frames = 1 + random.nextInt(8); frames > 0; frames--) {
-        text.append(FRAMES.get(random.nextInt(FRAMES.size())));
-      }
-      byte[] bytes = Answer.latin(text.toString());
-      for (int changes = 1 + random.nextInt(4); changes > 0; changes--) {
-        bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
-      }
-      exchange(bytes);
-    }
+    Seeds.forEach(
+        ROUNDS,
+        seed -> {
+          SplittableRandom random = new SplittableRandom(seed);
+          StringBuilder text = new StringBuilder();
+          for (int frames = 1 + random.nextInt(8); frames > 0; frames--) {
+            text.append(FRAMES.get(random.nextInt(FRAMES.size())));
+          }
+          byte[] bytes = Answer.latin(text.toString());
+          for (int changes = 1 + random.nextInt(4); changes > 0; changes--) {
+            bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
+          }
+          exchange(bytes);
+        });
   }
 
   @Test
@@ -162,10 +165,11 @@ final class RespFuzzTest {
             "*1\r\n$-2\r\n",
             "*1\r\n$99999999999999999999999999\r\n",
             "x".repeat(200_000))) {
-      assertThat(new String(exchange(Answer.latin(hostile))))
-          .satisfiesAnyOf(
-              answer -> assertThat(answer).startsWith("-ERR Protocol error"),
-              answer -> assertThat(answer).isEmpty());
+      String answer = new String(exchange(Answer.latin(hostile)));
+      // Closing a socket with unread input resets the connection, which can discard the reply.
+      if (hostile.length() < 100 || !answer.isEmpty()) {
+        assertThat(answer).startsWith("-ERR Protocol error");
+      }
     }
   }
 

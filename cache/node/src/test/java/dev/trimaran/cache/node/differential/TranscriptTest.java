@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.node.clients.RunningCache;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ final class TranscriptTest {
   void theCacheAnswersClientsAsRedisDoes() throws IOException {
     List<String> differences = new ArrayList<>();
     int requests = 0;
-    try (NodeUnderTest node = NodeUnderTest.start(0)) {
+    try (RunningCache node = RunningCache.startLikeRedis()) {
       for (Transcript transcript : Transcript.all()) {
         differences.addAll(transcript.replay(node.address(), true));
         requests += transcript.requests();

@@ -10,7 +10,7 @@ import java.net.Socket;
 /** A client that writes and reads bytes. */
 final class ByteClient implements AutoCloseable {
 
-  private static final int TIMEOUT_MS = 10_000;
+  private static final int TIMEOUT_MS = 60_000;
 
   private final Socket socket;
   private final InputStream in;

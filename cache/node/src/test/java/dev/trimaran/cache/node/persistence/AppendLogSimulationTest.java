@@ -12,6 +12,7 @@ import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,8 +26,7 @@ import org.junit.jupiter.api.Test;
 final class AppendLogSimulationTest {
 
   private static final NodeId NODE = new NodeId(1);
-  private static final long SEED = Long.getLong("cache.log.seed", 1);
-  private static final int SEEDS = Integer.getInteger("cache.log.seeds", 150);
+  private static final int SEEDS = Seeds.count(150);
 
   private static final DiskSettings FAILING = DiskSettings.HEALTHY.withFailures(0, 0.05);
 
@@ -83,8 +83,9 @@ final class AppendLogSimulationTest {
 
   @Test
   @Tag("slow")
+  @Tag("seeded")
   void whatWasAcknowledgedSurvivesCrashes() {
-    SeedRunner.run(SEED, SEEDS, AppendLogSimulationTest::lives);
+    SeedRunner.run(Seeds.first(), SEEDS, AppendLogSimulationTest::lives);
   }
 
   private static void lives(Simulation simulation) {
@@ -129,9 +130,10 @@ final class AppendLogSimulationTest {
   }
 
   @Test
+  @Tag("seeded")
   void withoutForcesAPrefixSurvives() {
     SeedRunner.run(
-        SEED,
+        Seeds.first(),
         SEEDS,
         simulation -> {
           try {
@@ -145,8 +147,10 @@ final class AppendLogSimulationTest {
                 life.log.everySecond();
               }
             }
+            long durable = life.log.durable();
             simulation.crash(NODE);
             List<String> read = new Life(simulation, SyncPolicy.EVERYSEC).read;
+            assertThat((long) read.size()).isGreaterThanOrEqualTo(durable);
             for (int number = 0; number < read.size(); number++) {
               assertThat(read.get(number)).isEqualTo(entry(number));
             }
@@ -157,9 +161,10 @@ final class AppendLogSimulationTest {
   }
 
   @Test
+  @Tag("seeded")
   void aDiskThatIsFullForAWhileLosesNothing() {
     SeedRunner.run(
-        SEED,
+        Seeds.first(),
         SEEDS,
         simulation -> {
           try {
@@ -217,7 +222,7 @@ final class AppendLogSimulationTest {
   }
 
   private static Simulation written(int requests, boolean rotate) throws IOException {
-    Simulation simulation = new Simulation(SEED);
+    Simulation simulation = new Simulation(1);
     Life life = new Life(simulation, SyncPolicy.ALWAYS);
     for (int number = 0; number < requests; number++) {
       append(life, number);
@@ -264,7 +269,7 @@ final class AppendLogSimulationTest {
 
   @Test
   void aFailedForceIsTold() throws IOException {
-    Simulation simulation = new Simulation(SEED);
+    Simulation simulation = new Simulation(1);
     Life life = new Life(simulation, SyncPolicy.ALWAYS);
     simulation.run(Duration.ofMillis(5));
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withFailures(0, 1));
@@ -286,7 +291,7 @@ final class AppendLogSimulationTest {
   /** A force that follows one that has failed stores only what was written since. */
   @Test
   void whatIsAcknowledgedAfterAFailedForceAndARestartSurvives() throws IOException {
-    Simulation simulation = new Simulation(SEED);
+    Simulation simulation = new Simulation(1);
     Life first = large(simulation, "a");
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withFailures(0, 1));
     simulation.run(Duration.ofMillis(5));

@@ -11,12 +11,14 @@ import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +30,7 @@ import org.junit.jupiter.api.Test;
 final class PersistenceSimulationTest {
 
   private static final NodeId NODE = new NodeId(1);
-  private static final long SEED = Long.getLong("cache.persistence.seed", 1);
-  private static final int SEEDS = Integer.getInteger("cache.persistence.seeds", 60);
+  private static final int SEEDS = Seeds.count(60);
   private static final long START_MS = 1_000_000;
 
   /** A request as it was sent. */
@@ -192,18 +193,22 @@ final class PersistenceSimulationTest {
 
   @Test
   @Tag("long")
+  @Tag("seeded")
   void whatWasAcknowledgedIsThereAndNothingIsHalfThere() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(
-        SEED, SEEDS, simulation -> new PersistenceSimulationTest().lives(simulation, always));
+        Seeds.first(),
+        SEEDS,
+        simulation -> new PersistenceSimulationTest().lives(simulation, always));
   }
 
   @Test
   @Tag("long")
+  @Tag("seeded")
   void nothingThatWasAcknowledgedIsLostWhileTheLogIsTurnedOnAndOff() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(
-        SEED,
+        Seeds.first(),
         SEEDS,
         simulation -> {
           PersistenceSimulationTest test = new PersistenceSimulationTest();
@@ -214,7 +219,7 @@ final class PersistenceSimulationTest {
 
   @Test
   void aLogWithoutRoomIsToldBeforeItFails() throws IOException {
-    Simulation simulation = new Simulation(SEED);
+    Simulation simulation = new Simulation(1);
     Life life =
         new Life(simulation.world(NODE), new Durability(true, SyncPolicy.ALWAYS, List.of()));
     life.persistence.everySecond();
@@ -228,10 +233,12 @@ final class PersistenceSimulationTest {
   }
 
   @Test
+  @Tag("seeded")
   void snapshotsAloneHoldOneMoment() {
+    AtomicLong restored = new AtomicLong();
     Durability none = new Durability(false, SyncPolicy.NO, List.of());
     SeedRunner.run(
-        SEED,
+        Seeds.first(),
         SEEDS,
         simulation -> {
           PersistenceSimulationTest test = new PersistenceSimulationTest();
@@ -251,9 +258,14 @@ final class PersistenceSimulationTest {
             Life next = new Life(simulation.world(NODE), none);
             next.machine.databases().now(test.now);
             assertThat(next.machine.state()).isEqualTo(test.expected(next.reached()));
+            restored.addAndGet(next.reached());
           } catch (IOException e) {
             throw new AssertionError(e);
           }
         });
+    // A single run may crash before its first snapshot is complete.
+    if (SEEDS >= 60) {
+      assertThat(restored).as("bursts restored from snapshots").hasPositiveValue();
+    }
   }
 }
