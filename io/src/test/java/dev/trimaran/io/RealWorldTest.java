@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.io.net.NetworkLimits;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,18 +37,18 @@ class RealWorldTest {
       assertThat(real.address().getPort()).isPositive();
       assertThatThrownBy(() -> RealWorld.open(config(any))).hasMessageContaining("in use");
     }
-    InetSocketAddress foreign = new InetSocketAddress("192.0.2.1", 1);
-    assertThatThrownBy(() -> RealWorld.open(config(foreign))).isInstanceOf(IOException.class);
+    try (var taken = new ServerSocket(FreePorts.pick(), 1, any.getAddress())) {
+      var listen = new InetSocketAddress(any.getAddress(), taken.getLocalPort());
+      assertThatThrownBy(() -> RealWorld.open(config(listen)))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("cannot listen");
+    }
     FileDisk.open(directory, "later").close();
   }
 
   @Test
   void leavesNoPortBehindWhenItsPeersAreInvalid() throws IOException {
-    InetSocketAddress listen;
-    try (var real =
-        RealWorld.open(config(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
-      listen = real.address();
-    }
+    var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick());
     NodeId self = new NodeId(1);
     var withItself = new RealWorldConfig(self, 7, directory, listen, Map.of(self, listen));
     assertThatThrownBy(() -> RealWorld.open(withItself)).hasMessageContaining("not its own peer");
@@ -53,7 +56,7 @@ class RealWorldTest {
   }
 
   @Test
-  void nodesWithoutTimeoutsConnect() throws IOException {
+  void nodesWithoutTimeoutsStayConnectedUntilAPeerIsRemoved() throws IOException {
     Duration forever = ChronoUnit.FOREVER.getDuration();
     var limits = new NetworkLimits(1024, 1024, forever, forever, forever, forever);
     var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -80,8 +83,14 @@ class RealWorldTest {
       second.world().network().open(receiver);
       first.peer(two, second.address());
       second.peer(one, first.address());
-      Waiting.until(
+      Await.until(
+          "a frame arrives",
           () -> first.world().network().send(two, ByteBuffer.allocate(1)) && received.get());
+
+      second.forget(one);
+      first.forget(two);
+      Await.asserted(
+          () -> assertThat(first.world().network().send(two, ByteBuffer.allocate(1))).isFalse());
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.io;
 
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.simulation.conformance.ClockConformance;
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 
 class SystemClockConformanceTest extends ClockConformance {
@@ -16,6 +17,6 @@ class SystemClockConformanceTest extends ClockConformance {
   @Override
   protected void pass(Duration duration) {
     long start = System.nanoTime();
-    Waiting.until(() -> System.nanoTime() - start >= duration.toNanos());
+    Await.until("the duration has passed", () -> System.nanoTime() - start >= duration.toNanos());
   }
 }

@@ -1,8 +1,8 @@
 package dev.trimaran.io.disk;
 
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.io.Waiting;
 import dev.trimaran.simulation.conformance.DiskConformance;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
@@ -32,6 +32,6 @@ class FileDiskConformanceTest extends DiskConformance {
 
   @Override
   protected void await(BooleanSupplier condition) {
-    Waiting.until(condition);
+    Await.until("the disk operations complete", condition::getAsBoolean);
   }
 }

@@ -8,8 +8,10 @@ import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.base.port.DiskFullException;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Poller;
-import dev.trimaran.io.Waiting;
+import dev.trimaran.io.Threads;
 import dev.trimaran.io.loop.ThreadLoops;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.ChildJvm;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
@@ -61,10 +63,9 @@ class FileDiskTest {
   }
 
   private boolean isFreeForOthers() throws Exception {
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    String classes = System.getProperty("java.class.path");
-    return new ProcessBuilder(
-                java.toString(), "-cp", classes, Rival.class.getName(), directory.toString())
+    List<String> command = new ArrayList<>(ChildJvm.java(Rival.class.getName(), "32m"));
+    command.add(directory.toString());
+    return new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start()
@@ -163,14 +164,14 @@ class FileDiskTest {
     FileDisk disk = FileDisk.open(directory, "one");
     DiskFile file = disk.open("file", IoQueue.LOG);
     file.write(0, ByteBuffer.allocate(8), failure -> note("before", failure != null));
-    Waiting.until(() -> done.size() == 1);
+    Await.until("the disk operations complete", () -> done.size() == 1);
     Thread.currentThread().interrupt();
     assertThatThrownBy(() -> file.read(0, ByteBuffer.allocate(8)))
         .isInstanceOf(ClosedByInterruptException.class);
     assertThat(Thread.interrupted()).isTrue();
     file.write(8, ByteBuffer.allocate(8), failure -> note("after", failure != null));
     file.sync(failure -> note("sync", failure != null));
-    Waiting.until(() -> done.size() == 3);
+    Await.until("the disk operations complete", () -> done.size() == 3);
     assertThat(done).containsExactly("before", "after", "sync");
     assertThat(file.read(0, ByteBuffer.allocate(99))).isEqualTo(16);
     disk.close();
@@ -229,9 +230,9 @@ class FileDiskTest {
           throw new IllegalStateException("on purpose");
         };
     new ThreadLoops("loops").start("failing", failing, cause -> {});
-    Waiting.until(() -> done.size() == 1);
+    Await.until("the disk operations complete", () -> done.size() == 1);
     file.write(8, ByteBuffer.allocate(8), failure -> note("of another", failure != null));
-    Waiting.until(() -> done.size() == 2);
+    Await.until("the disk operations complete", () -> done.size() == 2);
     disk.close();
     assertThat(done).containsExactly("of the loop", "of another");
   }
@@ -264,7 +265,7 @@ class FileDiskTest {
     }
 
     private void synced(@Nullable IOException failure) {
-      Waiting.until(() -> Waiting.isParked("loops-raft"));
+      Await.until("the loop is parked", () -> Threads.isParked("loops-raft"));
       durable = true;
       Objects.requireNonNull(loop).wake();
     }
@@ -290,7 +291,7 @@ class FileDiskTest {
     Loops.Loop loop = new ThreadLoops("loops").start("raft", writing, cause -> {});
     writing.loop = loop;
     loop.wake();
-    Waiting.until(() -> done.contains("closed"));
+    Await.until("the disk is closed", () -> done.contains("closed"));
     loop.stop();
     assertThat(done).endsWith("one-disk-log", "closed");
   }
@@ -316,15 +317,19 @@ class FileDiskTest {
           }
         };
     Loops.Loop loop = new ThreadLoops("loops").start("raft", counting, cause -> {});
-    Waiting.until(() -> Waiting.isParked("loops-raft"));
+    Await.until("the loop is parked", () -> Threads.isParked("loops-raft"));
     var submitted = new CountDownLatch(1);
-    first.sync(failure -> Waiting.until(() -> submitted.getCount() == 0));
+    first.sync(failure -> Await.until("all syncs are submitted", () -> submitted.getCount() == 0));
     second.sync(failure -> loop.wake());
-    first.sync(failure -> Waiting.until(() -> polls.get() == 2));
+    first.sync(failure -> {
+      Await.until("the next poll", () -> polls.get() == 2);
+      note("polled during the batch", failure != null);
+    });
     submitted.countDown();
     disk.close();
     loop.stop();
     assertThat(polls).hasValue(2);
+    assertThat(done).containsExactly("polled during the batch");
   }
 
   /** The name of the thread that tells a loop of its write and sync. */
@@ -340,7 +345,7 @@ class FileDiskTest {
           return Poller.IDLE;
         };
     Loops.Loop loop = new ThreadLoops("loops").start(name, writing, cause -> {});
-    Waiting.until(() -> !threads.isEmpty());
+    Await.until("the disk operations complete", () -> !threads.isEmpty());
     loop.stop();
     return threads.element();
   }

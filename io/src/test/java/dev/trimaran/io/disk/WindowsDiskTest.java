@@ -8,9 +8,9 @@ import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Disk.IoQueue;
 import dev.trimaran.base.port.DiskFile;
-import dev.trimaran.io.Waiting;
 import dev.trimaran.simulation.conformance.DiskConformance;
 import dev.trimaran.simulation.windows.WindowsFileSystem;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -55,7 +55,7 @@ class WindowsDiskTest extends DiskConformance {
 
   @Override
   protected void await(BooleanSupplier condition) {
-    Waiting.until(condition);
+    Await.until("the disk operations complete", condition::getAsBoolean);
   }
 
   private static void succeeds(Consumer<Completion> operation) {

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.port.Loops.Loop;
 import dev.trimaran.base.port.Poller;
-import dev.trimaran.io.Waiting;
+import dev.trimaran.io.Threads;
+import dev.trimaran.testsupport.Await;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
@@ -88,7 +88,7 @@ class InlineExecutorTest {
   /** Starts a loop and waits until its thread has polled once and is parked. */
   private Loop startAndPark(LongUnaryOperator answer) {
     Loop loop = start(new Noting(answer));
-    Waiting.until(() -> pollers.size() == 1 && Waiting.isParked(OWN));
+    Await.until("the loop is parked", () -> pollers.size() == 1 && Threads.isParked(OWN));
     return loop;
   }
 
@@ -112,9 +112,9 @@ class InlineExecutorTest {
           pollers.add(Thread.currentThread().getName());
           return Poller.IDLE;
         });
-    Waiting.until(() -> pollers.size() == 1 && Waiting.isParked(OWN));
+    Await.until("the loop is parked", () -> pollers.size() == 1 && Threads.isParked(OWN));
     ClientThread.round(loop::wake);
-    Waiting.until(() -> pollers.size() == 2);
+    Await.until("the next poll", () -> pollers.size() == 2);
     assertThat(pollers).containsExactly(OWN, OWN);
   }
 
@@ -131,7 +131,7 @@ class InlineExecutorTest {
           return Poller.IDLE;
         });
     ClientThread.round(loop[0]::wake);
-    Waiting.until(() -> pollers.size() == 3);
+    Await.until("the next poll", () -> pollers.size() == 3);
     assertThat(pollers).containsExactly(OWN, CLIENTS, OWN);
   }
 
@@ -150,7 +150,7 @@ class InlineExecutorTest {
         startAndPark(now ->
             Thread.currentThread().getName().equals(CLIENTS) ? now + 20_000_000 : Poller.IDLE);
     ClientThread.round(loop::wake);
-    Waiting.until(() -> pollers.size() == 3);
+    Await.until("the next poll", () -> pollers.size() == 3);
     assertThat(pollers).containsExactly(OWN, CLIENTS, OWN);
   }
 
@@ -195,7 +195,7 @@ class InlineExecutorTest {
         startAndPark(_ -> {
           if (Thread.currentThread().getName().equals(CLIENTS)) {
             begun.countDown();
-            Waiting.until(() -> isJoined(OWN)); // the stop has ended the thread already
+            Await.until("the loop's thread exits", () -> isJoined(OWN));
             ended.incrementAndGet();
           }
           return Poller.IDLE;
@@ -235,7 +235,7 @@ class InlineExecutorTest {
     for (ClientThread client : clients) {
       client.join();
     }
-    Waiting.until(() -> seen.get() == 3L * rounds);
+    Await.asserted(() -> assertThat(seen).hasValue(3L * rounds));
     assertThat(overlaps).hasValue(0);
   }
 
@@ -244,7 +244,7 @@ class InlineExecutorTest {
     for (int i = 0; i < count; i++) {
       brought.incrementAndGet();
       loop.wake();
-      if (ThreadLocalRandom.current().nextInt(4) > 0) {
+      if (i % 4 > 0) {
         Runnable task = self.defer.poll();
         if (task != null) {
           task.run();

@@ -1,8 +1,8 @@
 package dev.trimaran.io.loop;
 
 import dev.trimaran.base.port.Loops;
-import dev.trimaran.io.Waiting;
 import dev.trimaran.simulation.conformance.LoopsConformance;
+import dev.trimaran.testsupport.Await;
 import java.util.function.BooleanSupplier;
 
 class ThreadLoopsConformanceTest extends LoopsConformance {
@@ -16,6 +16,6 @@ class ThreadLoopsConformanceTest extends LoopsConformance {
 
   @Override
   protected void await(BooleanSupplier condition) {
-    Waiting.until(condition);
+    Await.until("the expected poll", condition::getAsBoolean);
   }
 }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.io.Waiting;
+import dev.trimaran.testsupport.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.Closeable;
@@ -63,9 +64,11 @@ class ChangingPeersTest {
     }
 
     void reaches(Node other) {
-      Waiting.until(() ->
-          network.send(other.network.self(), ByteBuffer.allocate(1))
-              && other.senders.contains(network.self()));
+      Await.until(
+          "a frame arrives",
+          () ->
+              network.send(other.network.self(), ByteBuffer.allocate(1))
+                  && other.senders.contains(network.self()));
     }
   }
 
@@ -95,8 +98,9 @@ class ChangingPeersTest {
   }
 
   private ServerSocket listen() throws IOException {
-    ServerSocket server = new ServerSocket(0, 10, LOOPBACK);
+    ServerSocket server = new ServerSocket(FreePorts.pick(), 10, LOOPBACK);
     resources.add(server);
+    server.setSoTimeout((int) TIMEOUT.toMillis());
     return server;
   }
 
@@ -135,6 +139,7 @@ class ChangingPeersTest {
     Socket dialedByB = connect(a, hello(B, A));
     assertThat(read(dialedByB).refusal()).isEmpty();
     dialedByB.close();
+    Await.until("the connection is closed", () -> !a.network.send(B, ByteBuffer.allocate(1)));
 
     ServerSocket b = listen();
     a.knows(B, "127.0.0.1:" + b.getLocalPort());
@@ -166,7 +171,7 @@ class ChangingPeersTest {
     Node c = start(C);
     c.network.updatePeers(Map.of(), Set.of(A));
     a.knows(B, c.address());
-    Waiting.until(() -> a.removedBy.contains(C));
+    Await.until("the removal is reported", () -> a.removedBy.contains(C));
   }
 
   @Test
@@ -193,7 +198,9 @@ class ChangingPeersTest {
     a.reaches(b);
 
     unknown.getFirst().close();
-    Waiting.until(() -> !b.network.send(new NodeId(100), ByteBuffer.allocate(1)));
+    Await.until(
+        "the unknown node is disconnected",
+        () -> !b.network.send(new NodeId(100), ByteBuffer.allocate(1)));
     assertThat(read(connect(b, hello(C, B))).refusal()).isEmpty();
   }
 

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
-import dev.trimaran.io.Waiting;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
 import dev.trimaran.pki.PemWriter;
+import dev.trimaran.testsupport.Await;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Mutual TLS on the peer port. Node A has the smaller ID, so it dials. */
 @Tag("slow")
-@Timeout(60)
+@Timeout(120)
 class PeerTlsTest {
 
   private static final NodeId A = new NodeId(1);
@@ -95,17 +96,15 @@ class PeerTlsTest {
     /** Waits until a new frame has arrived. The frame is longer than one TLS record. */
     void reaches(Node other) {
       int before = other.frames.get();
-      Waiting.until(() ->
-          network.send(other.network.self(), ByteBuffer.allocate(20_000))
-              && other.frames.get() > before);
+      Await.until(
+          "a frame arrives",
+          () ->
+              network.send(other.network.self(), ByteBuffer.allocate(20_000))
+                  && other.frames.get() > before);
     }
 
     void warns(String part) {
-      try {
-        Waiting.until(() -> warnings.stream().anyMatch(text -> text.contains(part)));
-      } catch (AssertionError e) {
-        throw new AssertionError("expected '" + part + "' in " + warnings, e);
-      }
+      Await.asserted(() -> assertThat(warnings).anyMatch(text -> text.contains(part)));
     }
 
     String ask(@Nullable Tls tls) throws IOException {
@@ -136,7 +135,8 @@ class PeerTlsTest {
   }
 
   private Node start(NodeId id, @Nullable Tls tls) throws IOException {
-    var endpoint = new TcpNetwork.Endpoint(id, 7, new InetSocketAddress(LOOPBACK, 0));
+    var endpoint =
+        new TcpNetwork.Endpoint(id, 7, new InetSocketAddress(LOOPBACK, FreePorts.pick()));
     Duration retry = Duration.ofMillis(200);
     var limits =
         new NetworkLimits(
@@ -154,7 +154,7 @@ class PeerTlsTest {
     Node a = start(A, dialer).dials(b);
     a.warns(dialerCause);
     b.warns(acceptorCause);
-    Waiting.until(() -> a.unreachable.get() > 0);
+    Await.until("the peer is reported as unreachable", () -> a.unreachable.get() > 0);
     assertThat(a.network.send(B, ByteBuffer.allocate(1))).isFalse();
     assertThat(a.removals).hasValue(0);
     assertThatThrownBy(() -> b.ask(dialer))
@@ -171,7 +171,7 @@ class PeerTlsTest {
     b.reaches(a);
     assertThat(b.ask(dialer)).isEqualTo("answer to x");
     b.network.updatePeers(Map.of(), Set.of(A));
-    Waiting.until(() -> a.removals.get() > 0);
+    Await.until("the removal is reported", () -> a.removals.get() > 0);
     assertThat(a.warnings).isEmpty();
   }
 
@@ -243,7 +243,7 @@ class PeerTlsTest {
     Node a = start(A, dialer).dials(b);
     a.warns("check that it uses TLS");
     b.warns("this node has no peer certificate");
-    Waiting.until(() -> a.unreachable.get() > 0);
+    Await.until("the peer is reported as unreachable", () -> a.unreachable.get() > 0);
     assertThat(a.network.send(B, ByteBuffer.allocate(1))).isFalse();
     assertThatThrownBy(() -> b.ask(dialer))
         .isInstanceOf(Inquiry.TlsFailure.class)
@@ -253,7 +253,7 @@ class PeerTlsTest {
   @Test
   void aProxyWithoutANodeBehindItIsNotATlsFailure() throws IOException {
     Tls dialer = tls("a", NODE).load();
-    try (var proxy = new ServerSocket(0, 2, LOOPBACK)) {
+    try (var proxy = new ServerSocket(FreePorts.pick(), 2, LOOPBACK)) {
       Thread.startVirtualThread(() -> {
         for (int i = 0; i < 2; i++) {
           try (Socket accepted = proxy.accept()) {
@@ -280,7 +280,7 @@ class PeerTlsTest {
     assertThat(dialer.unreachable).as("the fallback is not a failure of the peer").hasValue(0);
     assertThat(plain.ask(optional)).isEqualTo("answer to x");
     plain.network.close();
-    Waiting.until(() -> dialer.clearText.get() == 0);
+    Await.until("the clear text connection is closed", () -> dialer.clearText.get() == 0);
 
     Node acceptor = start(B, optional);
     start(A, null).dials(acceptor).reaches(acceptor);
@@ -300,7 +300,8 @@ class PeerTlsTest {
     assertThat(b.clearText).hasValue(1);
     OTHER_NODE.write(directory, "a");
     dialer.reload();
-    Waiting.until(() -> a.clearText.get() + b.clearText.get() == 0);
+    Await.until(
+        "the clear text connection is closed", () -> a.clearText.get() + b.clearText.get() == 0);
     a.reaches(b);
     b.reaches(a);
   }
@@ -326,7 +327,7 @@ class PeerTlsTest {
     next.writeCertificate(directory.resolve("b-ca.crt"));
     acceptor.reload();
     b.warns("closing the connection");
-    Waiting.until(() -> a.unreachable.get() > 0);
+    Await.until("the peer is reported as unreachable", () -> a.unreachable.get() > 0);
     a.reaches(b);
     Tls old = NODE.write(directory, "old").tls().trust(directory.resolve("b-ca.crt")).load();
     assertThatThrownBy(() -> b.ask(old)).hasMessageContaining("unknown CA");

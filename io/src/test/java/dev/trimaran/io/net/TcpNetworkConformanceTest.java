@@ -1,10 +1,11 @@
 package dev.trimaran.io.net;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.io.Waiting;
 import dev.trimaran.simulation.conformance.NetworkConformance;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,9 +23,10 @@ class TcpNetworkConformanceTest extends NetworkConformance {
 
   @BeforeEach
   void bind() throws IOException {
-    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     for (NodeId id : List.of(A, B, C)) {
-      networks.put(id, TcpNetwork.bind(id, 7, any, NetworkLimits.DEFAULT, new SeededRandomness(1)));
+      var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick());
+      networks.put(
+          id, TcpNetwork.bind(id, 7, listen, NetworkLimits.DEFAULT, new SeededRandomness(1)));
     }
     networks.forEach((id, network) ->
         networks.forEach((other, at) -> {
@@ -51,6 +53,6 @@ class TcpNetworkConformanceTest extends NetworkConformance {
 
   @Override
   protected void await(BooleanSupplier condition) {
-    Waiting.until(condition);
+    Await.until("the expected network event", condition::getAsBoolean);
   }
 }

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.io.Waiting;
+import dev.trimaran.testsupport.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.DataInputStream;
@@ -26,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TcpNetworkTest {
@@ -67,11 +69,15 @@ class TcpNetworkTest {
   }
 
   private TcpNetwork bind(NodeId id, long cluster) throws IOException {
-    return bind(id, cluster, ANY, NetworkLimits.DEFAULT);
+    return bind(id, cluster, freeAddress(), NetworkLimits.DEFAULT);
+  }
+
+  private static InetSocketAddress freeAddress() {
+    return new InetSocketAddress(ANY.getAddress(), FreePorts.pick());
   }
 
   private static void sendOne(TcpNetwork from, NodeId to) {
-    Waiting.until(() -> from.send(to, ByteBuffer.allocate(10)));
+    Await.until("a frame is accepted", () -> from.send(to, ByteBuffer.allocate(10)));
   }
 
   @Test
@@ -81,7 +87,7 @@ class TcpNetworkTest {
     one.peer(B, other.address());
     other.open(b);
     one.open(a);
-    Waiting.until(() -> a.hints.get() >= 3);
+    Await.until("the peer is reported as unreachable", () -> a.hints.get() >= 3);
     assertThat(one.send(B, ByteBuffer.allocate(1))).isFalse();
     assertThat(other.send(A, ByteBuffer.allocate(1))).isFalse();
     assertThat(b.frames).hasValue(0);
@@ -97,16 +103,16 @@ class TcpNetworkTest {
     two.open(new Counter());
     sendOne(one, B);
     two.close();
-    Waiting.until(() -> a.hints.get() >= 2);
+    Await.until("the peer is reported as unreachable", () -> a.hints.get() >= 2);
     TcpNetwork again = bind(B, 7, address, NetworkLimits.DEFAULT);
     again.open(b);
     sendOne(one, B);
     sendOne(again, A);
-    Waiting.until(() -> b.frames.get() == 1 && a.frames.get() == 1);
+    Await.until("both frames arrive", () -> b.frames.get() == 1 && a.frames.get() == 1);
   }
 
   private TcpNetwork bind(PeerNames.Lookup lookup) throws IOException {
-    TcpNetwork network = bind(A, 7, ANY, IMPATIENT);
+    TcpNetwork network = bind(A, 7);
     network.names(new PeerNames(lookup));
     return network;
   }
@@ -128,13 +134,14 @@ class TcpNetworkTest {
     one.peer(B, InetSocketAddress.createUnresolved("two.test", address.getPort()));
     two.open(new Counter());
     one.open(a);
-    Waiting.until(() -> a.hints.get() >= 2);
+    Await.until("the peer is reported as unreachable", () -> a.hints.get() >= 2);
     known.set(true);
     sendOne(one, B);
     lookups.clear();
     two.close();
     bind(B, 7, address, NetworkLimits.DEFAULT).open(b);
-    Waiting.until(() -> one.send(B, ByteBuffer.allocate(10)) && b.frames.get() > 0);
+    Await.until(
+        "a frame arrives", () -> one.send(B, ByteBuffer.allocate(10)) && b.frames.get() > 0);
     assertThat(lookups).isNotEmpty().containsOnly("two.test");
   }
 
@@ -156,10 +163,10 @@ class TcpNetworkTest {
     two.open(b);
     one.open(a);
     sendOne(one, B);
-    Waiting.until(() -> b.frames.get() == 1);
+    Await.until("a frame arrives", () -> b.frames.get() == 1);
     assertThat(a.hints).hasValue(0);
     gate.countDown();
-    Waiting.until(() -> a.hints.get() > 0);
+    Await.until("the peer is reported as unreachable", () -> a.hints.get() > 0);
   }
 
   @Test
@@ -172,7 +179,7 @@ class TcpNetworkTest {
     sendOne(one, B);
     one.removePeer(B);
     assertThat(one.send(B, ByteBuffer.allocate(1))).isFalse();
-    Waiting.until(() -> b.hints.get() >= 1);
+    Await.until("the peer is reported as unreachable", () -> b.hints.get() >= 1);
   }
 
   @Test
@@ -220,15 +227,15 @@ class TcpNetworkTest {
     gate.countDown();
     assertThat(accepted).isBetween(1, 60);
     int expected = accepted + 1;
-    Waiting.until(() -> slow.frames.get() == expected);
+    Await.until("all accepted frames arrive", () -> slow.frames.get() == expected);
   }
 
   private static final NetworkLimits IMPATIENT =
       new NetworkLimits(
           1 << 20,
           1 << 20,
+          Duration.ofSeconds(10),
           Duration.ofSeconds(1),
-          Duration.ofMillis(200),
           Duration.ofMillis(10),
           Duration.ofMillis(50));
 
@@ -251,11 +258,13 @@ class TcpNetworkTest {
   }
 
   @Test
+  @Tag("slow")
   void aPeerThatFallsSilentIsDialledAgain() throws IOException {
     TcpNetwork one = bind(A, 7, ANY, IMPATIENT);
-    try (ServerSocket peer = new ServerSocket(0, 10, ANY.getAddress())) {
+    try (ServerSocket peer = new ServerSocket(FreePorts.pick(), 10, ANY.getAddress())) {
       one.peer(B, new InetSocketAddress(ANY.getAddress(), peer.getLocalPort()));
       one.open(a);
+      peer.setSoTimeout(20_000);
       try (Socket first = peer.accept()) {
         agree(first, 2);
         try (Socket second = peer.accept()) {
@@ -268,16 +277,18 @@ class TcpNetworkTest {
   }
 
   @Test
+  @Tag("slow")
   void anIdleConnectionStays() throws IOException {
     TcpNetwork one = bind(A, 7, ANY, IMPATIENT);
     TcpNetwork two = bind(B, 7, ANY, IMPATIENT);
     one.peer(B, two.address());
-    one.peer(new NodeId(3), new InetSocketAddress(ANY.getAddress(), 1));
+    one.peer(new NodeId(3), freeAddress());
     two.open(b);
     one.open(a);
     sendOne(one, B);
+    // The attempts to reach node 3 take more than twice the idle timeout.
     int refused = a.hints.get();
-    Waiting.until(() -> a.hints.get() > refused + 20); // half a second of refusals by the third
+    Await.until("100 failed connection attempts", () -> a.hints.get() > refused + 100);
     assertThat(b.hints).hasValue(0);
     assertThat(one.send(B, ByteBuffer.allocate(1))).isTrue();
   }
