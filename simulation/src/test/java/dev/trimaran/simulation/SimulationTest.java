@@ -9,11 +9,12 @@ import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Poller;
 import dev.trimaran.base.port.World;
-import java.io.IOException;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
@@ -130,21 +131,25 @@ class SimulationTest {
   }
 
   @Test
-  void whatWasSyncedSurvivesACrash() throws IOException {
-    for (int seed = 0; seed < 50; seed++) {
-      Simulation run = new Simulation(seed);
-      World world = run.world(A);
-      DiskFile file = world.disk().open("log/1", IoQueue.LOG);
-      file.write(0, bytes("synced"), failure -> assertThat(failure).isNull());
-      file.sync(failure -> assertThat(failure).isNull());
-      world.disk().syncDirectory("log", IoQueue.LOG, failure -> assertThat(failure).isNull());
-      run.run(Duration.ofSeconds(1));
-      file.write(6, bytes(" and not"), failure -> {});
-      run.at(Duration.ofNanos(seed * 1000), () -> run.crash(A));
-      run.run(Duration.ofSeconds(1));
-      ByteBuffer content = ByteBuffer.allocate(100);
-      run.world(A).disk().open("log/1", IoQueue.LOG).read(0, content);
-      assertThat(UTF_8.decode(content.flip()).toString()).startsWith("synced");
-    }
+  @Tag("seeded")
+  void syncedDataSurvivesACrash() {
+    Seeds.forEach(
+        50,
+        seed -> {
+          Simulation run = new Simulation(seed);
+          World world = run.world(A);
+          DiskFile file = world.disk().open("log/1", IoQueue.LOG);
+          file.write(0, bytes("synced"), failure -> assertThat(failure).isNull());
+          file.sync(failure -> assertThat(failure).isNull());
+          world.disk().syncDirectory("log", IoQueue.LOG, failure -> assertThat(failure).isNull());
+          run.run(Duration.ofSeconds(1));
+          file.write(6, bytes(" and not"), failure -> {});
+          run.at(Duration.ofNanos(seed % 50 * 1000), () -> run.crash(A));
+          run.run(Duration.ofSeconds(1));
+          assertThat(run.failures().all()).isEmpty();
+          ByteBuffer content = ByteBuffer.allocate(100);
+          run.world(A).disk().open("log/1", IoQueue.LOG).read(0, content);
+          assertThat(UTF_8.decode(content.flip()).toString()).startsWith("synced");
+        });
   }
 }

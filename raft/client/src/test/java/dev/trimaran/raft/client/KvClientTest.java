@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.client.FakeServer.Reply;
 import io.grpc.Status;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,10 +46,8 @@ class KvClientTest {
     return client;
   }
 
-  private static String closedPort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:" + socket.getLocalPort();
-    }
+  private static String closedPort() {
+    return "127.0.0.1:" + FreePorts.pick();
   }
 
   private static KvException failure(KvClient client) {
@@ -101,26 +98,28 @@ class KvClientTest {
   }
 
   @Test
+  @Tag("slow")
   void aReadLeavesAnEndpointThatIsSilent() throws IOException {
     FakeServer first = server(Reply.silence());
     FakeServer second = server();
     KvClientConfig config = KvClientConfig.of(List.of(first.endpoint(), second.endpoint()));
-    KvClient client = client(config.withAttemptTimeout(Duration.ofSeconds(1)));
+    KvClient client = client(config.withAttemptTimeout(Duration.ofSeconds(3)));
     KvClient.join(client.get("k"));
     assertThat(second.ranges()).isEqualTo(1);
   }
 
   @Test
+  @Tag("slow")
   void aWriteWithoutAnAnswerIsIndefinite() throws IOException {
     FakeServer server = server(Reply.silence());
     KvClientConfig config = KvClientConfig.of(List.of(server.endpoint()));
-    KvException failure = failure(client(config.withTimeout(Duration.ofMillis(300))));
+    KvException failure = failure(client(config.withTimeout(Duration.ofSeconds(4))));
     assertThat(failure.definite()).isFalse();
     assertThat(failure.code()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
   }
 
   @Test
-  void nobodyListens() throws IOException {
+  void nobodyListens() {
     KvClientConfig config = KvClientConfig.of(List.of(closedPort(), closedPort()));
     KvException failure = failure(client(config.withoutWaiting()));
     assertThat(failure.kind()).isEqualTo(KvException.Kind.UNREACHABLE);
@@ -128,12 +127,13 @@ class KvClientTest {
   }
 
   @Test
+  @Tag("slow")
   void whoAnsweredIsToldOfBeforeThoseWhoCannotBeReached() throws IOException {
     Reply lost = Reply.failing(Status.UNAVAILABLE, "etcdserver: request timed out");
     FakeServer server = server(Collections.nCopies(1_000, lost).toArray(Reply[]::new));
     KvClientConfig config =
         KvClientConfig.of(List.of(server.endpoint(), closedPort(), closedPort()))
-            .withTimeout(Duration.ofSeconds(2))
+            .withTimeout(Duration.ofSeconds(4))
             .withoutWaiting();
     KvException failure =
         catchThrowableOfType(KvException.class, () -> KvClient.join(client(config).get("k")));
@@ -143,11 +143,12 @@ class KvClientTest {
   }
 
   @Test
+  @Tag("slow")
   void anAnswerIsReportedBeforeTheSilenceThatFollows() throws IOException {
     FakeServer server =
         server(Reply.failing(Status.UNAVAILABLE, "etcdserver: no leader"), Reply.silence());
     KvClientConfig config =
-        KvClientConfig.of(List.of(server.endpoint())).withTimeout(Duration.ofSeconds(2));
+        KvClientConfig.of(List.of(server.endpoint())).withTimeout(Duration.ofSeconds(4));
     KvException failure =
         catchThrowableOfType(KvException.class, () -> KvClient.join(client(config).get("k")));
     assertThat(failure).hasMessage("etcdserver: no leader");

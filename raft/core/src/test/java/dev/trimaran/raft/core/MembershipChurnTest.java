@@ -5,33 +5,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.raft.core.cluster.RandomRun;
 import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Retention;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Random runs in which the members change and disks are lost, in addition to all other faults.
- * {@code -Dseed=N} replays one seed, and {@code -Dseeds=N} runs more of them.
- */
+/** Random runs in which the members change and disks are lost, in addition to all other faults. */
 class MembershipChurnTest {
 
   private static final int EVENTS = 4000;
   private static final int MAX_HUNTED_SEEDS = 300;
 
   @Test
+  @Tag("seeded")
+  @Tag("soak")
   void guaranteesHoldWhileMembersChange() {
-    long first = Long.getLong("seed", 1);
-    long count = Long.getLong("seed") == null ? Integer.getInteger("seeds", 12) : 1;
+    long[] seeds = Seeds.range(Soak.size(12, 300)).toArray();
     long configurations = 0;
-    for (long seed = first; seed < first + count; seed++) {
+    for (long seed : seeds) {
       try {
         configurations += run(seed, null).invariants().committedConfigurations();
       } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("replay with -Dseed=" + seed, e);
+        throw new AssertionError("replay with -Dsim.seed=" + seed, e);
       }
     }
-    assertThat(configurations).as("committed configurations").isGreaterThanOrEqualTo(count);
+    if (seeds.length > 1) {
+      assertThat(configurations)
+          .as("committed configurations")
+          .isGreaterThanOrEqualTo(seeds.length);
+    }
   }
 
   /** Random runs rarely reach the excluded bug; {@link ReconfigurationTest} has a scenario. */
@@ -46,7 +51,7 @@ class MembershipChurnTest {
       long seed = recordedSeed(bug) + i;
       try {
         run(seed, bug);
-      } catch (AssertionError | RuntimeException broken) {
+      } catch (AssertionError broken) {
         found = broken + " (seed " + seed + ")";
         run(seed, null); // the same seed passes without the bug
       }

@@ -23,7 +23,7 @@ class MutantsTest {
     for (int i = 0; i < MAX_SEEDS && found.isEmpty(); i++) {
       found = whatBroke(bug, 1 + (recordedSeed(bug) - 1 + i) % MAX_SEEDS);
     }
-    assertThat(found).as("what broke under %s", bug).contains(guarantee(bug));
+    assertThat(found).as("what broke under %s", bug).containsPattern(guarantee(bug));
   }
 
   /**
@@ -43,8 +43,8 @@ class MutantsTest {
     return switch (bug) {
       case REPLY_BEFORE_PERSIST -> "durable on a quorum";
       case VOTE_CLEARED_ON_STEP_DOWN -> "one leader";
-      case COMMIT_EARLIER_TERM_BY_COUNTING -> "leader";
-      case VOTE_WITHOUT_LOG_CHECK -> "leader";
+      case COMMIT_EARLIER_TERM_BY_COUNTING, VOTE_WITHOUT_LOG_CHECK ->
+          "leader holds committed|leader completeness";
       case APPEND_WITHOUT_LOG_CHECK -> "log matching";
       case READ_WITHOUT_QUORUM, READ_BEFORE_OWN_TERM_COMMIT, LEASE_READ_BY_LOCAL_TICKS ->
           "a read sees what was committed";
@@ -54,10 +54,15 @@ class MutantsTest {
 
   private static String whatBroke(PlantedBug bug, int seed) {
     try {
-      new RandomRun(seed, seed % 2 == 0 ? 3 : 5, Set.of(bug)).run(3000);
+      run(seed, Set.of(bug));
       return "";
-    } catch (AssertionError | RuntimeException found) {
+    } catch (AssertionError found) {
+      run(seed, Set.of()); // the same seed passes without the bug
       return found + " (seed " + seed + ")";
     }
+  }
+
+  private static void run(int seed, Set<PlantedBug> bugs) {
+    new RandomRun(seed, seed % 2 == 0 ? 3 : 5, bugs).run(3000);
   }
 }

@@ -10,9 +10,11 @@ import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Role;
+import dev.trimaran.testsupport.Seeds;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FirstElectionTest {
@@ -20,10 +22,13 @@ class FirstElectionTest {
   private static final RaftLimits LIMITS = new RaftLimits(100, 10, 1000, 100, 8, 10_000, 1000, 64);
 
   @Test
+  @Tag("seeded")
   void aNewNodeCampaignsWithinTwoHeartbeatIntervals() {
-    for (int seed = 0; seed < 20; seed++) {
-      assertThat(ticksUntilPreVote(Restored.NOTHING, seed)).isBetween(1, 20);
-    }
+    Seeds.forEach(
+        20,
+        seed -> {
+          assertThat(ticksUntilPreVote(Restored.NOTHING, seed)).isBetween(1, 20);
+        });
   }
 
   @Test

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.InvariantViolation;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SessionTableTest {
@@ -93,30 +95,33 @@ class SessionTableTest {
 
   /** Any interleaving of retries is applied as a map that remembers everything would say. */
   @Test
+  @Tag("seeded")
   void agreesWithAModelAndSurvivesItsOwnSnapshot() {
-    for (long seed = 1; seed <= 200; seed++) {
-      var random = new Random(seed);
-      var tested = new SessionTable<String>(new SessionLimits(8, 64));
-      Map<Long, String> applied = new HashMap<>();
-      long lowest = 1;
-      for (long index = 1; index < 300; index++) {
-        lowest = Math.max(lowest, lowest + random.nextInt(4) - 2);
-        long seq = lowest + random.nextInt(40);
-        String previous = applied.get(seq);
-        Lookup<String> lookup = tested.lookup(42, seq, lowest, index);
-        if (previous == null) {
-          assertThat(lookup).as("seed %d", seed).isEqualTo(new Lookup.Fresh<>());
-          applied.put(seq, "r" + index);
-          tested.record(42, seq, "r" + index);
-        } else {
-          assertThat(lookup).as("seed %d", seed).isEqualTo(new Lookup.Previous<>(previous));
-        }
-        if (random.nextInt(20) == 0) {
-          byte[] encoded = tested.encode(CODEC);
-          tested = SessionTable.decode(encoded, new SessionLimits(8, 64), CODEC);
-          assertThat(tested.encode(CODEC)).as("same bytes, seed %d", seed).isEqualTo(encoded);
-        }
-      }
-    }
+    Seeds.forEach(
+        200,
+        seed -> {
+          var random = new Random(seed);
+          var tested = new SessionTable<String>(new SessionLimits(8, 64));
+          Map<Long, String> applied = new HashMap<>();
+          long lowest = 1;
+          for (long index = 1; index < 300; index++) {
+            lowest = Math.max(lowest, lowest + random.nextInt(4) - 2);
+            long seq = lowest + random.nextInt(40);
+            String previous = applied.get(seq);
+            Lookup<String> lookup = tested.lookup(42, seq, lowest, index);
+            if (previous == null) {
+              assertThat(lookup).as("seed %d", seed).isEqualTo(new Lookup.Fresh<>());
+              applied.put(seq, "r" + index);
+              tested.record(42, seq, "r" + index);
+            } else {
+              assertThat(lookup).as("seed %d", seed).isEqualTo(new Lookup.Previous<>(previous));
+            }
+            if (random.nextInt(20) == 0) {
+              byte[] encoded = tested.encode(CODEC);
+              tested = SessionTable.decode(encoded, new SessionLimits(8, 64), CODEC);
+              assertThat(tested.encode(CODEC)).as("same bytes, seed %d", seed).isEqualTo(encoded);
+            }
+          }
+        });
   }
 }

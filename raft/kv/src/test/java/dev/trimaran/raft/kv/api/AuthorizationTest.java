@@ -16,6 +16,7 @@ import dev.trimaran.raft.kv.auth.AuthChange;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.testsupport.Await;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -137,7 +138,7 @@ class AuthorizationTest {
       small.pass(Duration.ofMinutes(4));
       admin.call("Put", "key: 'k'");
       small.pass(Duration.ofMinutes(2));
-      LockAndElectionTest.await(() -> small.machine.reader().compactedRevision() > 0);
+      Await.until("the store is compacted", () -> small.machine.reader().compactedRevision() > 0);
       assertThat(admin.outcome("Put", "key: 'k' value: '" + "v".repeat(8192) + "'"))
           .contains("database space exceeded");
       assertThat(text(admin.call("Alarm", ""))).contains("NOSPACE");

@@ -1,7 +1,9 @@
 package dev.trimaran.raft.kv.api;
 
+import dev.trimaran.testsupport.Await;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -29,15 +31,7 @@ final class CollectingObserver<T> implements StreamObserver<T> {
   }
 
   T next() {
-    try {
-      T message = messages.poll(10, TimeUnit.SECONDS);
-      if (message == null) {
-        throw new AssertionError("nothing came in 10 s");
-      }
-      return message;
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    return Await.value("the next message", () -> Optional.ofNullable(messages.poll()));
   }
 
   void assertNothingMore() {
@@ -45,6 +39,6 @@ final class CollectingObserver<T> implements StreamObserver<T> {
   }
 
   Status end() {
-    return end.orTimeout(10, TimeUnit.SECONDS).join();
+    return end.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 }

@@ -22,11 +22,11 @@ import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -277,10 +277,7 @@ class KvServiceTest {
   void aNodeRaisesTheAlarmForWhatOthersTook() throws IOException {
     try (ApiFixture small = new ApiFixture(new KvLimits(4_000, 10, 100))) {
       small.node.propose(KvCommand.put(put("key", "x".repeat(5_000)))).join();
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-      while (!small.machine.reader().hasNoSpaceAlarm() && System.nanoTime() - end < 0) {
-        Thread.onSpinWait();
-      }
+      Await.until("the alarm is raised", () -> small.machine.reader().hasNoSpaceAlarm());
       assertThat(small.machine.reader().alarms())
           .extracting(AlarmMember::getMemberID)
           .containsExactly(LocalNode.SELF.value());

@@ -27,6 +27,7 @@ import dev.trimaran.raft.client.lock.UnlockRequest;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
@@ -34,8 +35,6 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,7 +95,7 @@ class LockAndElectionTest {
     int before = watches();
     var waiter = new CollectingObserver<LockResponse>();
     context.run(() -> LockGrpc.newStub(fixture.channel).lock(request(lease), waiter));
-    await(() -> watches() == before + 2);
+    Await.until("the waiter watches the queue", () -> watches() == before + 2);
     return waiter;
   }
 
@@ -108,13 +107,6 @@ class LockAndElectionTest {
     var all =
         RangeRequest.newBuilder().setKey(copyFromUtf8("job/")).setRangeEnd(copyFromUtf8("job0"));
     return KVGrpc.newBlockingStub(fixture.channel).range(all.build()).getKvsList();
-  }
-
-  static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertThat(Thread.currentThread().isInterrupted()).as("timed out").isFalse();
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 
   @Test
@@ -159,7 +151,7 @@ class LockAndElectionTest {
     try (var context = Context.ROOT.withCancellation()) {
       waiter(B, context);
     }
-    await(() -> queue().size() == 1 && watches() == 0);
+    Await.until("the waiter leaves the queue", () -> queue().size() == 1 && watches() == 0);
     assertThat(queue().getFirst().getLease()).isEqualTo(A);
   }
 
@@ -174,7 +166,7 @@ class LockAndElectionTest {
       retry = waiter(B, Context.ROOT);
       applied = fixture.node.applied();
     }
-    await(() -> fixture.node.applied() > applied); // The attempt to delete the key.
+    Await.until("the attempt to delete the key", () -> fixture.node.applied() > applied);
     unlock("job/a");
     assertThat(retry.next().getKey().toStringUtf8()).isEqualTo("job/b");
   }
@@ -188,7 +180,7 @@ class LockAndElectionTest {
       fixture.node.propose(KvCommand.deleteRange(release)).join();
       fixture.node.fail(RaftException.Reason.NO_LEADER);
     }
-    await(() -> watches() == 0);
+    Await.until("the watches are canceled", () -> watches() == 0);
     waiter.assertNothingMore();
     fixture.node.fail((RaftException.Reason) null);
     assertThat(waiter.next().getKey().toStringUtf8()).isEqualTo("job/b");
@@ -203,12 +195,14 @@ class LockAndElectionTest {
     LockGrpc.newStub(fixture.channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .lock(request(B), waiter);
-    await(() -> watches() == 2);
+    Await.until("the watches are registered", () -> watches() == 2);
     fixture.node.lead(null);
-    await(() -> {
-      fixture.pass(Duration.ofSeconds(1));
-      return watches() == 0;
-    });
+    Await.until(
+        "the watches are canceled",
+        () -> {
+          fixture.pass(Duration.ofSeconds(1));
+          return watches() == 0;
+        });
     assertThat(waiter.end().getCode()).isEqualTo(Code.UNAVAILABLE);
     assertThat(waiter.end().getDescription()).isEqualTo("etcdserver: no leader");
   }
@@ -226,11 +220,11 @@ class LockAndElectionTest {
     assertRefused(Code.UNKNOWN, "election: no leader", () -> elections.leader(JOB));
     var observer = new CollectingObserver<LeaderResponse>();
     ElectionGrpc.newStub(fixture.channel).observe(JOB, observer);
-    await(() -> watches() == 1);
+    Await.until("the watch is registered", () -> watches() == 1);
     LeaderKey first = elections.campaign(campaign(A, "a1")).getLeader();
     var second = new CollectingObserver<CampaignResponse>();
     ElectionGrpc.newStub(fixture.channel).campaign(campaign(B, "b1"), second);
-    await(() -> queue().size() == 2);
+    Await.until("the second key is queued", () -> queue().size() == 2);
     proclaim(first, "a2");
     proclaim(first.toBuilder().clearLease().build(), "a3");
     assertThat(elections.leader(JOB).getKv().getLease()).isEqualTo(A);

@@ -14,6 +14,7 @@ import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -190,7 +191,7 @@ class LoginTest {
       }
       assertThat(secured.api.auth().ready()).isNotDone();
       secured.membership.upgrade();
-      secured.api.auth().ready().get(10, TimeUnit.SECONDS);
+      secured.api.auth().ready().get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(client.outcome("Range", READ)).isEqualTo(NO_USER);
       client.login(AuthState.ROOT, "first").call("AuthDisable", "");
       assertThat(secured.api.auth().isRequired()).isFalse();

@@ -8,6 +8,7 @@ import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
+import dev.trimaran.testsupport.Await;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -95,14 +96,17 @@ class ReplyMemoryTest {
 
   /** The server hears a little later than the client that a reply has left. */
   private void assertGiven() {
-    while (true) {
-      try {
-        assertThat(ask()).isGreaterThan(REPLY);
-        return;
-      } catch (StatusRuntimeException e) {
-        assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-      }
-    }
+    Await.until(
+        "the memory of the last reply is released",
+        () -> {
+          try {
+            assertThat(ask()).isGreaterThan(REPLY);
+            return true;
+          } catch (StatusRuntimeException e) {
+            assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+            return false;
+          }
+        });
   }
 
   @Test

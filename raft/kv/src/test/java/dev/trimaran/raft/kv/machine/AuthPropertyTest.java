@@ -22,6 +22,7 @@ import dev.trimaran.raft.kv.auth.AuthChange.RevokePermission;
 import dev.trimaran.raft.kv.auth.AuthChange.RevokeRole;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,10 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares the permission checks with a model that tests each key of a range separately. Every
@@ -68,8 +71,13 @@ class AuthPropertyTest {
   private final Set<String> heldRoles = new HashSet<>();
   private Random random = new Random(0);
 
+  static LongStream seeds() {
+    return Seeds.range(4);
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4})
+  @MethodSource("seeds")
+  @Tag("seeded")
   void checksEqualTheModel(long seed) throws IOException {
     random = new Random(seed);
     store.change(new AddUser("u", ""));
@@ -92,7 +100,10 @@ class AuthPropertyTest {
           .isEqualTo(next.permitted() ? null : KvError.PERMISSION_DENIED);
       permitted += next.permitted() ? 1 : 0;
     }
-    assertThat(permitted).as("both outcomes must be common").isBetween(steps / 5, steps * 4 / 5);
+    // This checks the generator. An arbitrary seed may grant few permissions.
+    if (seed <= 4) {
+      assertThat(permitted).as("both outcomes must be common").isBetween(steps / 5, steps * 4 / 5);
+    }
   }
 
   private @Nullable KvError run(RequestOp op) {

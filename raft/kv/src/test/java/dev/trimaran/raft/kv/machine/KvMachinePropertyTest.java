@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.testsupport.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random commands against the naive model: at every revision not compacted the machine shows what
@@ -26,8 +29,13 @@ class KvMachinePropertyTest {
   private long index;
   private long compacted = -1;
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  static LongStream seeds() {
+    return Seeds.range(12);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void machineEqualsModel(long seed) throws IOException {
     var random = new SeededRandomness(seed);
     for (long lease = 1; lease <= 3; lease++) {

@@ -15,6 +15,7 @@ import dev.trimaran.raft.node.RaftCluster;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * holder, whatever leader and node it talks to.
  */
 @Tag("slow")
+@Tag("seeded")
 class LockFencingTest {
 
   private static final Duration SOON = Duration.ofSeconds(20);
@@ -37,7 +39,7 @@ class LockFencingTest {
 
   @Test
   void aHolderWhoseLeaseRanOutIsFencedOffByTheRevision() {
-    SeedRunner.run(1, 5, simulation -> new Story(simulation).play());
+    SeedRunner.run(Seeds.first(), Seeds.count(5), simulation -> new Story(simulation).play());
   }
 
   private static final class Story {

@@ -8,10 +8,13 @@ import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.watch.WatchSink;
 import dev.trimaran.raft.kv.watch.WatchSpec;
 import dev.trimaran.raft.kv.watch.Watcher;
+import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Whatever its sink does, a watch tells exactly the changes of its range from its start on, each
@@ -58,8 +61,13 @@ class WatchPropertyTest {
   private final List<Observed> watchers = new ArrayList<>();
   private long index;
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  static LongStream seeds() {
+    return Seeds.range(12);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   void watchesTellTheLog(long seed) {
     var random = new SeededRandomness(seed);
     for (int step = 0; step < 800; step++) {
@@ -87,6 +95,7 @@ class WatchPropertyTest {
     while (machine.watches().catchUp(50)) {
       // until all have caught up
     }
+    assertThat(watchers).isNotEmpty();
     watchers.forEach(this::check);
   }
 

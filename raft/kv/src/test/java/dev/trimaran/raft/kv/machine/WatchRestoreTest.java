@@ -11,10 +11,12 @@ import dev.trimaran.raft.kv.watch.WatchSink;
 import dev.trimaran.raft.kv.watch.WatchSpec;
 import dev.trimaran.raft.kv.watch.Watcher;
 import dev.trimaran.raft.node.StateMachine;
+import dev.trimaran.testsupport.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -72,7 +74,8 @@ class WatchRestoreTest {
     var sink = new Slow();
     KeySpan span = KeySpan.of("k".getBytes(UTF_8), "l".getBytes(UTF_8));
     machine.watches().register(new WatchSpec(span, 2, false, false, false), sink);
-    Thread catchingUp = new Thread(() -> catchUp(machine));
+    var caughtUp = new FutureTask<>(() -> catchUp(machine), true);
+    Thread catchingUp = new Thread(caughtUp);
     machine.restore(
         new ByteArrayInputStream(snapshot(filled(AFTER))) {
           @Override
@@ -84,22 +87,26 @@ class WatchRestoreTest {
             if (!sink.ready) {
               sink.ready = true;
               catchingUp.start();
-              while (catchingUp.getState() != Thread.State.WAITING) { // for the store
-                assertThat(catchingUp.isAlive()).as("the watch must wait for the restore").isTrue();
-                Thread.onSpinWait();
-              }
+              Await.until(
+                  "the watch waits for the store",
+                  () -> {
+                    assertThat(catchingUp.isAlive())
+                        .as("the watch must wait for the restore")
+                        .isTrue();
+                    return catchingUp.getState() == Thread.State.WAITING;
+                  });
             }
             return super.read(into, offset, length);
           }
         });
-    catchingUp.join();
+    caughtUp.get();
     catchUp(machine);
     assertThat(sink.told).isEqualTo(LongStream.rangeClosed(2, AFTER + 1).boxed().toList());
   }
 
   private static void catchUp(KvMachine machine) {
     while (machine.watches().catchUp(1000)) {
-      Thread.onSpinWait();
+      // Each call delivers one batch of events.
     }
   }
 }
