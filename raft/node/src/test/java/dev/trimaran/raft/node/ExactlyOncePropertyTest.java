@@ -9,29 +9,38 @@ import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whatever is lost, repeated, reordered, cut, killed or torn: what was acknowledged is applied, and
- * nothing is applied twice. A red seed is replayed alone by the system property {@code seed}.
+ * nothing is applied twice.
  */
 @Tag("slow")
+@Tag("seeded")
 class ExactlyOncePropertyTest {
 
   private static final int SEEDS = 30;
 
   @Test
   void acknowledgedIsAppliedAndNothingTwice() {
-    Long only = Long.getLong("seed");
-    SeedRunner.run(only == null ? 1 : only, only == null ? SEEDS : 1, ExactlyOncePropertyTest::run);
+    var acknowledged = new AtomicLong();
+    int seeds = Seeds.count(SEEDS);
+    SeedRunner.run(Seeds.first(), seeds, simulation -> acknowledged.addAndGet(run(simulation)));
+    // The faults of a single seed may prevent every write.
+    if (seeds >= SEEDS) {
+      assertThat(acknowledged).as("acknowledged commands").hasValueGreaterThan(10L * seeds);
+    }
   }
 
-  private static void run(Simulation simulation) {
+  /** Returns the number of acknowledged commands. */
+  private static int run(Simulation simulation) {
     long seed = simulation.seed();
     SimulatedCluster cluster = new SimulatedCluster(simulation, seed % 3 == 0 ? 5 : 3);
     Randomness random = cluster.simulation.randomness();
@@ -63,7 +72,7 @@ class ExactlyOncePropertyTest {
     List<String> applied = cluster.commands(cluster.ids.getFirst());
     assertThat(cluster.simulation.failures().all()).as("seed " + seed).isEmpty();
     assertThat(applied).as("seed " + seed).doesNotHaveDuplicates().containsAll(acknowledged);
-    assertThat(acknowledged).as("seed " + seed).isNotEmpty();
+    return acknowledged.size();
   }
 
   private static void disturb(SimulatedCluster cluster, Randomness random) {

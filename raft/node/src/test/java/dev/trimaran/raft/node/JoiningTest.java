@@ -1,7 +1,7 @@
 package dev.trimaran.raft.node;
 
-import static dev.trimaran.raft.node.ChangingCluster.id;
-import static dev.trimaran.raft.node.ChangingCluster.ids;
+import static dev.trimaran.raft.node.SimulatedCluster.id;
+import static dev.trimaran.raft.node.SimulatedCluster.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +11,7 @@ import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.member.MemberState;
 import dev.trimaran.raft.node.model.LostDirectoryException;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -23,44 +24,44 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The rules of admission in a group whose members change. */
 class JoiningTest {
 
-  private static final long SEED = Long.getLong("seed", 1);
+  private static final long SEED = Seeds.first();
   private static final String MEMBER_FILE = "member/known";
 
   /** Returns a running group with one committed command. */
-  private static ChangingCluster founded(int founders) {
-    ChangingCluster group = new ChangingCluster(SEED, founders);
-    group.cluster.startAll();
+  private static SimulatedCluster founded(int founders) {
+    SimulatedCluster group = new SimulatedCluster(SEED, founders);
+    group.startAll();
     group.put(1, "first");
     return group;
   }
 
   /** Returns a group that has grown from node 1 to the voters 1, 2 and 3. */
-  private static ChangingCluster grown() {
-    ChangingCluster group = founded(1);
+  private static SimulatedCluster grown() {
+    SimulatedCluster group = founded(1);
     group.addLearners(2, 3);
     group.voters(1, 2, 3);
     return group;
   }
 
-  private static Map<String, byte[]> files(ChangingCluster group, int node) {
-    return group.cluster.simulation.disk(id(node)).copy();
+  private static Map<String, byte[]> files(SimulatedCluster group, int node) {
+    return group.simulation.disk(id(node)).copy();
   }
 
-  private static void restore(ChangingCluster group, int node, Map<String, byte[]> files) {
+  private static void restore(SimulatedCluster group, int node, Map<String, byte[]> files) {
     group.crash(node);
-    group.cluster.simulation.disk(id(node)).restore(files);
+    group.simulation.disk(id(node)).restore(files);
   }
 
-  private static int fileVersion(ChangingCluster group, int node) {
+  private static int fileVersion(SimulatedCluster group, int node) {
     return ByteBuffer.wrap(Objects.requireNonNull(files(group, node).get(MEMBER_FILE))).getInt(8);
   }
 
   @ParameterizedTest
   @EnumSource(Retention.class)
   void oneNodeGrowsToThreeThatSurviveTheFounder(Retention retention) {
-    ChangingCluster group = new ChangingCluster(SEED, 1);
-    group.cluster.config = group.cluster.config.withRetention(retention);
-    group.cluster.snapshots = new SnapshotPolicy(5, Long.MAX_VALUE, 1);
+    SimulatedCluster group = new SimulatedCluster(SEED, 1);
+    group.config = group.config.withRetention(retention);
+    group.snapshots = new SnapshotPolicy(5, Long.MAX_VALUE, 1);
     group.start(1);
     for (int i = 0; i < 12; i++) {
       group.put(1, "alone" + i);
@@ -70,25 +71,25 @@ class JoiningTest {
     group.crash(1, 2);
     group.start(2);
     group.put(3, "without the founder");
-    assertThat(group.cluster.commands(id(3))).hasSize(13);
+    assertThat(group.commands(id(3))).hasSize(13);
   }
 
   @Test
   void aNodeOutsideTheFirstVotersWaitsToBeAdded() {
-    ChangingCluster group = founded(1);
+    SimulatedCluster group = founded(1);
     group.start(2);
     group.run(3);
     assertThat(group.record(2).state()).isEqualTo(MemberState.NEWBORN);
     assertThat(group.node(2).stopped()).isNotDone();
     assertThat(group.record(1).peerStorageIds()).isEmpty();
     group.addLearners(2);
-    assertThat(group.cluster.commands(id(2))).containsExactly("first");
+    assertThat(group.commands(id(2))).containsExactly("first");
   }
 
   @Test
   void aJoiningNodeIsNotAdmittedBeforeItsBarrierIsCommitted() {
-    ChangingCluster group = founded(2);
-    int leader = (int) group.cluster.leader().value();
+    SimulatedCluster group = founded(2);
+    int leader = (int) group.leader().value();
     group.change(new Configuration(ids(1, 2), Set.of(), ids(3)));
     group.start(3);
     group.crash(3 - leader);
@@ -100,8 +101,8 @@ class JoiningTest {
 
   @Test
   void aNodeThatWronglyListsItselfAsAFirstVoterStillNeedsABarrier() {
-    ChangingCluster group = founded(1);
-    group.cluster.config = new SimulatedCluster(SEED, 2).config;
+    SimulatedCluster group = founded(1);
+    group.config = new SimulatedCluster(SEED, 2).config;
     group.start(2);
     group.run(3);
     assertThat(group.record(2).state()).isEqualTo(MemberState.REJOINING);
@@ -110,7 +111,7 @@ class JoiningTest {
 
   @Test
   void theMemberFileGetsVersionTwoWithTheFirstChangeAndKeepsIt() {
-    ChangingCluster group = founded(2);
+    SimulatedCluster group = founded(2);
     assertThat(fileVersion(group, 1)).isEqualTo(1);
     group.change(new Configuration(ids(1, 2), Set.of(), ids(3)));
     group.voters(1, 2);
@@ -124,23 +125,23 @@ class JoiningTest {
 
   @Test
   void aFirstVoterThatStartsAfterAChangeEntersThroughTheBarrier() {
-    ChangingCluster group = new ChangingCluster(SEED, 3);
+    SimulatedCluster group = new SimulatedCluster(SEED, 3);
     group.start(1, 2);
     group.addLearners(4);
     group.start(3);
-    group.cluster.await(() -> files(group, 3).containsKey(MEMBER_FILE));
-    group.cluster.await(() -> group.record(3).state() != MemberState.NEWBORN);
+    group.await(() -> files(group, 3).containsKey(MEMBER_FILE));
+    group.await(() -> group.record(3).state() != MemberState.NEWBORN);
     assertThat(group.record(3).state()).isEqualTo(MemberState.REJOINING);
     group.awaitAdmission(id(3));
   }
 
   @Test
   void aLaterMemberThatLostItsDirectoryMustBeToldToRejoin() {
-    ChangingCluster group = grown();
+    SimulatedCluster group = grown();
     group.wipe(3);
     group.start(3);
     assertThat(group.awaitFailure(3)).isInstanceOf(LostDirectoryException.class);
-    group.cluster.start(id(3), true);
+    group.start(id(3), true);
     group.awaitAdmission(id(3));
     group.crash(1);
     group.put(3, "with the rejoined node");
@@ -148,34 +149,34 @@ class JoiningTest {
 
   @Test
   void theOnlyFirstVoterRejoinsAGroupThatHasGrown() {
-    ChangingCluster group = grown();
+    SimulatedCluster group = grown();
     group.wipe(1);
-    group.cluster.start(id(1), true);
+    group.start(id(1), true);
     group.run(1);
     assertThat(group.node(1).view().role()).isEqualTo(Role.FOLLOWER);
     group.awaitAdmission(id(1));
     group.crash(2);
     group.put(1, "second");
-    assertThat(group.cluster.commands(id(1))).containsExactly("first", "second");
+    assertThat(group.commands(id(1))).containsExactly("first", "second");
   }
 
   @Test
   void aWipedFounderThatFoundsASecondGroupStopsWhenAMemberReachesIt() {
-    ChangingCluster group = grown();
+    SimulatedCluster group = grown();
     group.wipe(1);
     for (int attempt = 0; attempt < 2; attempt++) {
       group.start(1);
       assertThat(group.awaitFailure(1)).isInstanceOf(LostDirectoryException.class);
-      assertThat(group.cluster.commands(id(1))).isEmpty();
+      assertThat(group.commands(id(1))).isEmpty();
     }
-    assertThatThrownBy(() -> group.cluster.start(id(1), true))
+    assertThatThrownBy(() -> group.start(id(1), true))
         .hasMessageContaining("rejoin with an empty directory");
     group.put(2, "second");
   }
 
   @Test
   void aSecondGroupOfWipedFoundersNeverMixesWithTheOriginal() {
-    ChangingCluster group = founded(3);
+    SimulatedCluster group = founded(3);
     group.addLearners(4, 5);
     group.voters(1, 2, 3, 4, 5);
     group.wipe(1, 2);
@@ -194,24 +195,24 @@ class JoiningTest {
 
   @Test
   void aFounderThatSleptThroughTheReplacementOfAllOthersCatchesUp() {
-    ChangingCluster group = founded(3);
-    group.cluster.awaitSame();
+    SimulatedCluster group = founded(3);
+    group.awaitSame();
     group.crash(3);
     group.addLearners(4, 5);
     group.voters(3, 4, 5);
     group.crash(1, 2);
     group.put(4, "second");
     group.start(3);
-    group.cluster.awaitSame();
+    group.awaitSame();
     group.crash(5);
     group.put(3, "third");
-    assertThat(group.cluster.commands(id(3))).containsExactly("first", "second", "third");
+    assertThat(group.commands(id(3))).containsExactly("first", "second", "third");
   }
 
   @Test
   void anOlderCopyIsDetectedByMembersThatItDoesNotKnow() {
-    ChangingCluster group = founded(3);
-    group.cluster.awaitSame();
+    SimulatedCluster group = founded(3);
+    group.awaitSame();
     Map<String, byte[]> copy = files(group, 3);
     long storageId = group.record(3).storageId();
     group.addLearners(4, 5);
@@ -219,17 +220,17 @@ class JoiningTest {
     group.crash(1, 2, 3);
     group.put(4, "second");
     group.start(3);
-    group.cluster.awaitSame();
+    group.awaitSame();
     restore(group, 3, copy);
     group.start(3);
-    group.cluster.await(() -> group.record(3).storageId() != storageId);
+    group.await(() -> group.record(3).storageId() != storageId);
     group.awaitAdmission(id(3));
-    assertThat(group.cluster.commands(id(3))).containsExactly("first", "second");
+    assertThat(group.commands(id(3))).containsExactly("first", "second");
   }
 
   @Test
   void anOlderCopyOfTheOnlyVoterStopsWhenAnotherLeaderReachesIt() {
-    ChangingCluster group = founded(1);
+    SimulatedCluster group = founded(1);
     group.addLearners(2, 3);
     Map<String, byte[]> copy = files(group, 1);
     group.voters(1, 2, 3);
@@ -237,8 +238,8 @@ class JoiningTest {
     group.crash(2, 3);
     group.start(1);
     group.put(1, "diverged");
-    group.cluster.simulation.network().cutOneWay(id(1), id(2));
-    group.cluster.simulation.network().cutOneWay(id(1), id(3));
+    group.simulation.network().cutOneWay(id(1), id(2));
+    group.simulation.network().cutOneWay(id(1), id(3));
     group.start(2, 3);
     group.put(2, "second");
     assertThat(group.awaitFailure(1)).isInstanceOf(LostDirectoryException.class);
@@ -246,7 +247,7 @@ class JoiningTest {
 
   @Test
   void theOnlyVoterStartsWithoutItsLearner() {
-    ChangingCluster group = founded(1);
+    SimulatedCluster group = founded(1);
     group.addLearners(2);
     group.crash(1, 2);
     group.start(1);
@@ -255,7 +256,7 @@ class JoiningTest {
 
   @Test
   void theOnlyVoterAnnouncesANewStorageIdToItsLearner() {
-    ChangingCluster group = founded(1);
+    SimulatedCluster group = founded(1);
     group.addLearners(2);
     Map<String, byte[]> copy = files(group, 1);
     Objects.requireNonNull(copy.get(MEMBER_FILE))[45] ^= 1;
@@ -267,25 +268,25 @@ class JoiningTest {
 
   @Test
   void aMemberWithoutItsLogDoesNotFallBackOnTheFirstVoters() {
-    ChangingCluster group = grown();
+    SimulatedCluster group = grown();
     Map<String, byte[]> copy = files(group, 1);
     copy.keySet().retainAll(Set.of(MEMBER_FILE));
     restore(group, 1, copy);
     group.start(1);
     group.put(1, "second");
-    assertThat(group.cluster.commands(id(1))).containsExactly("first", "second");
+    assertThat(group.commands(id(1))).containsExactly("first", "second");
   }
 
   @Test
   void aWipedVoterOfTwoIsReportedWithTheRecoveryCommand() {
-    ChangingCluster group = founded(1);
+    SimulatedCluster group = founded(1);
     group.addLearners(2);
     group.voters(1, 2);
     group.wipe(2);
-    group.cluster.start(id(2), true);
+    group.start(id(2), true);
     group.run(25);
     var read = group.node(1).readIndex();
-    group.cluster.await(read::isDone);
+    group.await(read::isDone);
     assertThat(read.exceptionNow())
         .hasMessageContaining("1 of the 2 voters")
         .hasMessageContaining("trimaran server --recover");
@@ -293,7 +294,7 @@ class JoiningTest {
 
   @Test
   void theRecordOfARemovedPeerIsDropped() {
-    ChangingCluster group = grown();
+    SimulatedCluster group = grown();
     assertThat(group.record(1).peerStorageIds()).containsOnlyKeys(id(2), id(3));
     group.voters(1, 2);
     group.crash(3);
@@ -303,13 +304,13 @@ class JoiningTest {
 
   @Test
   void aRemovedNodeWithAnOutdatedRecordCannotStopAMember() {
-    ChangingCluster group = grown();
+    SimulatedCluster group = grown();
     group.addLearners(4);
     group.voters(1, 2, 3, 4);
     group.crash(4);
     group.voters(1, 2, 3);
     group.wipe(3);
-    group.cluster.start(id(3), true);
+    group.start(id(3), true);
     group.awaitAdmission(id(3));
     group.run(1);
     group.crash(3);
@@ -324,8 +325,8 @@ class JoiningTest {
   /** Node 3 knows the old directory of node 2, but its rejection cannot be provoked. */
   @Test
   void aOneWayPartitionDoesNotAdmitAWipedFounder() {
-    ChangingCluster group = new ChangingCluster(SEED, 3);
-    var network = group.cluster.simulation.network();
+    SimulatedCluster group = new SimulatedCluster(SEED, 3);
+    var network = group.simulation.network();
     network.cutOneWay(id(3), id(1));
     network.cutOneWay(id(3), id(2));
     group.start(1, 2, 3);
@@ -346,13 +347,13 @@ class JoiningTest {
 
   @Test
   void aLogIsExportedOnlyFromTheOnlyVoter() throws IOException {
-    ChangingCluster group = new ChangingCluster(SEED, 1);
-    RaftNodeConfig config = group.cluster.config.withRetention(Retention.KEEP);
-    group.cluster.config = config;
+    SimulatedCluster group = new SimulatedCluster(SEED, 1);
+    RaftNodeConfig config = group.config.withRetention(Retention.KEEP);
+    group.config = config;
     group.start(1);
     group.addLearners(2);
     group.voters(1, 2);
-    var simulation = group.cluster.simulation;
+    var simulation = group.simulation;
     assertThatThrownBy(() -> RaftGroups.exportLog(simulation.world(id(1)).disk(), config))
         .hasMessageContaining("belongs to a node with peers");
     group.voters(2);

@@ -3,6 +3,7 @@ package dev.trimaran.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.model.Entry;
@@ -12,6 +13,7 @@ import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.wal.WalConfig;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -22,12 +24,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,8 @@ class KeptLogOnFilesTest {
   private Running start(NodeId id, Set<NodeId> voters, Map<NodeId, InetSocketAddress> addresses)
       throws IOException {
     InetSocketAddress listen =
-        addresses.getOrDefault(id, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        addresses.getOrDefault(
+            id, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()));
     Map<NodeId, InetSocketAddress> peers = new TreeMap<>(addresses);
     peers.remove(id);
     RealWorld real =
@@ -72,12 +74,6 @@ class KeptLogOnFilesTest {
             .withLimits(LIMITS)
             .withWal(SMALL);
     return new Running(real, RaftNode.start(real.world(), config, machine), machine);
-  }
-
-  private static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      LockSupport.parkNanos(5_000_000);
-    }
   }
 
   private static byte[] command(int number) {
@@ -113,15 +109,13 @@ class KeptLogOnFilesTest {
   }
 
   /** Reads at random until told to stop; is interrupted now and then. */
-  private static long readAtRandom(LogReader log, BooleanSupplier done) {
+  private static long readAtRandom(LogReader log, Random random, BooleanSupplier done) {
     long read = 0;
     while (!done.getAsBoolean() || read == 0) {
       long last = log.lastIndex();
-      if (last == 0) {
-        continue;
-      }
-      long index = 1 + ThreadLocalRandom.current().nextLong(last);
-      if (ThreadLocalRandom.current().nextInt(50) == 0) {
+
+      long index = 1 + random.nextLong(last);
+      if (random.nextInt(50) == 0) {
         Thread.currentThread().interrupt();
       }
       try {
@@ -143,20 +137,17 @@ class KeptLogOnFilesTest {
     NodeId id = new NodeId(1);
     try (Running running = start(id, Set.of(id), Map.of())) {
       RaftNode node = running.node();
-      await(() -> node.view().role() == Role.LEADER);
+      Await.until(
+          "a leader is elected",
+          () -> node.view().role() == Role.LEADER && node.log().lastIndex() > 0);
       AtomicLong stop = new AtomicLong();
       List<CompletableFuture<Long>> readers = new ArrayList<>();
       for (int i = 0; i < 6; i++) {
-        CompletableFuture<Long> reader = new CompletableFuture<>();
-        readers.add(reader);
-        Thread.ofVirtual()
-            .start(() -> {
-              try {
-                reader.complete(readAtRandom(node.log(), () -> stop.get() > 0));
-              } catch (AssertionError | RuntimeException e) {
-                reader.completeExceptionally(e);
-              }
-            });
+        var random = new Random(i);
+        readers.add(
+            CompletableFuture.supplyAsync(
+                () -> readAtRandom(node.log(), random, () -> stop.get() > 0),
+                Thread::startVirtualThread));
       }
       write(node, 0, 5000);
       stop.set(1);
@@ -167,7 +158,7 @@ class KeptLogOnFilesTest {
       assertThat(node.metrics().snapshotsTaken()).isPositive();
     }
     try (Running again = start(id, Set.of(id), Map.of())) {
-      await(() -> again.machine().count() == 5000);
+      Await.until("the log is replayed", () -> again.machine().count() == 5000);
       assertThat(again.machine().applied()).as("replayed").isLessThan(2000);
       assertThat(again.node().log().firstIndex()).isEqualTo(1);
       assertThat(commands(again.node().log())).isEqualTo(5000);
@@ -183,15 +174,18 @@ class KeptLogOnFilesTest {
     try (Running first = start(low, voters, Map.of());
         Running second = start(high, voters, Map.of(low, first.real().address()))) {
       first.real().peer(high, second.real().address());
-      await(() -> first.node().view().leader() != null && second.node().view().leader() != null);
+      Await.until(
+          "a leader is elected",
+          () -> first.node().view().leader() != null && second.node().view().leader() != null);
       write(first.node(), 0, 5000);
-      await(() -> first.node().view().firstIndex() > 1000);
+      Await.until("old entries leave memory", () -> first.node().view().firstIndex() > 1000);
       long term = first.node().view().term();
       var known = Map.of(low, first.real().address(), high, second.real().address());
       try (Running third = start(late, voters, known)) {
         first.real().peer(late, third.real().address());
         second.real().peer(late, third.real().address());
-        await(() -> third.machine().digest() == first.machine().digest());
+        Await.until(
+            "the follower catches up", () -> third.machine().digest() == first.machine().digest());
         assertThat(third.node().log().firstIndex()).isEqualTo(1);
         assertThat(commands(third.node().log())).isEqualTo(5000);
         assertThat(third.node().metrics().snapshotsInstalled()).isZero();

@@ -8,6 +8,8 @@ import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.model.DamagedFileException;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -98,23 +100,25 @@ class LogRepairTest {
 
   @Test
   @Tag("long")
-  void whatCannotBeReadIsAskedOfTheOthers() throws IOException {
-    long lost = 0;
-    for (int seed = 1; seed <= 15; seed++) {
-      SimulatedCluster cluster = cluster(seed);
-      List<Entry> model = all(cluster, cluster.ids.getFirst());
-      NodeId victim = cluster.ids.get(seed % 3);
-      for (int bit = 0; bit < 3; bit++) {
-        rot(cluster, victim, model, 10 * seed + bit);
-      }
-      lost += damaged(cluster, victim, model);
-      awaitRepair(cluster, victim, model);
-      cluster.crash(victim);
-      cluster.start(victim);
-      cluster.awaitSame();
-      assertThat(damaged(cluster, victim, model)).isZero();
-    }
-    assertThat(lost).isGreaterThan(45);
+  @Tag("seeded")
+  @Tag("soak")
+  void damagedEntriesAreFetchedFromPeers() {
+    Seeds.forEach(
+        Soak.size(3, 15),
+        seed -> {
+          SimulatedCluster cluster = cluster(seed);
+          List<Entry> model = all(cluster, cluster.ids.getFirst());
+          NodeId victim = cluster.ids.get(Math.floorMod(seed, 3));
+          for (int bit = 0; bit < 3; bit++) {
+            rot(cluster, victim, model, 10 * seed + bit);
+          }
+          assertThat(damaged(cluster, victim, model)).isGreaterThanOrEqualTo(3);
+          awaitRepair(cluster, victim, model);
+          cluster.crash(victim);
+          cluster.start(victim);
+          cluster.awaitSame();
+          assertThat(damaged(cluster, victim, model)).isZero();
+        });
   }
 
   @Test

@@ -1,11 +1,12 @@
 package dev.trimaran.raft.node;
 
-import static dev.trimaran.raft.node.ChangingCluster.id;
+import static dev.trimaran.raft.node.SimulatedCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.raft.node.model.LostDirectoryException;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** A group that an upgrade introduces node by node, in directories that another group uses. */
 class NewGroupTest {
 
-  private final Simulation simulation = new Simulation(Long.getLong("seed", 1));
+  private final Simulation simulation = new Simulation(Seeds.first());
   private final RaftNodeConfig config = new SimulatedCluster(simulation, 3).config;
 
   /** Restarts a node with the given groups, and returns the last group. */

@@ -13,12 +13,14 @@ import dev.trimaran.raft.node.RaftException.Reason;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NodeTest {
@@ -85,27 +87,30 @@ class NodeTest {
   }
 
   @Test
+  @Tag("seeded")
   void row12PartialSnapshotIsNeverAccepted() {
-    for (int seed = 1; seed <= 30; seed++) {
-      SimulatedCluster cluster = new SimulatedCluster(seed, 1);
-      cluster.snapshots = new SnapshotPolicy(20, 1 << 20, 5);
-      cluster.startAll();
-      cluster.leader();
-      List<String> acknowledged = new ArrayList<>();
-      for (int round = 0; round < 5; round++) {
-        for (int i = 0; i < 50; i++) {
-          String command = "r" + round + "c" + i;
-          cluster.propose(ONE, command).thenAccept(result -> acknowledged.add(command));
-          cluster.simulation.run(Duration.ofNanos(300_000 + 100_000L * seed));
-        }
-        cluster.crash(ONE);
-        cluster.start(ONE);
-        cluster.leader();
-        cluster.put(ONE, "end" + round);
-        assertThat(cluster.commands(ONE)).containsAll(acknowledged).doesNotHaveDuplicates();
-      }
-      assertThat(cluster.node(ONE).view().snapshotIndex()).isPositive();
-    }
+    Seeds.forEach(
+        30,
+        seed -> {
+          SimulatedCluster cluster = new SimulatedCluster(seed, 1);
+          cluster.snapshots = new SnapshotPolicy(20, 1 << 20, 5);
+          cluster.startAll();
+          cluster.leader();
+          List<String> acknowledged = new ArrayList<>();
+          for (int round = 0; round < 5; round++) {
+            for (int i = 0; i < 50; i++) {
+              String command = "r" + round + "c" + i;
+              cluster.propose(ONE, command).thenAccept(result -> acknowledged.add(command));
+              cluster.simulation.run(Duration.ofNanos(400_000 + 100_000 * (seed % 30)));
+            }
+            cluster.crash(ONE);
+            cluster.start(ONE);
+            cluster.leader();
+            cluster.put(ONE, "end" + round);
+            assertThat(cluster.commands(ONE)).containsAll(acknowledged).doesNotHaveDuplicates();
+          }
+          assertThat(cluster.node(ONE).view().snapshotIndex()).isPositive();
+        });
   }
 
   /** A loop that looks every 10 ms at what has come, however often it is woken. */

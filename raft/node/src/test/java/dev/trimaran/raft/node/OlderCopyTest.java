@@ -8,6 +8,8 @@ import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +22,11 @@ import org.junit.jupiter.params.provider.EnumSource;
  * whom it voted. It must not act on what it has, and it must not hang either.
  */
 @Tag("slow")
+@Tag("seeded")
+@Tag("soak")
 class OlderCopyTest {
 
-  private static final int SEEDS = 15;
+  private static final int SEEDS = Soak.size(3, 15);
 
   private interface Story {
     void tell(SimulatedCluster cluster, NodeId leader, NodeId restored, NodeId third);
@@ -30,21 +34,17 @@ class OlderCopyTest {
 
   private static void play(int size, Retention retention, Story story) {
     SeedRunner.run(
-        1,
-        SEEDS,
+        Seeds.first(),
+        Seeds.count(SEEDS),
         (Simulation simulation) -> {
           SimulatedCluster cluster = new SimulatedCluster(simulation, size);
           cluster.config = cluster.config.withRetention(retention);
           cluster.snapshots = new SnapshotPolicy(15, Long.MAX_VALUE, 3);
           cluster.startAll();
           NodeId leader = cluster.leader();
-          NodeId restored = other(cluster, leader);
-          story.tell(cluster, leader, restored, other(cluster, leader, restored));
+          NodeId restored = cluster.other(leader);
+          story.tell(cluster, leader, restored, cluster.other(leader, restored));
         });
-  }
-
-  private static NodeId other(SimulatedCluster cluster, NodeId... not) {
-    return cluster.ids.stream().filter(id -> !List.of(not).contains(id)).findFirst().orElseThrow();
   }
 
   private static void put(SimulatedCluster cluster, String what, int times) {
@@ -62,7 +62,7 @@ class OlderCopyTest {
   private static void counts(SimulatedCluster cluster, NodeId restored) {
     cluster.awaitSame();
     cluster.simulation.run(Duration.ofSeconds(2));
-    cluster.crash(other(cluster, restored));
+    cluster.crash(cluster.other(restored));
     cluster.put(restored, "with the restored");
   }
 
@@ -240,8 +240,8 @@ class OlderCopyTest {
         5,
         retention,
         (cluster, leader, restored, third) -> {
-          NodeId down = other(cluster, leader, restored, third);
-          NodeId behind = other(cluster, leader, restored, third, down);
+          NodeId down = cluster.other(leader, restored, third);
+          NodeId behind = cluster.other(leader, restored, third, down);
           put(cluster, "before", 5);
           cluster.awaitSame();
           Map<String, byte[]> first = cluster.simulation.disk(restored).copy();

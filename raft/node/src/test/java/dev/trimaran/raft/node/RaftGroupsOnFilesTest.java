@@ -6,6 +6,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.model.Retention;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -75,35 +74,37 @@ class RaftGroupsOnFilesTest {
     }
   }
 
-  private static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      LockSupport.parkNanos(5_000_000);
-    }
-  }
-
   @Test
   void bothGroupsWorkAndFindTheirFilesAgain() throws Exception {
     List<Running> all = startAll();
     List<CompletableFuture<?>> writes = new ArrayList<>();
-    await(() ->
-        all.stream()
-            .allMatch(one ->
-                node(one, 1).view().leader() != null && node(one, 2).view().leader() != null));
+    Await.until(
+        "both groups have leaders",
+        () ->
+            all.stream()
+                .allMatch(one ->
+                    node(one, 1).view().leader() != null && node(one, 2).view().leader() != null));
     for (int i = 0; i < 100; i++) {
       writes.add(node(all.get(i % 3), 1).propose(new byte[] {1, (byte) i}));
       writes.add(node(all.get((i + 1) % 3), 2).propose(new byte[] {2, (byte) i}));
       writes.add(node(all.get((i + 2) % 3), 2).propose(new byte[] {3, (byte) i}));
     }
     writes.forEach(CompletableFuture::join);
-    await(() ->
-        all.stream().allMatch(one -> one.first().count() == 100 && one.second().count() == 200));
+    Await.until(
+        "all nodes apply the writes",
+        () ->
+            all.stream()
+                .allMatch(one -> one.first().count() == 100 && one.second().count() == 200));
     stop(all);
     assertThat(Files.isDirectory(directory.resolve("n1").resolve("wal"))).isTrue();
     assertThat(Files.isDirectory(directory.resolve("n1/group-0000000000000002/wal"))).isTrue();
 
     List<Running> again = startAll();
-    await(() ->
-        again.stream().allMatch(one -> one.first().count() == 100 && one.second().count() == 200));
+    Await.until(
+        "all nodes replay the writes",
+        () ->
+            again.stream()
+                .allMatch(one -> one.first().count() == 100 && one.second().count() == 200));
     assertThat(again.get(2).second().digest()).isEqualTo(all.get(0).second().digest());
     assertThat(node(again.get(1), 2).log().firstIndex()).isEqualTo(1);
     stop(again);

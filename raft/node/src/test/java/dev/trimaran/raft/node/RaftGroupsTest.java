@@ -130,4 +130,15 @@ class RaftGroupsTest {
     other.propose(new byte[] {3});
     assertThat(simulation.runUntil(() -> first.count() == 1 && second.count() == 2, IDLE)).isTrue();
   }
+
+  @Test
+  void aNodeParticipatesOnlyInGroupsThatItHasRun() throws IOException {
+    SimulatedCluster cluster = new SimulatedCluster(1, 3).startAll();
+    cluster.put(1, "first");
+    cluster.crash(1);
+    World world = cluster.simulation.world(new NodeId(1));
+    assertThat(RaftGroups.participates(world, cluster.config)).isTrue();
+    assertThat(RaftGroups.takesPart(world, cluster.config)).isTrue();
+    assertThat(RaftGroups.takesPart(world, cluster.config.withGroup(2))).isFalse();
+  }
 }

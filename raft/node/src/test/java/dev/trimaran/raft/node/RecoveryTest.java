@@ -1,7 +1,7 @@
 package dev.trimaran.raft.node;
 
-import static dev.trimaran.raft.node.ChangingCluster.id;
-import static dev.trimaran.raft.node.ChangingCluster.ids;
+import static dev.trimaran.raft.node.SimulatedCluster.id;
+import static dev.trimaran.raft.node.SimulatedCluster.ids;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +14,7 @@ import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.model.StoredLog;
 import dev.trimaran.raft.node.model.WrongDirectoryException;
 import dev.trimaran.simulation.DiskSettings;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -28,37 +29,35 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The offline step that continues a group from one survivor after the loss of a majority. */
 class RecoveryTest {
 
-  private static final long SEED = Long.getLong("seed", 1);
+  private static final long SEED = Seeds.first();
 
-  private static ChangingCluster founded(int founders, Retention retention) {
-    ChangingCluster group = new ChangingCluster(SEED, founders);
-    group.cluster.config = group.cluster.config.withRetention(retention);
-    group.cluster.startAll();
+  private static SimulatedCluster founded(int founders, Retention retention) {
+    SimulatedCluster group = new SimulatedCluster(SEED, founders);
+    group.config = group.config.withRetention(retention);
+    group.startAll();
     group.put(1, "first");
-    group.cluster.awaitSame();
+    group.awaitSame();
     return group;
   }
 
-  private static World world(ChangingCluster group, int node) {
-    return group.cluster.simulation.world(id(node));
+  private static World world(SimulatedCluster group, int node) {
+    return group.simulation.world(id(node));
   }
 
-  private static StoredLog inspect(ChangingCluster group, int node) throws IOException {
-    return RaftGroups.inspect(world(group, node), group.cluster.config.withSelf(id(node)));
+  private static StoredLog inspect(SimulatedCluster group, int node) throws IOException {
+    return RaftGroups.inspect(world(group, node), group.config.withSelf(id(node)));
   }
 
-  private static CompletableFuture<Void> beginRecovery(ChangingCluster group, int node)
+  private static CompletableFuture<Void> beginRecovery(SimulatedCluster group, int node)
       throws IOException {
     return RaftGroups.recover(
-        world(group, node),
-        group.cluster.config.withSelf(id(node)),
-        List.of("recovered".getBytes(UTF_8)));
+        world(group, node), group.config.withSelf(id(node)), List.of("recovered".getBytes(UTF_8)));
   }
 
   /** Recovers a stopped node, cuts its power at once, and starts it. */
-  private static void recoverAndStart(ChangingCluster group, int node) throws IOException {
+  private static void recoverAndStart(SimulatedCluster group, int node) throws IOException {
     CompletableFuture<Void> done = beginRecovery(group, node);
-    group.cluster.await(done::isDone);
+    group.await(done::isDone);
     assertThat(done).isCompleted();
     group.crash(node);
     group.start(node);
@@ -67,10 +66,10 @@ class RecoveryTest {
   @ParameterizedTest
   @EnumSource(Retention.class)
   void theSurvivorServesAloneAndNewMembersJoin(Retention retention) throws IOException {
-    ChangingCluster group = new ChangingCluster(SEED, 3);
-    group.cluster.config = group.cluster.config.withRetention(retention);
-    group.cluster.snapshots = new SnapshotPolicy(4, Long.MAX_VALUE, 1);
-    group.cluster.startAll();
+    SimulatedCluster group = new SimulatedCluster(SEED, 3);
+    group.config = group.config.withRetention(retention);
+    group.snapshots = new SnapshotPolicy(4, Long.MAX_VALUE, 1);
+    group.startAll();
     for (int i = 0; i < 10; i++) {
       group.put(1, "old" + i);
     }
@@ -82,87 +81,84 @@ class RecoveryTest {
     group.crash(1, 4);
     group.start(1);
     group.put(5, "new");
-    assertThat(group.cluster.commands(id(5)))
-        .hasSize(13)
-        .endsWith("old9", "recovered", "alone", "new");
+    assertThat(group.commands(id(5))).hasSize(13).endsWith("old9", "recovered", "alone", "new");
   }
 
   @Test
   void inspectionFindsTheBestSurvivorAndChangesNothing() throws IOException {
-    ChangingCluster group = founded(3, Retention.COMPACT);
+    SimulatedCluster group = founded(3, Retention.COMPACT);
     group.crash(3);
     group.put(1, "second");
     group.crash(1, 2);
-    Map<String, byte[]> before = group.cluster.simulation.disk(id(1)).copy();
+    Map<String, byte[]> before = group.simulation.disk(id(1)).copy();
     assertThat(inspect(group, 1).lastIndex()).isGreaterThan(inspect(group, 3).lastIndex());
     assertThat(inspect(group, 1).configuration()).isEqualTo(Configuration.of(ids(1, 2, 3)));
     assertThat(inspect(group, 1).caughtUp()).isTrue();
     assertThat(inspect(group, 4).caughtUp()).isFalse();
     group.run(1);
-    assertThat(group.cluster.simulation.disk(id(1)).copy())
-        .containsExactlyInAnyOrderEntriesOf(before);
+    assertThat(group.simulation.disk(id(1)).copy()).containsExactlyInAnyOrderEntriesOf(before);
   }
 
   @Test
   void anEntryThatTheSurvivorDoesNotKnowToBeCommittedIsKept() throws IOException {
-    ChangingCluster group = founded(3, Retention.COMPACT);
-    int leader = (int) group.cluster.leader().value();
-    group.cluster.simulation.network().isolate(id(leader));
-    var unused = group.cluster.propose(id(leader), "undecided");
-    group.cluster.simulation.run(Duration.ofMillis(300));
+    SimulatedCluster group = founded(3, Retention.COMPACT);
+    int leader = (int) group.leader().value();
+    group.simulation.network().isolate(id(leader));
+    var unused = group.propose(id(leader), "undecided");
+    group.simulation.run(Duration.ofMillis(300));
     group.crash(1, 2, 3);
     recoverAndStart(group, leader);
     group.put(leader, "new");
-    assertThat(group.cluster.commands(id(leader)))
+    assertThat(group.commands(id(leader)))
         .containsExactly("first", "undecided", "recovered", "new");
   }
 
   @Test
   void aReturningMajorityStopsAndCannotOverwriteTheSurvivor() throws IOException {
-    ChangingCluster group = founded(3, Retention.COMPACT);
+    SimulatedCluster group = founded(3, Retention.COMPACT);
     group.crash(1);
-    group.cluster.simulation.network().isolate(id(1));
+    group.simulation.network().isolate(id(1));
     recoverAndStart(group, 1);
     group.put(1, "new");
     group.put(2, "lost");
-    group.cluster.simulation.network().heal();
+    group.simulation.network().heal();
     assertThat(group.awaitFailure(2)).isInstanceOf(RemovedByRecoveryException.class);
     assertThat(group.awaitFailure(3)).isInstanceOf(RemovedByRecoveryException.class);
-    group.cluster.simulation.disk(id(2)).wipe();
-    group.cluster.start(id(2), true);
+    group.simulation.disk(id(2)).wipe();
+    group.start(id(2), true);
     assertThat(group.awaitFailure(2)).hasMessageContaining("with a new ID");
     group.put(1, "newer");
-    assertThat(group.cluster.commands(id(1))).containsExactly("first", "recovered", "new", "newer");
+    assertThat(group.commands(id(1))).containsExactly("first", "recovered", "new", "newer");
   }
 
   @Test
   void aFormerMemberThatTheSurvivorNeverKnewIsRejectedToo() throws IOException {
-    ChangingCluster group = founded(3, Retention.COMPACT);
+    SimulatedCluster group = founded(3, Retention.COMPACT);
     group.crash(1);
     group.addLearners(4, 5);
     group.voters(1, 4, 5);
     group.crash(2, 3, 4, 5);
     recoverAndStart(group, 1);
-    group.cluster.simulation.network().isolate(id(1));
+    group.simulation.network().isolate(id(1));
     group.start(4, 5);
     group.put(4, "lost");
-    group.cluster.simulation.network().heal();
+    group.simulation.network().heal();
     assertThat(group.awaitFailure(4)).isInstanceOf(RemovedByRecoveryException.class);
     assertThat(group.awaitFailure(5)).isInstanceOf(RemovedByRecoveryException.class);
     group.put(1, "new");
-    assertThat(group.cluster.commands(id(1))).containsExactly("first", "recovered", "new");
+    assertThat(group.commands(id(1))).containsExactly("first", "recovered", "new");
   }
 
   @Test
   void aLearnerCanBeTheSurvivorAndItsSuccessorToo() throws IOException {
-    ChangingCluster group = founded(1, Retention.KEEP);
+    SimulatedCluster group = founded(1, Retention.KEEP);
     for (int survivor = 2; survivor <= 3; survivor++) {
       group.addLearners(survivor);
       group.crash(survivor - 1, survivor);
       recoverAndStart(group, survivor);
       group.put(survivor, "new");
     }
-    assertThat(group.cluster.commands(id(3)))
+    assertThat(group.commands(id(3)))
         .containsExactly("first", "recovered", "new", "recovered", "new");
   }
 
@@ -170,9 +166,9 @@ class RecoveryTest {
   @ParameterizedTest
   @EnumSource(Retention.class)
   void aCrashLeavesTheOldStateTheNewStateOrARefusalToStart(Retention retention) throws IOException {
-    ChangingCluster group = founded(3, retention);
+    SimulatedCluster group = founded(3, retention);
     group.crash(1, 2, 3);
-    var simulation = group.cluster.simulation;
+    var simulation = group.simulation;
     Map<String, byte[]> files = simulation.disk(id(1)).copy();
     var outcomes = new TreeSet<String>();
     boolean isDone = false;
@@ -189,12 +185,12 @@ class RecoveryTest {
       group.crash(1);
       recoverAndStart(group, 1);
       group.put(1, "new");
-      assertThat(group.cluster.commands(id(1))).startsWith("first").endsWith("recovered", "new");
+      assertThat(group.commands(id(1))).startsWith("first").endsWith("recovered", "new");
     }
     assertThat(outcomes).containsExactly("new", "old", "refused");
   }
 
-  private static String outcomeOfStart(ChangingCluster group) {
+  private static String outcomeOfStart(SimulatedCluster group) {
     try {
       group.start(1);
     } catch (UncheckedIOException e) {
@@ -208,12 +204,12 @@ class RecoveryTest {
 
   @Test
   void aFullDiskAndAForeignDirectoryAreErrors() {
-    ChangingCluster group = founded(3, Retention.COMPACT);
+    SimulatedCluster group = founded(3, Retention.COMPACT);
     group.crash(1, 2, 3);
-    RaftNodeConfig other = group.cluster.config.withSelf(id(2));
+    RaftNodeConfig other = group.config.withSelf(id(2));
     assertThatThrownBy(() -> RaftGroups.recover(world(group, 1), other, List.of()))
         .isInstanceOf(WrongDirectoryException.class);
-    group.cluster.simulation.disk(id(1)).settings(new DiskSettings(0, 0, 0, 0, 0, 0, 0, 4096));
+    group.simulation.disk(id(1)).settings(new DiskSettings(0, 0, 0, 0, 0, 0, 0, 4096));
     assertThatThrownBy(() -> beginRecovery(group, 1)).hasMessageContaining("free space on it");
   }
 }

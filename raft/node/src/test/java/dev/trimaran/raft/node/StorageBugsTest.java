@@ -10,26 +10,30 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The planted bugs of the node are found by the simulations that the sound node passes. */
+@Tag("slow")
 class StorageBugsTest {
 
   private static final int SEEDS = 20;
+  private static final String GAP = "damage found at the restart";
+  private static final String LOST_WRITES = "acknowledged writes after the power failure";
 
   private interface Scenario {
     void run(long seed, @Nullable PlantedBug bug);
   }
 
   /** Runs every seed with the bug and without; returns how many seeds found it. */
-  @SuppressWarnings("CatchingUnchecked") // whatever a broken node does is a find
-  private static int found(PlantedBug bug, Scenario scenario) {
+  private static int found(PlantedBug bug, String symptom, Scenario scenario) {
     int found = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
       scenario.run(seed, null);
       try {
         scenario.run(seed, bug);
-      } catch (RuntimeException | AssertionError e) {
+      } catch (AssertionError e) {
+        assertThat(e).as("seed %d", seed).hasMessageContaining(symptom);
         found++;
       }
     }
@@ -38,13 +42,13 @@ class StorageBugsTest {
 
   @Test
   void r9SnapshotWithoutLogResetIsFound() {
-    int found = found(PlantedBug.SNAPSHOT_WITHOUT_LOG_RESET, StorageBugsTest::lagAndKill);
+    int found = found(PlantedBug.SNAPSHOT_WITHOUT_LOG_RESET, GAP, StorageBugsTest::lagAndKill);
     assertThat(found).isGreaterThanOrEqualTo(SEEDS * 95 / 100);
   }
 
   @Test
   void r10AcknowledgeBeforeFsyncIsFound() {
-    int found = found(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC, StorageBugsTest::losePower);
+    int found = found(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC, LOST_WRITES, StorageBugsTest::losePower);
     assertThat(found).isGreaterThanOrEqualTo(SEEDS * 95 / 100);
   }
 
@@ -61,8 +65,7 @@ class StorageBugsTest {
     cluster.snapshots = new SnapshotPolicy(50, 1 << 20, 5);
     cluster.startAll();
     NodeId leader = cluster.leader();
-    NodeId lagging =
-        cluster.ids.stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
+    NodeId lagging = cluster.other(leader);
     for (int i = 0; i < 10; i++) {
       cluster.put(leader, "a" + i);
     }
@@ -78,7 +81,7 @@ class StorageBugsTest {
     cluster.awaitSame();
     cluster.crash(lagging);
     // The node would repair a log with a gap, and thereby hide the bug.
-    assertThat(cluster.start(lagging).healing().metrics().damageFound()).isZero();
+    assertThat(cluster.start(lagging).healing().metrics().damageFound()).as(GAP).isZero();
     cluster.awaitSame();
   }
 
@@ -100,7 +103,7 @@ class StorageBugsTest {
       cluster.leader();
       cluster.put(cluster.ids.getFirst(), "end" + round);
       cluster.awaitSame();
-      assertThat(cluster.commands(leader)).containsAll(acknowledged);
+      assertThat(cluster.commands(leader)).as(LOST_WRITES).containsAll(acknowledged);
     }
   }
 }

@@ -11,8 +11,9 @@ import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,9 +25,11 @@ import org.junit.jupiter.params.provider.EnumSource;
  * holds all that it may have promised.
  */
 @Tag("long")
+@Tag("seeded")
+@Tag("soak")
 class WipedVoterTest {
 
-  private static final int SEEDS = 15;
+  private static final int SEEDS = Soak.size(3, 15);
 
   /** What happens to a cluster that works, whose voter {@code wiped} loses its directory. */
   private interface Story {
@@ -35,21 +38,17 @@ class WipedVoterTest {
 
   private static void play(int size, Retention retention, Story story) {
     SeedRunner.run(
-        1,
-        SEEDS,
+        Seeds.first(),
+        Seeds.count(SEEDS),
         (Simulation simulation) -> {
           SimulatedCluster cluster = new SimulatedCluster(simulation, size);
           cluster.config = cluster.config.withRetention(retention);
           cluster.snapshots = new SnapshotPolicy(15, Long.MAX_VALUE, 3);
           cluster.startAll();
           NodeId leader = cluster.leader();
-          NodeId wiped = other(cluster, leader);
-          story.tell(cluster, leader, wiped, other(cluster, leader, wiped));
+          NodeId wiped = cluster.other(leader);
+          story.tell(cluster, leader, wiped, cluster.other(leader, wiped));
         });
-  }
-
-  private static NodeId other(SimulatedCluster cluster, NodeId... not) {
-    return cluster.ids.stream().filter(id -> !List.of(not).contains(id)).findFirst().orElseThrow();
   }
 
   private static void wipe(SimulatedCluster cluster, NodeId id) {
@@ -103,6 +102,7 @@ class WipedVoterTest {
 
           cluster.start(behind);
           RunningNode again = cluster.start(wiped);
+          var unused = cluster.propose(behind, "new");
           cluster.simulation.run(Duration.ofSeconds(20));
           assertThat(again.stopped()).isCompletedExceptionally();
           assertThatThrownBy(() -> again.stopped().join())
@@ -137,7 +137,7 @@ class WipedVoterTest {
 
           // Now it counts again: two of three, one of them the rejoined, make progress.
           cluster.simulation.run(Duration.ofSeconds(2));
-          cluster.crash(other(cluster, wiped));
+          cluster.crash(cluster.other(wiped));
           cluster.put(wiped, "with the rejoined");
           assertThat(cluster.commands(wiped)).contains("two4", "with the rejoined");
 
@@ -285,7 +285,7 @@ class WipedVoterTest {
           cluster.startAll();
           if (asks) {
             var unused =
-                cluster.node(slow).ask(other(cluster, slow), new byte[1], Duration.ofSeconds(9));
+                cluster.node(slow).ask(cluster.other(slow), new byte[1], Duration.ofSeconds(9));
           }
           cluster.await(() -> disk.copy().containsKey(unsynced));
           simulation.run(Duration.ofMillis(500));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.raft.node.RaftCluster;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NewMember;
@@ -11,8 +12,6 @@ import dev.trimaran.simulation.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,14 +41,7 @@ class TicketClusterTest {
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void theProgramPrintsWhatThePageShows(@TempDir Path directory) throws IOException {
     List<String> args = new ArrayList<>(List.of(directory.toString()));
-    List<ServerSocket> sockets = new ArrayList<>();
-    for (int n = 0; n < 4; n++) {
-      sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    }
-    for (ServerSocket socket : sockets) {
-      args.add(Integer.toString(socket.getLocalPort()));
-      socket.close();
-    }
+    FreePorts.pick(4).forEach(port -> args.add(port.toString()));
     var printed = new ByteArrayOutputStream();
     PrintStream original = System.out;
     System.setOut(new PrintStream(printed, true, UTF_8));

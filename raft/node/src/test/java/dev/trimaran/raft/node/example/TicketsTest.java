@@ -14,6 +14,8 @@ import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.simulation.FaultSchedule;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -41,8 +43,11 @@ class TicketsTest {
 
   @Test
   @Tag("slow")
+  @Tag("seeded")
+  @Tag("soak")
   void everyTicketIsTakenOnce() {
-    SeedRunner.run(1, 20, simulation -> play(simulation, Tickets::new));
+    SeedRunner.run(
+        Seeds.first(), Seeds.count(Soak.size(5, 20)), simulation -> play(simulation, Tickets::new));
   }
 
   private static void play(Simulation simulation, Supplier<Tickets> machines) {

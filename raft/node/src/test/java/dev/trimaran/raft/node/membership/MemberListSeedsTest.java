@@ -13,6 +13,8 @@ import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.simulation.FaultSchedule;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,11 +30,11 @@ class MemberListSeedsTest {
 
   @Test
   @Tag("slow")
+  @Tag("seeded")
+  @Tag("soak")
   void everyGroupEqualsTheListAfterTheFaults() {
     SeedRunner.run(
-        Long.getLong("members.firstSeed", 1),
-        Integer.getInteger("members.seeds", 5),
-        simulation -> new Run(simulation).play());
+        Seeds.first(), Seeds.count(Soak.size(3, 10)), simulation -> new Run(simulation).play());
   }
 
   private static final class Run {

@@ -11,6 +11,7 @@ import dev.trimaran.raft.node.simulation.model.Invariant;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Soak;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -20,20 +21,18 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Known bugs, switched on one by one: the suite must find each, from several starts, and be silent
- * about the sound code on the very same seeds. {@code -Dhunt.starts=N} hunts from more starts.
+ * about the sound code on the very same seeds. A soak run hunts from more starts.
  */
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("soak")
 @Tag("long")
 class BugHuntTest {
 
-  private static final int STARTS = Integer.getInteger("hunt.starts", 1);
+  private static final int STARTS = Soak.size(1, 3);
   private static final int BUDGET = 200;
   private static final Duration SAFETY = Duration.ofSeconds(15);
 
@@ -62,13 +61,17 @@ class BugHuntTest {
       Catch caught = null;
       long seed = first;
       for (; seed < first + BUDGET && caught == null; seed++) {
-        caught = run(seed, bug);
+        Catch failure = run(seed, bug, true);
+        if (failure != null && failure.what.contains(symptom(bug))) {
+          caught = failure;
+        }
       }
       assertThat(caught)
           .as(bug + " is found within " + BUDGET + " seeds from " + first)
           .isNotNull();
       if (caught != null) {
         catches.add(caught);
+
         tries.add((int) (seed - first));
         assertThat(run(caught.seed, bug, false)).as("sound code with seed " + caught.seed).isNull();
       }
@@ -76,8 +79,18 @@ class BugHuntTest {
     report(bug, catches, tries);
   }
 
-  private static @Nullable Catch run(long seed, PlantedBug bug) {
-    return run(seed, bug, true);
+  /** Returns the check that must find the bug. Any other failure does not count. */
+  private static String symptom(PlantedBug bug) {
+    return switch (bug) {
+      case REPLY_BEFORE_PERSIST -> "durable before sent";
+      case VOTE_CLEARED_ON_STEP_DOWN -> "one vote a term";
+      case COMMIT_EARLIER_TERM_BY_COUNTING -> "commits own term";
+      case VOTE_WITHOUT_LOG_CHECK -> "leader completeness";
+      case APPEND_WITHOUT_LOG_CHECK -> "committed is durable";
+      case READ_WITHOUT_QUORUM, READ_BEFORE_OWN_TERM_COMMIT, LEASE_READ_BY_LOCAL_TICKS ->
+          "is not linearizable";
+      case SNAPSHOT_WITHOUT_LOG_RESET, ACKNOWLEDGE_BEFORE_FSYNC -> "durable is restored";
+    };
   }
 
   private static @Nullable Catch run(long seed, PlantedBug bug, boolean planted) {
@@ -132,8 +145,9 @@ class BugHuntTest {
     return LinkSettings.CALM.withDelay(1_000_000, 60_000_000).withReordering(0.3);
   }
 
+  /** With more clients, the checker needs up to a minute to reject a history. */
   private static Options busy(Options options) {
-    return options.withClients(8, 1, Duration.ofMillis(10));
+    return options.withClients(3, 1, Duration.ofMillis(10));
   }
 
   @SuppressWarnings("SystemOut") // the table of the build log

@@ -8,17 +8,18 @@ import dev.trimaran.raft.node.simulation.cluster.Coverage;
 import dev.trimaran.raft.node.simulation.cluster.CoveragePoint;
 import dev.trimaran.raft.node.simulation.cluster.Options;
 import dev.trimaran.raft.node.simulation.cluster.RealNodes;
-import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clusters under faults drawn from their seeds. {@code -Dsim.seed=N} replays one seed, and {@code
- * -Dsim.seeds=N -Dsim.firstSeed=N} runs a range of seeds instead of the recorded ones.
+ * -Dsim.seeds=N -Dsim.firstSeed=N} runs a range of seeds.
  */
 class ClusterSeedsTest {
 
@@ -32,28 +33,35 @@ class ClusterSeedsTest {
   private static final int MIN_SEEDS_FOR_COVERAGE = 1000;
 
   @Test
+  void theRecordedSeedsReachEveryCoveragePoint() {
+    requireCoverage(SeedSweep.run(RECORDED, ClusterSeedsTest::run));
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("seeded")
+  @Tag("soak")
   void everySeedIsSafeAndLive() throws IOException {
-    Long seed = Long.getLong("sim.seed");
     String file = System.getProperty("sim.trace");
-    if (seed != null && file != null) {
+    if (file != null) {
       try (var out = new PrintWriter(file, UTF_8)) {
-        var simulation = new Simulation(seed);
+        var simulation = new Simulation(Seeds.first());
         new ClusterRun(simulation, options(simulation), RealNodes.traced(simulation, out::println))
             .run();
       }
     }
-    if (seed != null) {
-      SeedRunner.twice(seed, ClusterSeedsTest::run);
-      return;
-    }
-    long[] seeds = Seeds.selected(RECORDED);
-    Seeds.Report report = Seeds.run(seeds, 2, ClusterSeedsTest::run);
+    long[] seeds = Seeds.range(Soak.size(50, 1000)).toArray();
+    SeedSweep.Report report = SeedSweep.run(seeds, ClusterSeedsTest::run);
     report(report.toString());
-    if (Arrays.equals(seeds, RECORDED) || seeds.length >= MIN_SEEDS_FOR_COVERAGE) {
-      assertThat(CoveragePoint.values())
-          .as("each point is reached; if not, record the covering seeds of -Dsim.seeds=200")
-          .allMatch(point -> report.seen().count(point) > 0);
+    if (seeds.length >= MIN_SEEDS_FOR_COVERAGE) {
+      requireCoverage(report);
     }
+  }
+
+  private static void requireCoverage(SeedSweep.Report report) {
+    assertThat(CoveragePoint.values())
+        .as("each point is reached; if not, record the covering seeds of -Dsim.seeds=200")
+        .allMatch(point -> report.seen().count(point) > 0);
   }
 
   private static Coverage run(Simulation simulation) {

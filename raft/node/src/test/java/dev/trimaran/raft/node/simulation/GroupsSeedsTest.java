@@ -24,6 +24,8 @@ import dev.trimaran.raft.node.wal.WalConfig;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -33,15 +35,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two groups on three nodes, one compacting its log and one keeping it, under crashes, cuts and bad
  * links: all invariants hold in each group, and both make progress afterwards.
  */
+@Tag("seeded")
+@Tag("soak")
 class GroupsSeedsTest {
 
-  private static final int SEEDS = 6;
+  private static final int SEEDS = Soak.size(6, 100);
   private static final long GROUPS = 2;
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final Set<NodeId> NODES = Set.of(new NodeId(1), new NodeId(2), new NodeId(3));
@@ -51,10 +56,7 @@ class GroupsSeedsTest {
 
   @Test
   void eachGroupIsSafeAndLive() {
-    SeedRunner.run(
-        Long.getLong("sim.firstSeed", 1),
-        Integer.getInteger("sim.seeds", SEEDS),
-        simulation -> new Run(simulation).play());
+    SeedRunner.run(Seeds.first(), Seeds.count(SEEDS), simulation -> new Run(simulation).play());
   }
 
   /** One group: who watches it, and its present nodes and machines. */

@@ -14,12 +14,15 @@ import dev.trimaran.raft.node.simulation.cluster.RealNodes;
 import dev.trimaran.raft.node.simulation.model.LogMirror;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,15 +37,17 @@ class KeptLogSeedsTest {
   private final AtomicLong fed = new AtomicLong();
 
   @Test
+  @Tag("slow")
+  @Tag("seeded")
+  @Tag("soak")
   void everyNodeEndsWithTheWholeLog() {
-    Long seed = Long.getLong("sim.seed");
-    if (seed != null) {
-      SeedRunner.twice(seed, this::run);
-      return;
-    }
-    Seeds.Report report = Seeds.run(Seeds.selected(RECORDED), 2, this::run);
+    SeedRunner.run(Seeds.first(), Seeds.count(Soak.size(12, 100)), this::run);
+  }
+
+  @Test
+  void theRecordedSeedsReachCheckpointsTruncationsAndRestarts() {
+    SeedSweep.Report report = SeedSweep.run(RECORDED, this::run);
     assertThat(report.seen().count(CoveragePoint.SNAPSHOT_TAKEN)).as("checkpoints").isPositive();
-    assertThat(report.seen().count(CoveragePoint.SNAPSHOT_INSTALLED)).as("installs").isZero();
     assertThat(report.seen().count(CoveragePoint.LOG_CUT)).as("logs were cut").isPositive();
     assertThat(report.seen().count(CoveragePoint.RESTARTED_WITH_LOG)).isPositive();
     assertThat(fed.get()).as("entries were read from disks for followers").isPositive();
@@ -57,6 +62,7 @@ class KeptLogSeedsTest {
     try {
       Coverage seen = run.run();
       requireWholeLogs(run.cluster());
+      assertThat(seen.count(CoveragePoint.SNAPSHOT_INSTALLED)).as("installs").isZero();
       return seen;
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError(

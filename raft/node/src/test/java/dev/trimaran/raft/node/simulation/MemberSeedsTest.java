@@ -6,6 +6,8 @@ import dev.trimaran.raft.node.simulation.members.Event;
 import dev.trimaran.raft.node.simulation.members.MemberRun;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
@@ -13,27 +15,20 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Clusters whose members change under faults drawn from their seeds. {@code -Dsim.seed=N} replays
- * one seed twice, and {@code -Dsim.seeds=N -Dsim.firstSeed=N} runs a range of seeds, once each,
- * instead of the recorded ones.
- */
+/** Clusters whose members change under faults drawn from their seeds. */
+@Tag("slow")
+@Tag("seeded")
 class MemberSeedsTest {
 
-  private static final long[] RECORDED = {1, 2};
   private static final int MIN_SEEDS_FOR_COVERAGE = 200;
 
   /** Each failure is shrunk, which can take a minute. */
   private static final int MAX_FAILURES = 3;
 
   @Test
+  @Tag("soak")
   void everySeedIsSafeAndLive() {
-    Long only = Long.getLong("sim.seed");
-    if (only != null) {
-      SeedRunner.twice(only, MemberSeedsTest::run);
-      return;
-    }
-    long[] seeds = Seeds.selected(RECORDED);
+    long[] seeds = Seeds.range(Soak.size(20, 200)).toArray();
     Map<Event, Integer> seen = new EnumMap<>(Event.class);
     Map<Long, String> failures = new TreeMap<>();
     for (int i = 0; i < seeds.length && failures.size() < MAX_FAILURES; i++) {
@@ -55,9 +50,8 @@ class MemberSeedsTest {
   }
 
   @Test
-  @Tag("long")
   void aRunIsDeterministic() {
-    SeedRunner.twice(RECORDED[0], MemberSeedsTest::run);
+    SeedRunner.twice(Seeds.first(), MemberSeedsTest::run);
   }
 
   private static Set<Event> run(Simulation simulation) {

@@ -9,11 +9,13 @@ import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.node.memory.MemoryDisk;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.WrongDirectoryException;
+import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeptLogTest {
@@ -78,35 +80,38 @@ class KeptLogTest {
   }
 
   @Test
-  void everyEntryIsFoundAlsoAfterCutsAndRestarts() throws IOException {
-    for (long seed = 1; seed <= SEEDS; seed++) {
-      model.clear();
-      SeededRandomness random = new SeededRandomness(seed);
-      LogFixture log = LogFixture.keeping(new MemoryDisk(), 1);
-      long term = 1;
-      for (int batch = 0; batch < 300; batch++) {
-        long last = model.isEmpty() ? 0 : model.lastKey();
-        long first = last + 1;
-        if (random.nextInt(15) == 0 && last > 1) {
-          first = Math.max(1, last - random.nextInt(random.nextInt(4) == 0 ? 800 : 5));
-          term++;
-        }
-        Entry[] entries = new Entry[1 + random.nextInt(12)];
-        for (int i = 0; i < entries.length; i++) {
-          entries[i] = entry(random, first + i, term);
-        }
-        write(log, entries);
-        if (random.nextInt(60) == 0) {
-          requireSame(log, 1);
-          if (random.nextInt(3) == 0) {
-            log.disk.bytes(Layout.indexPath(1), new byte[200]); // as good as missing
+  @Tag("seeded")
+  void everyEntryIsFoundAlsoAfterCutsAndRestarts() {
+    Seeds.forEach(
+        SEEDS,
+        seed -> {
+          model.clear();
+          SeededRandomness random = new SeededRandomness(seed);
+          LogFixture log = LogFixture.keeping(new MemoryDisk(), 1);
+          long term = 1;
+          for (int batch = 0; batch < 300; batch++) {
+            long last = model.isEmpty() ? 0 : model.lastKey();
+            long first = last + 1;
+            if (random.nextInt(15) == 0 && last > 1) {
+              first = Math.max(1, last - random.nextInt(random.nextInt(4) == 0 ? 800 : 5));
+              term++;
+            }
+            Entry[] entries = new Entry[1 + random.nextInt(12)];
+            for (int i = 0; i < entries.length; i++) {
+              entries[i] = entry(random, first + i, term);
+            }
+            write(log, entries);
+            if (random.nextInt(60) == 0) {
+              requireSame(log, 1);
+              if (random.nextInt(3) == 0) {
+                log.disk.bytes(Layout.indexPath(1), new byte[200]); // as good as missing
+              }
+              log = LogFixture.keeping(log.disk, 1 + random.nextInt((int) (long) model.lastKey()));
+            }
           }
-          log = LogFixture.keeping(log.disk, 1 + random.nextInt((int) (long) model.lastKey()));
-        }
-      }
-      requireSame(log, 1);
-      requireSame(LogFixture.keeping(log.disk, model.lastKey()), 1);
-    }
+          requireSame(log, 1);
+          requireSame(LogFixture.keeping(log.disk, model.lastKey()), 1);
+        });
   }
 
   private LogFixture long20() throws IOException {

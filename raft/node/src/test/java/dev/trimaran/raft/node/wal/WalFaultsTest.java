@@ -71,4 +71,24 @@ class WalFaultsTest {
     assertThat(disk.paths()).doesNotContain(Layout.path(1));
     assertThat(found).containsOnly(state);
   }
+
+  /** Recovery reports damage if a segment without a seal has a successor. */
+  @Test
+  void aSegmentWhoseSealWasLostIsNotDamaged() throws IOException {
+    LogFixture log = LogFixture.open(new MemoryDisk());
+    log.batch(null, entry(1, 1, 40_000));
+    byte[] unsealed = log.disk.bytes(Layout.path(1)).clone();
+    assertThat(log.disk.paths()).as("the next segment is ready").contains(Layout.path(2));
+
+    log.disk.syncsFail();
+    log.batch(null, entry(2, 1, 40_000)); // does not fit into the first segment
+    assertThat(log.disk.bytes(Layout.path(1))).as("the seal was written").isNotEqualTo(unsealed);
+
+    // The crash loses the seal, and all other writes survive.
+    MemoryDisk restarted = log.disk.copy();
+    restarted.bytes(Layout.path(1), unsealed);
+    assertThat(LogFixture.read(restarted)).hasSize(1);
+    LogFixture.open(restarted).batch(null, entry(2, 1, 40_000));
+    assertThat(LogFixture.read(restarted)).hasSize(2);
+  }
 }

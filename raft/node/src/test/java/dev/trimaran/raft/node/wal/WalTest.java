@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WalTest {
@@ -152,6 +153,7 @@ class WalTest {
   }
 
   @Test
+  @Tag("slow")
   void aFlippedBitIsDamageUnlessNothingVouchesForItsBatch() throws IOException {
     MemoryDisk whole = threeBatches();
     List<Entry> all = LogFixture.read(whole);

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class BundleTest {
 
@@ -36,9 +41,15 @@ class BundleTest {
     }
   }
 
-  @Test
-  void whatIsCutOrChangedIsMalformedOrAnotherFrameButNeverAnythingElse() {
-    SeededRandomness random = new SeededRandomness(5);
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void corruptInputIsDecodedOrRejectedAsMalformed(long seed) {
+    SeededRandomness random = new SeededRandomness(seed);
     for (int i = 0; i < 5000; i++) {
       ByteBuffer bundle = bundle(3);
       bundle.put(random.nextInt(bundle.limit()), (byte) random.nextInt(256));

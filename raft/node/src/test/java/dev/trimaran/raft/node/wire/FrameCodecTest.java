@@ -12,11 +12,16 @@ import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class FrameCodecTest {
 
@@ -136,9 +141,16 @@ class FrameCodecTest {
     }
   }
 
-  @Test
-  void noiseIsRefusedOrUnderstoodButNeverWorse() {
-    SeededRandomness random = new SeededRandomness(42);
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  @Tag("slow")
+  void corruptInputIsDecodedOrRejectedAsMalformed(long seed) {
+    SeededRandomness random = new SeededRandomness(seed);
     ByteBuffer sound = codec.encode(everyMessage()).getFirst();
     int refused = 0;
     for (int round = 0; round < 200_000; round++) {

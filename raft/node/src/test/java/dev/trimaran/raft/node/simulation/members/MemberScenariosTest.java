@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.node.simulation.cluster.Member;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -13,13 +14,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole changes of a cluster under load. {@code -Dsim.seeds=N} runs each with more seeds. */
 @Tag("long")
+@Tag("seeded")
 class MemberScenariosTest {
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Integer.getInteger("sim.seeds", 1));
+    return Seeds.range(1);
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void oneNodeGrowsToThreeAndFiveAndShrinksToThree(long seed) {
     var script = new Script(new Simulation(seed), 1);
@@ -34,7 +36,7 @@ class MemberScenariosTest {
         .containsExactly(2L, 3L, 5L);
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void allOtherMachinesAreReplacedWhileOneMemberSleeps(long seed) {
     var script = new Script(new Simulation(seed), 3);
@@ -55,7 +57,7 @@ class MemberScenariosTest {
         .containsExactly(4L, 5L, 6L);
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void aMemberThatSleptThroughItsOwnReplacementStops(long seed) {
     var script = new Script(new Simulation(seed), 3);

@@ -1,46 +1,74 @@
 package dev.trimaran.raft.node.simulation.scenario;
 
-import dev.trimaran.raft.node.simulation.cluster.ClusterRun;
-import dev.trimaran.raft.node.simulation.cluster.Fault;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.raft.node.simulation.cluster.Member;
 import dev.trimaran.raft.node.simulation.cluster.Options;
-import dev.trimaran.raft.node.simulation.cluster.RealNodes;
-import dev.trimaran.simulation.SeedRunner;
+import dev.trimaran.simulation.DiskFaults;
 import java.time.Duration;
-import java.util.EnumSet;
-import java.util.Set;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Row 13: what a crash left behind is misread at the next start. Seeds that found such a node. */
+/** Row 13: a node misreads the files that a crash left behind. See also {@code WalFaultsTest}. */
 class RestartAfterDiskFaultTest {
 
-  private static final Set<Fault> FAULTS =
-      EnumSet.of(
-          Fault.KILL, Fault.POWER_LOSS, Fault.SLOW_DISK, Fault.SYNC_FAILURE, Fault.DISK_FULL);
-
-  /** A new segment was begun before the seal of the one before it was durable. */
+  /**
+   * The follower stops after it has stored a second snapshot, but before it resets its log. Unless
+   * the restart resets the empty log, later entries leave a gap after the first snapshot.
+   */
   @Test
-  void aSegmentWhoseSealWasLostIsNotDamaged() {
-    play(90, 5, 44, 38);
-  }
+  void anEmptyLogIsResetAfterAnInterruptedSnapshotInstallation() {
+    Scenario.play(
+        Options.calm(3).withSnapshots(40, 64),
+        story -> {
+          Member leader = story.leader();
+          Member follower = story.others(leader).getFirst();
+          story.healAll();
+          long first = snapshotWithout(story, follower);
+          story.healAll();
+          assertThat(follower.view().snapshotIndex()).isEqualTo(first);
+          assertThat(follower.view().lastIndex()).as("the log is empty").isEqualTo(first);
 
-  /** A snapshot was installed over an empty log that had been started anew after an earlier one. */
-  @Test
-  void aLogThatIsEmptyIsStartedAnewAfterTheSnapshot() {
-    play(118, 3, 10, 73);
-  }
+          long second = snapshotWithout(story, follower);
+          story.isolate(follower);
+          follower.start();
+          story.run(Duration.ofMillis(500)); // a start also writes to the log
+          DiskFaults disk = story.simulation.disk(follower.id());
+          Map<String, byte[]> segments = new TreeMap<>(disk.copy());
+          segments.keySet().removeIf(path -> !path.endsWith(".wal"));
+          List<String> before = disk.paths();
+          story.heal();
+          story.cluster.await(
+              "second snapshot",
+              Scenario.SOON,
+              () ->
+                  disk.paths().stream()
+                      .anyMatch(path -> path.endsWith(".snap") && !before.contains(path)));
+          follower.kill();
+          assertThat(segments).isNotEmpty();
+          assertThat(disk.copy()).as("the log has not been reset").containsAllEntriesOf(segments);
 
-  private static void play(long seed, int nodes, int snapshotEvery, int chunk) {
-    SeedRunner.run(
-        seed,
-        1,
-        simulation -> {
-          Duration safety = Duration.ofSeconds(15);
-          Options options =
-              Options.draw(simulation.randomness(), nodes, safety)
-                  .with(FAULTS)
-                  .withSnapshots(snapshotEvery, chunk)
-                  .withClients(6, 3, Duration.ofMillis(32));
-          new ClusterRun(simulation, options, RealNodes.FACTORY).run();
+          follower.start();
+          assertThat(follower.view().snapshotIndex()).isEqualTo(second);
+          story.put(leader, 2);
+          story.healAll();
+          follower.crash();
+          follower.start();
+          assertThat(follower.node().healing().metrics().damageFound()).isZero();
         });
+  }
+
+  /** Crashes the follower, and returns the index of a later snapshot of the leader's whole log. */
+  private static long snapshotWithout(Scenario story, Member follower) {
+    follower.crash();
+    Member leader = story.leader();
+    story.put(leader, 25);
+    story.run(Duration.ofSeconds(1));
+    var snapshot = leader.node().takeSnapshot();
+    story.cluster.await("snapshot", Scenario.SOON, snapshot::isDone);
+    story.run(Duration.ofSeconds(5));
+    return snapshot.join();
   }
 }

@@ -11,17 +11,13 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
-/** Runs many seeds on a few threads, each seed twice. */
-final class Seeds {
+/** Runs many seeds, each twice, and collects their coverage. */
+final class SeedSweep {
 
   /**
    * What came of it.
@@ -85,60 +81,19 @@ final class Seeds {
     }
   }
 
-  private Seeds() {}
+  private SeedSweep() {}
 
-  /**
-   * The seeds that {@code -Dsim.seeds} and {@code -Dsim.firstSeed} select, or else the recorded
-   * ones.
-   */
-  static long[] selected(long... recorded) {
-    Integer count = Integer.getInteger("sim.seeds");
-    long first = Long.getLong("sim.firstSeed", 1);
-    return count == null ? recorded : LongStream.range(first, first + count).toArray();
-  }
-
-  /**
-   * @throws AssertionError with the first failure, as soon as there is one
-   */
-  static Report run(long[] seeds, int threads, Function<Simulation, Coverage> scenario) {
+  static Report run(long[] seeds, Function<Simulation, Coverage> scenario) {
     long began = System.nanoTime();
-    AtomicInteger next = new AtomicInteger();
     AtomicLong virtual = new AtomicLong();
-    AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    SortedMap<Long, Coverage> bySeed = new ConcurrentSkipListMap<>();
-    Runnable work =
-        () -> {
-          for (int i = next.getAndIncrement();
-              i < seeds.length && failure.get() == null;
-              i = next.getAndIncrement()) {
-            try {
-              SeedRunner.twice(
-                  seeds[i],
-                  simulation -> {
-                    bySeed.put(simulation.seed(), scenario.apply(simulation));
-                    virtual.addAndGet(simulation.nowNanos());
-                  });
-            } catch (AssertionError | RuntimeException e) {
-              failure.compareAndSet(null, e);
-            }
-          }
-        };
-    Thread[] workers = new Thread[threads];
-    for (int i = 0; i < threads; i++) {
-      workers[i] = Thread.ofPlatform().name("seeds-" + i).start(work);
-    }
-    try {
-      for (Thread worker : workers) {
-        worker.join();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
-    if (failure.get() instanceof Error error) {
-      throw error;
-    } else if (failure.get() instanceof RuntimeException exception) {
-      throw exception;
+    SortedMap<Long, Coverage> bySeed = new TreeMap<>();
+    for (long seed : seeds) {
+      SeedRunner.twice(
+          seed,
+          simulation -> {
+            bySeed.put(seed, scenario.apply(simulation));
+            virtual.addAndGet(simulation.nowNanos());
+          });
     }
     return new Report(virtual.get(), System.nanoTime() - began, bySeed);
   }
