@@ -6,6 +6,7 @@ import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.testsupport.Await;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -83,11 +84,29 @@ final class RecordingLoad implements AutoCloseable {
       if (error.contains("may or may not last")) {
         indefinite++;
       } else if (!error.startsWith("LOADING") && !error.startsWith("CLUSTERDOWN")) {
-        violations.add("n" + node + " refused a write: " + error);
+        violations.add("n" + node + " refused a write: " + error + memoryReport());
       }
     } catch (RuntimeException e) {
       violations.add("a write through n" + node + " failed: " + e);
     }
+  }
+
+  /** Describes each node's memory, because a full replica also makes its primary reject writes. */
+  private String memoryReport() {
+    var report = new StringBuilder(" at " + Instant.now());
+    for (int node : cluster.layout().running()) {
+      report.append("\nn").append(node);
+      try (Jedis client = connect(cluster, node)) {
+        client
+            .info("all")
+            .lines()
+            .filter(line -> line.matches("(used_memory(_peak)?|ring_keys_held):.*"))
+            .forEach(line -> report.append(' ').append(line));
+      } catch (JedisConnectionException | JedisDataException e) {
+        report.append(' ').append(e.getMessage());
+      }
+    }
+    return report.toString();
   }
 
   private void check(int key, @Nullable String value) {
