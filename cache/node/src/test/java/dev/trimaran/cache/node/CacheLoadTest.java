@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -267,6 +268,34 @@ final class CacheLoadTest {
       stored.await();
       assertThat(cache.getOrRefresh("k", fresh, life, key -> "x")).isEqualTo("w");
       assertThat(loads).hasValue(1);
+    }
+  }
+
+  @Test
+  void aLoadThatExceedsItsTimeoutIsNotStored() {
+    var settings = CacheSettings.ofStrings().withLoading(Duration.ofSeconds(5));
+    try (EmbeddedFixture fixture = new EmbeddedFixture(settings)) {
+      long lateMs = fixture.nowMs + 6_000;
+      String loaded =
+          fixture.cache.getOrLoad(
+              "k",
+              _ -> {
+                fixture.nowMs = lateMs;
+                return "late";
+              });
+      assertThat(loaded).isEqualTo("late");
+      assertThat(fixture.cache.get("k")).isEmpty();
+    }
+  }
+
+  @Test
+  void buffersAreComparedByTheirRemainingBytesAndAreNotConsumed() throws IOException {
+    try (var cache = Cache.start(CacheSettings.of(Codec.buffers(), Codec.buffers()))) {
+      ByteBuffer slice = ByteBuffer.wrap(new byte[] {1, 2, 3}, 1, 2);
+      ByteBuffer equal = ByteBuffer.wrap(new byte[] {2, 3});
+      cache.put(slice, slice);
+      assertThat(cache.get(equal)).contains(equal);
+      assertThat(slice.remaining()).isEqualTo(2);
     }
   }
 

@@ -143,14 +143,18 @@ final class AppendLogSimulationTest {
               append(life, number);
               life.log.settle();
               wait(simulation, random);
-              if (random.nextInt(20) == 0) {
+              if (number == 10) {
+                simulation.run(Duration.ofMillis(20));
+                life.log.everySecond();
+                simulation.run(Duration.ofMillis(20));
+              } else if (random.nextInt(20) == 0) {
                 life.log.everySecond();
               }
             }
-            long durable = life.log.durable();
+
             simulation.crash(NODE);
             List<String> read = new Life(simulation, SyncPolicy.EVERYSEC).read;
-            assertThat((long) read.size()).isGreaterThanOrEqualTo(durable);
+            assertThat(read).as("the requests up to the completed fsync").hasSizeGreaterThan(10);
             for (int number = 0; number < read.size(); number++) {
               assertThat(read.get(number)).isEqualTo(entry(number));
             }

@@ -12,6 +12,7 @@ import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 final class PersistenceSimulationTest {
 
   private static final NodeId NODE = new NodeId(1);
-  private static final int SEEDS = Seeds.count(60);
+  private static final int SEEDS = Seeds.count(Soak.size(30, 60));
   private static final long START_MS = 1_000_000;
 
   /** A request as it was sent. */
@@ -194,6 +195,7 @@ final class PersistenceSimulationTest {
   @Test
   @Tag("long")
   @Tag("seeded")
+  @Tag("soak")
   void whatWasAcknowledgedIsThereAndNothingIsHalfThere() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(
@@ -205,6 +207,7 @@ final class PersistenceSimulationTest {
   @Test
   @Tag("long")
   @Tag("seeded")
+  @Tag("soak")
   void nothingThatWasAcknowledgedIsLostWhileTheLogIsTurnedOnAndOff() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(
@@ -234,6 +237,7 @@ final class PersistenceSimulationTest {
 
   @Test
   @Tag("seeded")
+  @Tag("soak")
   void snapshotsAloneHoldOneMoment() {
     AtomicLong restored = new AtomicLong();
     Durability none = new Durability(false, SyncPolicy.NO, List.of());
@@ -264,7 +268,7 @@ final class PersistenceSimulationTest {
           }
         });
     // A single run may crash before its first snapshot is complete.
-    if (SEEDS >= 60) {
+    if (SEEDS >= 30) {
       assertThat(restored).as("bursts restored from snapshots").hasPositiveValue();
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,12 +19,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ranked members behave as a sorted set beside a map do. */
 @Tag("long")
+@Tag("soak")
 class RankedMembersPropertyTest {
 
   private record Element(double score, String member) {}
 
   private static final Comparator<Element> ORDER =
       Comparator.comparingDouble(Element::score).thenComparing(Element::member);
+
+  private static final int STEPS = Soak.size(60_000, 150_000);
 
   private final View view = new View();
   private final Bound bound = new Bound();
@@ -47,7 +51,7 @@ class RankedMembersPropertyTest {
     RankedMembers ranked = new RankedMembers(seed);
     Map<String, Double> byName = new HashMap<>();
     TreeSet<Element> inOrder = new TreeSet<>(ORDER);
-    for (int step = 0; step < 150_000; step++) {
+    for (int step = 0; step < STEPS; step++) {
       String name = "m" + random.nextInt(names) + (step % 97 == 0 ? "x".repeat(500) : "");
       double score = ascending ? step : random.nextInt(scores) - scores / 3;
       Double before = byName.get(name);
