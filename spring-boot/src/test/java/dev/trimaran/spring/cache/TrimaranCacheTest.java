@@ -129,4 +129,13 @@ class TrimaranCacheTest {
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("the cache 'one more' because the limit of 256 caches is reached");
   }
+
+  @Test
+  void clearRemovesAllEntries() {
+    cache.put("a", "1");
+    cache.put("b", "2");
+    cache.clear();
+    assertThat(cache.get("a")).isNull();
+    assertThat(cache.get("b")).isNull();
+  }
 }

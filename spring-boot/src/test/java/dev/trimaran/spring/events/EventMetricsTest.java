@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.testsupport.Await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -77,7 +78,7 @@ class EventMetricsTest {
       MeterRegistry meters = context.getBean(MeterRegistry.class);
       long last = deposit(context.getBean(EventStore.class));
       try (var running = context.getBean(Projector.class).inline(deposits)) {
-        assertThat(running.await(last, Duration.ofSeconds(30))).isTrue();
+        assertThat(running.await(last, Await.TIMEOUT)).isTrue();
         assertThat(meters.get("trimaran.projection.events").tag("projection", "deposits").counter())
             .satisfies(events -> assertThat(events.count()).isEqualTo(2));
         assertThat(gauge(meters, "trimaran.projection.behind")).isZero();

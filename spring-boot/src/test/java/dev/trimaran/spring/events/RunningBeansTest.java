@@ -16,6 +16,7 @@ import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -32,7 +33,7 @@ class RunningBeansTest {
 
   record Shipped(String order) {}
 
-  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final Duration LONG = Await.TIMEOUT;
 
   private static final Projection SHIPMENTS =
       Projection.named("shipments")

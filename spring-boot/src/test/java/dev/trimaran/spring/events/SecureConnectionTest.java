@@ -3,6 +3,7 @@ package dev.trimaran.spring.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
@@ -42,6 +43,12 @@ class SecureConnectionTest {
         .hasMessageContaining(message);
   }
 
+  private static void assertCallFails(RemoteConfig config, String message) {
+    try (EventLog log = RemoteEventLog.connect(config)) {
+      assertCallFails(log, message);
+    }
+  }
+
   private static void assertCallFails(ApplicationContextRunner runner, String message) {
     runner.run(context -> assertCallFails(context.getBean(EventLog.class), message));
   }
@@ -58,7 +65,7 @@ class SecureConnectionTest {
     Tls tls = node.write(directory, "n1").tls().trust(authority).load();
     Server server =
         NettyServerBuilder.forAddress(
-                new InetSocketAddress("127.0.0.1", 0),
+                new InetSocketAddress("127.0.0.1", FreePorts.pick()),
                 TlsServerCredentials.newBuilder()
                     .keyManager(tls.keyManager())
                     .trustManager(tls.trustManager())
@@ -72,6 +79,13 @@ class SecureConnectionTest {
             .formatted(address, authority, app.certificate(), app.key());
     try (EventLog log = RemoteEventLog.connect(RemoteConfig.ofConnectionString(url))) {
       assertCallFails(log, ADMITTED);
+      RemoteConfig plain =
+          RemoteConfig.of(address)
+              .withTimeout(Duration.ofHours(1))
+              .withAttemptTimeout(Duration.ofMinutes(1));
+      assertThat(plain.attemptTimeout()).hasMinutes(1);
+      assertCallFails(plain.withTls(), "unknown CA");
+      assertCallFails(plain.withTls(authority), "client certificate");
       var runner =
           new ApplicationContextRunner()
               .withConfiguration(AutoConfigurations.of(EventStoreAutoConfiguration.class))
@@ -99,6 +113,7 @@ class SecureConnectionTest {
             "esdb://ann:p%40s+s@a:1,b,[::1]/?TLS=false&defaultDeadline=1500");
     assertThat(config.nodes()).containsExactly("a:1", "b:2113", "[::1]:2113");
     assertThat(config.login()).contains(new RemoteConfig.Login("ann", "p@s+s"));
+    assertThat(config.toString()).contains("ann").doesNotContain("p@s+s");
     assertThat(config.timeout()).isEqualTo(Duration.ofMillis(1500));
     assertThat(config.transport()).isInstanceOf(InsecureChannelCredentials.class);
   }

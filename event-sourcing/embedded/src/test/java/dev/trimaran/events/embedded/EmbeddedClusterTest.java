@@ -10,10 +10,10 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +31,7 @@ class EmbeddedClusterTest {
         EventLog log = cluster.connect()) {
       for (int i = 0; i < 90; i++) {
         if (i % 30 == 15) {
-          int leader = leader(cluster);
+          int leader = Await.that("a leader is elected").until(cluster::leader, node -> node >= 0);
           cluster.stop(leader);
           write(log, i);
           cluster.start(leader);
@@ -41,16 +41,6 @@ class EmbeddedClusterTest {
       }
       assertThat(log.read(Read.stream("s-1").upToDate()).events()).hasSize(90);
     }
-  }
-
-  /** Waits while there is none, as between two elections. */
-  private static int leader(EmbeddedCluster cluster) {
-    int leader = cluster.leader();
-    while (leader < 0) {
-      LockSupport.parkNanos(5_000_000);
-      leader = cluster.leader();
-    }
-    return leader;
   }
 
   private static void write(EventLog log, int revision) {

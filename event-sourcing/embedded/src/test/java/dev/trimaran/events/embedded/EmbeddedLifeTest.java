@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,11 +104,10 @@ class EmbeddedLifeTest {
     }
   }
 
-  private static void assertNoThreadsBut(Set<Thread> before) throws InterruptedException {
+  private static void assertNoThreadsBut(Set<Thread> before) {
     for (Thread thread : Thread.getAllStackTraces().keySet()) {
       if (!before.contains(thread) && !isOfTheJvm(thread)) {
-        thread.join(TimeUnit.SECONDS.toMillis(10));
-        assertThat(thread.isAlive()).as(thread.toString()).isFalse();
+        Await.asserted(() -> assertThat(thread.isAlive()).as(thread.toString()).isFalse());
       }
     }
   }

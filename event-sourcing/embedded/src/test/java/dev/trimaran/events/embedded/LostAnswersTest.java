@@ -2,6 +2,7 @@ package dev.trimaran.events.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimaran.base.NodeId;
@@ -11,10 +12,13 @@ import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.Seeds;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -33,12 +37,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The connection breaks after the store has carried out a request and before it answers. */
@@ -85,13 +91,18 @@ class LostAnswersTest {
         List.of());
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  static LongStream seeds() {
+    return Seeds.range(3);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   @Tag("slow")
   void eachAppendHappensOnce(long seed) {
     var random = new SeededRandomness(seed);
     List<UUID> sent = new ArrayList<>();
-    try (var log = connect(Duration.ofSeconds(30), () -> random.nextInt(2) == 0)) {
+    try (var log = connect(Await.TIMEOUT, () -> random.nextInt(2) == 0)) {
       for (int i = 0; i < 50; i++) {
         ProposedEvent event = event();
         sent.add(event.id());
@@ -106,19 +117,30 @@ class LostAnswersTest {
   }
 
   @Test
-  void whatMayHaveHappenedIsToldAndCanBeSentAgain() {
+  @Tag("slow")
+  void anAppendWithAnUnknownOutcomeCanBeRetried() {
     Append append = Append.to("s-1", ExpectedRevision.NO_STREAM, List.of(event()));
-    try (var log = connect(Duration.ofMillis(500), () -> true)) {
+    try (var log = connect(Duration.ofSeconds(3), () -> true)) {
       EventLogException failure =
           catchThrowableOfType(EventLogException.class, () -> log.append(append));
       assertThat(failure.kind()).isEqualTo(EventLogException.Kind.INDEFINITE);
       assertThat(failure).hasMessageContaining("retry the append with the same ids");
     }
-    try (var log = connect(Duration.ofSeconds(30), () -> false)) {
+    try (var log = connect(Await.TIMEOUT, () -> false)) {
       assertThat(log.append(append))
           .isInstanceOfSatisfying(
               AppendResult.Written.class, written -> assertThat(written.repeated()).isTrue());
     }
+  }
+
+  @Test
+  void aProjectionReportIsNotRetried() {
+    var calls = new AtomicInteger();
+    var report = new ProjectionReport("balances", ProjectionReport.State.RUNNING, 0, 0);
+    try (var log = connect(Await.TIMEOUT, () -> calls.incrementAndGet() == 1)) {
+      assertThatThrownBy(() -> log.report(report)).isInstanceOf(EventLogException.class);
+    }
+    assertThat(calls).hasValue(1);
   }
 
   // ---- what is taken away
@@ -150,10 +172,10 @@ class LostAnswersTest {
   void aDeletionThatIsSentAgainTakesNothingThatBeganAnewSince(int lost) {
     ProposedEvent since = event();
     List<AppendResult> begun = new ArrayList<>();
-    try (var other = connect(Duration.ofSeconds(30), () -> false)) {
+    try (var other = connect(Await.TIMEOUT, () -> false)) {
       other.append(append(ExpectedRevision.ANY, event()));
       Runnable beginAnew = () -> begun.add(other.append(append(ExpectedRevision.NO_STREAM, since)));
-      try (var log = connect(Duration.ofSeconds(30), losing(lost, beginAnew))) {
+      try (var log = connect(Await.TIMEOUT, losing(lost, beginAnew))) {
         log.delete("s-1", ExpectedRevision.ANY);
       } catch (EventLogException e) {
         assertThat(e.kind()).isEqualTo(EventLogException.Kind.INDEFINITE);
@@ -164,12 +186,13 @@ class LostAnswersTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
   @Tag("slow")
   void whoeverDeletesIsToldOfItHoweverManyAnswersAreLost(long seed) {
     var random = new SeededRandomness(seed);
-    try (var log = connect(Duration.ofSeconds(30), () -> random.nextInt(2) == 0)) {
+    try (var log = connect(Await.TIMEOUT, () -> random.nextInt(2) == 0)) {
       for (long revision = 0; revision < 9; revision++) {
         log.append(append(ExpectedRevision.NO_STREAM, event()));
         ExpectedRevision expected =
@@ -188,10 +211,10 @@ class LostAnswersTest {
 
   @Test
   void whatIsWrittenBeforeADeletionTakesEffectIsDeletedToo() {
-    try (var other = connect(Duration.ofSeconds(30), () -> false)) {
+    try (var other = connect(Await.TIMEOUT, () -> false)) {
       other.append(append(ExpectedRevision.ANY, event()));
       Runnable faster = () -> other.append(append(ExpectedRevision.ANY, event()));
-      try (var log = connect(Duration.ofSeconds(30), losing(1, faster))) {
+      try (var log = connect(Await.TIMEOUT, losing(1, faster))) {
         assertThat(log.delete("s-1", ExpectedRevision.STREAM_EXISTS))
             .isInstanceOf(AppendResult.Written.class);
       }
@@ -203,7 +226,7 @@ class LostAnswersTest {
   @ValueSource(ints = {1, 2})
   void aTruncationThatIsSentAgainTakesNothingThatCameSince(int lost) {
     ProposedEvent since = event();
-    try (var other = connect(Duration.ofSeconds(30), () -> false)) {
+    try (var other = connect(Await.TIMEOUT, () -> false)) {
       other.append(append(ExpectedRevision.ANY, event(), event()));
       var attempts = new ArrayList<Integer>();
       Runnable more =
@@ -211,7 +234,7 @@ class LostAnswersTest {
             attempts.add(left(other).size());
             other.append(append(ExpectedRevision.ANY, since));
           };
-      try (var log = connect(Duration.ofSeconds(30), losing(lost, more))) {
+      try (var log = connect(Await.TIMEOUT, losing(lost, more))) {
         log.truncate("s-1", 100);
       }
       boolean done = attempts.getFirst() == 0;

@@ -93,6 +93,7 @@ class DeciderFixtureTest {
   void theSlowerOfTwoIsDecidedAgain() {
     rich.whenConcurrently(-60, -60)
         .then(new Happened.Withdrawn(60, "ada"))
+        .thenSecondRefused(Poor.class)
         .thenSecondRefused(Poor.class, "only 40 are there")
         .thenState(40);
     rich.whenConcurrently(-60, -30)

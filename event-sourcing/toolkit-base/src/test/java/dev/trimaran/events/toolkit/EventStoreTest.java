@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.decider.CommandHandler;
 import dev.trimaran.events.toolkit.decider.ConflictException;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Decision;
@@ -12,6 +13,7 @@ import dev.trimaran.events.toolkit.decider.RetryPolicy;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.ForwardingEventLog;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
@@ -26,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Commands are decided on what has happened, whoever else decides at the same time. */
@@ -193,5 +196,27 @@ class EventStoreTest {
             "", "00-1-2-01", trace.replace("00-4", "ff-4"), trace.replaceAll("-00f.*-", "-0-"))) {
       assertThat(EventContext.NONE.withTraceParent(invalid)).isEqualTo(EventContext.NONE);
     }
+  }
+
+  @Test
+  void aCommandHandlerWorksWithoutAStore() {
+    var handler = new CommandHandler(store.log(), store.events(), RetryPolicy.NONE);
+    assertThat(handler.handle("show-1", SEATS, new Book("1", 7), null).state()).isEqualTo(1);
+    assertThat(handler.keep("show-1", SEATS)).as("saved a snapshot").isFalse();
+    assertThat(store.read("show-1")).containsExactly(new Seating.Booked("1", 7));
+  }
+
+  @Test
+  void closingTheStoreClosesItsLog() {
+    var closes = new AtomicInteger();
+    var log =
+        new ForwardingEventLog(store.log()) {
+          @Override
+          public void close() {
+            closes.incrementAndGet();
+          }
+        };
+    EventStore.over(log, store.events()).close();
+    assertThat(closes).hasValue(1);
   }
 }

@@ -23,6 +23,7 @@ import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -225,6 +226,42 @@ class ProcessRecoveryTest {
     assertThat(log.read(Read.stream("$$process:payment")).events()).hasSize(1);
   }
 
+  @Test
+  void aCanceledDeadlineDoesNotExpireEvenAfterACrash() throws Exception {
+    Decider<Input<OrderEvent>, Integer, Action> canceling =
+        Decider.of(
+            0,
+            (input, _) ->
+                switch (input) {
+                  case Input.Happened(Placed _) ->
+                      List.of(new Action.Remind("payment", Duration.ofDays(1)));
+                  case Input.Happened(Paid _) ->
+                      List.of(new Action.Cancel("payment"), new Action.Cancel("never set"));
+                  case Input.Expired(String order, _) ->
+                      List.of(new Action.Send("order-" + order, new Order.Cancel(order)));
+                  case Input.Happened(_), Input.Refused(_, _) -> List.of();
+                },
+            (actions, _) -> actions + 1);
+    var definition =
+        ProcessDefinition.of("payment", canceling)
+            .follows(OrderEvent.class, OrderEvent::order)
+            .commands(Order.class, OrderProcess.ORDER);
+    worker = store.worker(definition, clock);
+    order("1", new Order.Place("1"));
+    order("2", new Order.Place("2"));
+    settle();
+    order("1", new Order.Pay("1"));
+    settle();
+
+    clock.advance(Duration.ofDays(2));
+    settle();
+    crash(definition);
+
+    assertThat(worker.stuck()).isEmpty();
+    assertThat(store.read("order-1")).containsExactly(new Placed("1"), new Paid("1"));
+    assertThat(store.read("order-2")).containsExactly(new Placed("2"), new Cancelled("2"));
+  }
+
   // ---- errors
 
   @Test
@@ -242,12 +279,8 @@ class ProcessRecoveryTest {
     order("1", new Order.Place("1"));
     order("1", new Order.Pay("1"));
     try (var ending = store.worker(definition, clock).start()) {
-      long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-      while (ending.failure().isEmpty()) {
-        assertThat(System.nanoTime()).as("time until it fails").isLessThan(deadline);
-        Thread.onSpinWait();
-      }
-      assertThat(ending.failure().orElseThrow()).hasMessageContaining("round and round");
+      assertThat(Await.value("the worker fails", ending::failure))
+          .hasMessageContaining("round and round");
       settle(); // The clock stands still: no lease can be over.
       assertThat(worker.isActive()).isTrue();
       assertThat(store.read("order-1")).endsWith(new Shipped("1"));

@@ -22,6 +22,7 @@ import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -311,10 +312,7 @@ class ProcessWorkerTest {
     try (var started = live.worker(OrderProcess.PAYMENT).start()) {
       live.handle("order-1", OrderProcess.ORDER, new Order.Place("1"));
       live.handle("order-1", OrderProcess.ORDER, new Order.Pay("1"));
-      long position = -1;
-      while (!live.read("order-1").contains(new Shipped("1"))) {
-        assertThat(log.awaitBeyond(position++, Duration.ofSeconds(10))).isTrue();
-      }
+      Await.until("the order is shipped", () -> live.read("order-1").contains(new Shipped("1")));
       assertThat(started.failure()).isEmpty();
     }
   }

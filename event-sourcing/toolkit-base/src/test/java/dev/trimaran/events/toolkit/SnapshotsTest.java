@@ -18,10 +18,12 @@ import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.KnownCommands;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
+import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -289,5 +291,23 @@ class SnapshotsTest {
 
     assertThat(store.handle("account-1", ACCOUNT, 1, id).events()).isEmpty();
     assertThat(store.handle("account-1", ACCOUNT, 1, UUID.randomUUID()).events()).hasSize(1);
+  }
+
+  @Test
+  void theSnapshotStoreCountsFailedWrites() {
+    var failing = new FailingLog(new MemoryEventLog());
+    var settings = Snapshots.of(Account.class, SnapshotPolicy.EXPLICIT);
+    var keeping = EventStore.over(failing, JsonEvents.of(Deposited.class)).keeping(settings);
+    keeping.handle("account-1", ACCOUNT, 5);
+    keeping.snapshot("account-1", ACCOUNT);
+    var snapshots = new SnapshotStore(failing, settings);
+    assertThat(snapshots.keeps(new Account.Empty())).isTrue();
+    assertThat(snapshots.keeps(new Other.Account(0))).isFalse();
+    var saved = Objects.requireNonNull(snapshots.load("account-1", ACCOUNT.initial()));
+    assertThat(snapshots.failures()).isZero();
+
+    failing.failing = "snapshot-";
+    assertThat(snapshots.save("account-1", saved)).isFalse();
+    assertThat(snapshots.failures()).isEqualTo(1);
   }
 }

@@ -30,6 +30,7 @@ import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ class BankTest {
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("bank.db"));
     var projector = Projector.of(store.log(), store.events(), database);
     try (var statements = projector.async(Statements.PROJECTION)) {
-      assertThat(statements.await(position, Duration.ofSeconds(20))).isTrue();
+      assertThat(statements.await(position, Await.TIMEOUT)).isTrue();
     }
 
     List<String> lines = new ArrayList<>();

@@ -16,6 +16,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,11 +46,12 @@ class ContractCanaryTest {
   @ParameterizedTest
   @EnumSource
   void aBrokenPromiseIsNoticed(Fault fault) throws Exception {
-    assertThat(broken(new Faulty(new MemoryEventLog(), fault))).isNotEmpty();
+    assertThat(broken(new Faulty(new MemoryEventLog(), fault)))
+        .hasAtLeastOneElementOfType(AssertionError.class);
   }
 
-  /** The names of the tests that fail. */
-  private static List<String> broken(EventLog log) throws IllegalAccessException {
+  /** Returns the failures of the contract's tests. */
+  private static List<Throwable> broken(EventLog log) throws IllegalAccessException {
     var contract =
         new EventLogContract() {
           @Override
@@ -57,7 +59,7 @@ class ContractCanaryTest {
             return log;
           }
         };
-    List<String> failed = new ArrayList<>();
+    List<Throwable> failed = new ArrayList<>();
     for (Method method : EventLogContract.class.getMethods()) {
       if (!method.isAnnotationPresent(Test.class)) {
         continue;
@@ -66,7 +68,7 @@ class ContractCanaryTest {
         method.setAccessible(true);
         method.invoke(contract);
       } catch (InvocationTargetException e) {
-        failed.add(method.getName() + ": " + e.getCause());
+        failed.add(Objects.requireNonNull(e.getCause()));
       }
     }
     return failed;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.projection.Bank.Deposited;
+import dev.trimaran.testsupport.Seeds;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,7 +18,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Under fire, a read model equals the fold of the log, each effect is there once, and readers
@@ -27,9 +32,6 @@ abstract class FaultContract extends ProjectionContract {
 
   /** Events that arrive during a rebuild: it ends when they do, if it was slower than them. */
   private static final int MAX = 10_000;
-
-  /** Another one is tried by {@code -Dseed=N}. */
-  private final long seed = Long.getLong("seed", new Random().nextLong(1000));
 
   /**
    * All effects, each of which must be there once: the deposits of each account by their number.
@@ -48,11 +50,18 @@ abstract class FaultContract extends ProjectionContract {
     assertThat(keys).hasSize(payloads.size());
   }
 
-  @Test
-  void workersThatDieAroundTheirCommitsApplyEachEventOnce() throws Exception {
-    System.out.println("projections under fire: seed " + seed + ", again by -Dseed=" + seed);
+  static LongStream seeds() {
+    return Seeds.range(1);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void workersThatDieAroundTheirCommitsApplyEachEventOnce(long seed) throws Exception {
+
     var random = new Random(seed);
     var left = new AtomicInteger(12);
+    var chances = new AtomicInteger();
     var deadly =
         new FaultyDatabase.Fault() {
           @Override
@@ -66,7 +75,9 @@ abstract class FaultContract extends ProjectionContract {
           }
 
           private synchronized void die(String when) throws SQLException {
-            if (random.nextInt(5) == 0 && left.getAndDecrement() > 0) {
+            // One fault does not depend on the seed, so that every run has one.
+            boolean due = chances.incrementAndGet() == 20 || random.nextInt(5) == 0;
+            if (due && left.getAndDecrement() > 0) {
               throw new SQLException("killed " + when + " its commit", "08006");
             }
           }
@@ -115,8 +126,10 @@ abstract class FaultContract extends ProjectionContract {
     assertEachEffectOnce();
   }
 
-  @Test
-  void readersNoticeNothingOfARebuildWhileEventsArrive() throws Exception {
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void readersNoticeNothingOfARebuildWhileEventsArrive(long seed) throws Exception {
     var random = new Random(seed);
     Projector projector = projector();
     var stop = new AtomicBoolean();
@@ -158,14 +171,14 @@ abstract class FaultContract extends ProjectionContract {
     int reads = 0;
     long before = 0;
     try (Connection db = database().getConnection()) {
-      while (!stop.get()) {
+      do {
         long now =
             Database.query(db, "SELECT SUM(deposits) FROM balances", row -> row.getLong(1))
                 .getFirst();
         assertThat(now).isGreaterThanOrEqualTo(before);
         before = now;
         reads++;
-      }
+      } while (!stop.get());
     }
     return reads;
   }
@@ -211,7 +224,7 @@ abstract class FaultContract extends ProjectionContract {
             });
     try (var running = projector.async(mended)) {
       bank.deposit("ann", 1, 13, 2);
-      assertThat(running.await(bank.deposit("bob", 4), Duration.ofSeconds(30))).isTrue();
+      assertThat(running.await(bank.deposit("bob", 4), LONG)).isTrue();
       cured.set(true);
       projector.rebuild(mended, 1, _ -> {});
       assertThat(running.await(bank.deposit("ann", 5), LONG)).isTrue();

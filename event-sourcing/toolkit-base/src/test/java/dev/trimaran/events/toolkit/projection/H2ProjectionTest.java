@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.projection.Bank.Deposited;
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,9 +48,7 @@ final class H2ProjectionTest extends FaultContract {
       for (int account = 0; account < 20; account++) { // some of them are the other worker's
         last = bank.deposit("quick-" + account, 1);
       }
-      while (Bank.shown(database()).isEmpty()) {
-        Thread.onSpinWait();
-      }
+      Await.until("the other worker commits", () -> !Bank.shown(database()).isEmpty());
       assertThat(Projector.list(database()).getFirst().position()).isLessThanOrEqualTo(first);
       release.countDown();
       assertThat(running.await(last, LONG)).isTrue();
@@ -57,6 +56,16 @@ final class H2ProjectionTest extends FaultContract {
       assertThat(Bank.shown(database())).isEqualTo(bank.expected());
     } finally {
       release.countDown();
+    }
+  }
+
+  @Test
+  void theDataSourcePassesCredentialsToTheDriver() throws SQLException {
+    try (Connection db = database().getConnection()) {
+      Dialect.execute(db, "CREATE USER ann PASSWORD 'secret' ADMIN");
+    }
+    try (Connection db = database().getConnection("ann", "secret")) {
+      assertThat(db.getMetaData().getUserName()).isEqualTo("ANN");
     }
   }
 

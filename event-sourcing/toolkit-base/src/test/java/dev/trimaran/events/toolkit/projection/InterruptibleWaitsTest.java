@@ -2,9 +2,11 @@ package dev.trimaran.events.toolkit.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -12,8 +14,9 @@ import org.junit.jupiter.api.Timeout;
 class InterruptibleWaitsTest {
 
   @Test
-  void allWhoWaitAreToldToEnd() throws Exception {
+  void closingInterruptsAllWaitingThreads() throws Exception {
     var waits = new InterruptibleWaits();
+    var interrupted = new AtomicInteger();
     List<Thread> waiting = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       Thread thread =
@@ -23,19 +26,18 @@ class InterruptibleWaitsTest {
                 try {
                   waits.sleep(Duration.ofHours(1));
                 } catch (InterruptedException _) {
-                  // as it should be
+                  interrupted.incrementAndGet();
                 }
               });
-      while (thread.getState() != Thread.State.TIMED_WAITING) {
-        Thread.onSpinWait();
-      }
+      Await.until("the thread waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
       waiting.add(thread);
     }
 
     waits.close();
 
     for (Thread thread : waiting) {
-      assertThat(thread.join(Duration.ofSeconds(5))).isTrue();
+      thread.join();
     }
+    assertThat(interrupted).hasValue(3);
   }
 }

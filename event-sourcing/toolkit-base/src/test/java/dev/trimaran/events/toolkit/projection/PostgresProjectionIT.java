@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,6 +13,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -105,25 +107,19 @@ final class PostgresProjectionIT extends FaultContract {
       reader.setAutoCommit(false);
       assertThat(Bank.shown(reader)).hasSize(1);
       var filled = new CountDownLatch(1);
-      var rebuilt = new CountDownLatch(1);
-      Thread rebuild =
-          Thread.ofPlatform()
-              .start(() -> {
-                try {
-                  projector.rebuild(Bank.BALANCES, 1, _ -> filled.countDown());
-                  rebuilt.countDown();
-                } catch (InterruptedException e) {
-                  throw new AssertionError(e);
-                }
-              });
-      filled.await();
+      var rebuild =
+          new FutureTask<>(() -> {
+            projector.rebuild(Bank.BALANCES, 1, _ -> filled.countDown());
+            return true;
+          });
+      Thread.ofPlatform().start(rebuild);
+      Await.until("the new tables are filled", () -> filled.getCount() == 0 || rebuild.isDone());
       for (int i = 0; i < 100; i++) {
         assertThat(Bank.shown(database())).isEqualTo(bank.expected());
       }
-      assertThat(rebuilt.getCount()).isEqualTo(1);
+      assertThat(rebuild).isNotDone();
       reader.commit();
-      rebuilt.await();
-      rebuild.join();
+      rebuild.get();
       assertThat(Bank.shown(reader)).isEqualTo(bank.expected());
     }
   }

@@ -1,8 +1,8 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -48,7 +48,7 @@ final class PostgresServer implements AutoCloseable {
     Path data = directory.resolve("data");
     run(directory, binaries.resolve("initdb"), "-D", data, "-U", "test", "-A", "trust", "-N")
         .waitFor();
-    int port = freePort();
+    int port = FreePorts.pick();
     Process process =
         run(
             directory,
@@ -86,25 +86,17 @@ final class PostgresServer implements AutoCloseable {
         .start();
   }
 
-  private static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
-
   private void awaitServing() throws Exception {
-    for (int attempt = 0; attempt < 600; attempt++) {
-      try (Connection _ = DriverManager.getConnection(url("public"))) {
-        return;
-      } catch (SQLException e) {
-        if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
-          break;
-        }
-      }
+    try {
+      Await.that("PostgreSQL accepts connections")
+          .failFast(() -> !process.isAlive())
+          .ignoreExceptionsInstanceOf(SQLException.class)
+          .untilAsserted(() -> DriverManager.getConnection(url("public")).close());
+    } catch (RuntimeException e) {
+      close();
+      throw new IOException(
+          "PostgreSQL did not start: " + Files.readString(directory.resolve("log")), e);
     }
-    close();
-    throw new IOException(
-        "PostgreSQL did not start: " + Files.readString(directory.resolve("log")));
   }
 
   private String url(String schema) {

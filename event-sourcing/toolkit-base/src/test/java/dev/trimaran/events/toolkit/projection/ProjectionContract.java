@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.projection.Bank.Deposited;
 import dev.trimaran.events.toolkit.projection.Bank.Opened;
 import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.testsupport.Await;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,11 +28,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What projections promise, on each database. */
+@Timeout(180)
 abstract class ProjectionContract {
 
-  static final Duration LONG = Duration.ofSeconds(30);
+  static final Duration LONG = Await.TIMEOUT;
   static final Options QUICK =
       Options.DEFAULT.withPoison(new Backoff(Duration.ofNanos(1), Duration.ofNanos(1), 3));
 

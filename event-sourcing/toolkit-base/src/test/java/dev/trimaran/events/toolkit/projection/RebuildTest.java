@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +40,7 @@ final class RebuildTest {
           .isInstanceOf(ProjectionException.class)
           .hasMessageContaining("give it more workers");
 
-      assertThat(running.await(bank.deposit("ann", 1), Duration.ofSeconds(30))).isTrue();
+      assertThat(running.await(bank.deposit("ann", 1), Await.TIMEOUT)).isTrue();
     }
     assertThat(Projector.list(database).getFirst().generation()).isEqualTo(1);
     assertThat(Bank.shown(database)).isEqualTo(bank.expected());
@@ -47,8 +48,7 @@ final class RebuildTest {
 
   private static void write(Bank bank, RunningProjection running) {
     try {
-      assertThat(running.await(bank.deposit("ann", new long[MANY]), Duration.ofSeconds(30)))
-          .isTrue();
+      assertThat(running.await(bank.deposit("ann", new long[MANY]), Await.TIMEOUT)).isTrue();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -7,10 +7,10 @@ import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class SqlProjectionTest {
     Projector projector = Projector.of(bank.log, Bank.EVENTS, database);
 
     try (var running = projector.inline(SqlProjection.parse(TEXT))) {
-      assertThat(running.await(bank.deposit("ann", 3, 4), Duration.ofSeconds(30))).isTrue();
+      assertThat(running.await(bank.deposit("ann", 3, 4), Await.TIMEOUT)).isTrue();
     }
 
     try (Connection db = database.getConnection()) {
@@ -73,7 +73,7 @@ class SqlProjectionTest {
     bank.log.append(Append.to("account-ann", ExpectedRevision.ANY, List.of(forgotten)));
 
     try (var running = projector.inline(SqlProjection.parse(TEXT))) {
-      assertThat(running.await(bank.deposit("ann", 4), Duration.ofSeconds(30))).isTrue();
+      assertThat(running.await(bank.deposit("ann", 4), Await.TIMEOUT)).isTrue();
       projector.rebuild(SqlProjection.parse(TEXT), 1, _ -> {});
     }
 
@@ -99,7 +99,7 @@ class SqlProjectionTest {
             INSERT INTO {seen} (what) VALUES ('event');
             """);
     try (var running = Projector.of(bank.log, Bank.EVENTS, database).inline(seen)) {
-      assertThat(running.await(bank.deposit("ann", 3), Duration.ofSeconds(30))).isTrue();
+      assertThat(running.await(bank.deposit("ann", 3), Await.TIMEOUT)).isTrue();
     }
     try (Connection db = database.getConnection()) {
       assertThat(Database.query(db, "SELECT what FROM seen ORDER BY n", row -> row.getString(1)))

@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** A cursor gives each event once and in order, whatever happens to the log meanwhile. */
 class SubscriptionTest {
@@ -40,6 +41,7 @@ class SubscriptionTest {
   }
 
   @Test
+  @Timeout(120)
   void historyGoesOverIntoThePresentWithoutLossOrRepetition() throws Exception {
     int half = 2000;
     for (int i = 0; i < half; i++) {
@@ -72,6 +74,7 @@ class SubscriptionTest {
 
     assertThat(page.events()).isEmpty();
     assertThat(page.next()).isEqualTo(2);
+    assertThat(subscription.position()).isEqualTo(2);
     assertThat(subscription.next(Duration.ZERO).next()).isEqualTo(2);
   }
 
