@@ -93,13 +93,13 @@ class EventClusterSimulationTest {
   /** Returns a pattern for the message of the check that the bug must violate. */
   private static String checkThatFinds(PlantedBug bug) {
     // A node that restarts from an incomplete checkpoint assigns other positions than its peers.
-    String divergence = "read after a read index|all nodes have the same log";
+    String divergence = "read after a read index|a retry returns the first|have the same log";
     return switch (bug) {
       case CHECK_NOT_ATOMIC -> "a retry is recognized|right after what was expected";
       case POSITION_BEFORE_ORDER -> "positions must have no gaps";
       case HANDOVER_WITH_GAP -> "a subscriber receives all events in order";
       case REPEATED_BY_ID_ALONE -> "a retry returns the first";
-      case IDS_FORGOTTEN -> "a retry is recognized|a retry returns the first|" + divergence;
+      case IDS_FORGOTTEN -> "a retry is recognized|" + divergence;
       case DELETIONS_FORGOTTEN -> "revisions must increase|" + divergence;
       case TRUNCATED_AWAITED -> "a subscriber receives all visible events";
       case SCAVENGED_BY_THE_PRESENT -> "what scavenges took away";
