@@ -87,7 +87,9 @@ final class Cleaner {
   private void moveAll(int count) {
     for (int i = 0; i < count; i++) {
       int size = Records.size(entries.records.shape(handles[i]));
-      entries.move(hashes[i], handles[i], size, log);
+      // PromotionScan would otherwise have to move the record a second time.
+      boolean isPromoted = log == entries.replicas && state.owns(hashes[i]);
+      entries.move(hashes[i], handles[i], size, isPromoted ? entries.main : log);
     }
   }
 

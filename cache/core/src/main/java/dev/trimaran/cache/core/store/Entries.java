@@ -261,6 +261,11 @@ final class Entries {
     return smallCleaner.run(maxBytes) | mainCleaner.run(maxBytes) | replicaCleaner.run(maxBytes);
   }
 
+  /** Compacts up to {@code maxBytes} bytes of the replica log. Returns whether it did any work. */
+  boolean reclaimReplicas(int maxBytes) {
+    return replicaCleaner.run(maxBytes);
+  }
+
   void clear() {
     small.clear();
     main.clear();

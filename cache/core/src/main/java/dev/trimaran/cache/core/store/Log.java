@@ -21,6 +21,9 @@ final class Log {
   private static final int DEBT_FACTOR = 8;
   private static final long MAX_DEBT = 4 << 20;
 
+  /** The waste from which a slab is worth compacting, in units of 1/1,024. */
+  private static final int MIN_VICTIM_WASTE = 32;
+
   private final StoreState state;
   final Database owner;
   private @Nullable Slab oldest;
@@ -169,8 +172,8 @@ final class Log {
 
   /**
    * Chooses the next slab to compact. The candidates are the most wasteful slab seen recently and a
-   * random sample of other slabs. Returns the candidate with the most wasted space, or null if
-   * compacting it would free too little.
+   * random sample of other slabs. Returns the candidate with the most wasted space, or null if no
+   * slab is worth compacting.
    */
   @Nullable Slab chooseVictim() {
     Slab best = maxWasteful;
@@ -189,7 +192,17 @@ final class Log {
         best = other;
       }
     }
-    return best != null && waste(best) >= 32 ? best : null;
+    if (best != null && waste(best) >= MIN_VICTIM_WASTE) {
+      return best;
+    }
+    // The sample covers all logs, so it can miss this one. Giving up would make a full store evict
+    // entries or reject writes although it can free memory.
+    for (Slab slab = oldest; slab != null; slab = slab.newer) {
+      if (slab != open && !slab.scanning && waste(slab) >= MIN_VICTIM_WASTE) {
+        return slab;
+      }
+    }
+    return null;
   }
 
   /** Returns the wasted fraction of a slab, in units of 1/1,024. */

@@ -43,6 +43,11 @@ final class PromotionScan {
       Database db = databases[database];
       if (db != null) {
         Entries entries = db.entries();
+        // The scan takes a few records from every slab, and so frees none until its end. Without
+        // compaction, the shard would need twice its memory.
+        if (entries.reclaimReplicas(Slab.MAX_LENGTH)) {
+          return true;
+        }
         cursor =
             entries.indexes[vnode].scan(
                 cursor, Index.END, BATCH_SIZE, handle -> adopt(entries, handle));
