@@ -52,8 +52,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- By default, only the quick tests run: classes named *Test that are not tagged "slow" or "long". The profiles
-         "integration" and "long" select the other tests. -->
+    <!-- By default, only the quick tests run: classes named *Test that are not tagged "slow", "long" or "mutants".
+         The profile "integration" and .ci/tests run the other tests. -->
     <skipTests>false</skipTests>
     <skipITs>true</skipITs>
     <excludedGroups>slow,long,mutants</excludedGroups>
@@ -731,7 +731,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs classes named *IT and tests tagged "slow", but not tests tagged "long". -->
+    <!-- Runs classes named *IT and tests tagged "slow" or "long". -->
     <profile>
       <id>integration</id>
       <activation>
@@ -741,7 +741,7 @@
       </activation>
       <properties>
         <skipITs>${skipTests}</skipITs>
-        <excludedGroups>long</excludedGroups>
+        <excludedGroups>mutants</excludedGroups>
         <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
       </properties>
       <build>
@@ -750,7 +750,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <groups>slow</groups>
+              <groups>slow,long</groups>
             </configuration>
           </plugin>
         </plugins>
@@ -765,21 +765,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups>long</excludedGroups>
-        <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
-      </properties>
-    </profile>
-    <!-- Runs tests regardless of their tags. -->
-    <profile>
-      <id>long</id>
-      <activation>
-        <property>
-          <name>long</name>
-        </property>
-      </activation>
-      <properties>
-        <skipITs>${skipTests}</skipITs>
-        <excludedGroups>no-such-tag</excludedGroups>
+        <excludedGroups>mutants</excludedGroups>
         <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
       </properties>
     </profile>

@@ -1,4 +1,4 @@
-# Shared functions for the check scripts: captions, assertions, free ports and package installation.
+# Shared functions for the check scripts: captions, assertions, waiting, free ports and package installation.
 
 fail() {
   echo "FAILED: $*" >&2
@@ -6,7 +6,7 @@ fail() {
 }
 
 check() {
-  echo "check: $*"
+  echo "check ($SECONDS s): $*"
 }
 
 # timed COMMAND...
@@ -29,23 +29,55 @@ has() {
   esac
 }
 
+# fail_as STATUS MESSAGE...: fails, and passes on the status 124 of a timeout, after which CI may repeat the step.
+fail_as() {
+  [ "$1" = 124 ] || fail "${@:2}"
+  echo "TIMED OUT: ${*:2}" >&2
+  exit 124
+}
+
+# await DESCRIPTION COMMAND...: repeats the command until it succeeds, for at most 90 seconds.
+await() {
+  local deadline=$((SECONDS + 90))
+  until "${@:2}"; do
+    ((SECONDS < deadline)) || fail_as 124 "waiting until $1"
+    sleep 0.1
+  done
+}
+
+# alive PID COMMAND...: a condition for await, which ends the wait if the process has exited.
+alive() {
+  [ -d "/proc/$1" ] || fail "process $1 has exited"
+  "${@:2}"
+}
+
+# prints TEXT COMMAND...: a condition for await.
+prints() {
+  [[ $("${@:2}" 2>/dev/null) = *"$1"* ]]
+}
+
 # free_base NODES: prints a port base at which all ports of NODES nodes are free: the client and peer ports, the cache's
-# three ports, and the dashboard and event store ports. All are below Linux's ephemeral range. The ports end in 0 to 4,
-# or in 5 to 9 with PORT_DIGIT=5, so that two concurrent checks never collide.
+# three ports, and the dashboard and event store ports. Each of CI's two workers has five bases, which the Java class
+# FreePorts leaves to the scripts.
 free_base() {
-  local nodes=$1 base i taken
-  while :; do
-    base=$((20000 + RANDOM % 800 * 10 + ${PORT_DIGIT:-0}))
-    taken=
-    for ((i = 0; i < nodes; i++)); do
+  local first=$RANDOM try base i port
+  for try in 0 1 2 3 4; do
+    base=$((23300 + ${STEP_WORKER:-0} * 500 + (first + try) % 5 * 100))
+    for ((i = 0; i < $1; i++)); do
       for port in 0 1 4000 4622 4623 4691 -266; do
-        port=$((base + 10 * i + port))
-        if (: <"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then taken=yes; fi
+        if (: <"/dev/tcp/127.0.0.1/$((base + 10 * i + port))") 2>/dev/null; then continue 3; fi
       done
     done
-    [ -n "$taken" ] || break
+    echo "$base"
+    return
   done
-  echo "$base"
+  fail "no port base near $base is free; stop the servers that earlier checks left running"
+}
+
+# lock_default_ports ARGUMENT...: starts this script again, once no other check uses the default ports.
+lock_default_ports() {
+  [ -z "${HAS_DEFAULT_PORTS:-}" ] || return 0
+  HAS_DEFAULT_PORTS=yes exec flock --close .ci/lib.sh ".ci/${0##*/}" "$@"
 }
 
 as_root() {

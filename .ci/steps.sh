@@ -1,76 +1,121 @@
 # shellcheck shell=bash
 # Sourced by .ci/run and .ci/long: named steps that run two at a time, each with a timeout and a log file.
+# .ci/check-steps tests this file.
 
 step_names=()
 declare -A step_minutes step_command
 step_logs=target/ci
+# If set, the directory that records the passed steps, so that a later run can skip them.
+step_records=
 
 # step NAME MINUTES COMMAND: declares a step. Steps start in the order of their declaration, so declare the
-# longest first. COMMAND is a line of Bash.
+# longest first. COMMAND is a line of Bash, which exits with 124 if it failed by a timeout.
 step() {
   step_names+=("$1")
   step_minutes[$1]=$2
   step_command[$1]=${*:3}
 }
 
-list_steps() {
-  local name
-  for name in "${step_names[@]}"; do
-    printf '%-18s %s\n' "$name" "${step_command[$name]}"
-  done
-}
-
-# select_steps [NAME...]: keeps only the named steps, or all if none is named.
+# select_steps [--list | NAME...]: keeps only the named steps, or all if none is named.
 select_steps() {
   local name
+  if [ "${1:-}" = --list ]; then
+    for name in "${step_names[@]}"; do
+      printf '%-26s %s\n' "$name" "${step_command[$name]}"
+    done
+    exit
+  fi
   for name; do
     [ -n "${step_command[$name]:-}" ] || fail "there is no step '$name'. The steps are: ${step_names[*]}"
   done
   [ $# = 0 ] || step_names=("$@")
 }
 
+# record_of NAME: prints the file that records a pass. A pass with other seeds or sizes does not count.
+record_of() {
+  echo "${step_records:-$step_results}/$1.$(cksum <<<"${step_command[$1]}" | cut -d' ' -f1)"
+}
+
+# unfinished_steps NAME...: prints the steps that have not passed.
+unfinished_steps() {
+  local name
+  for name; do
+    [ -s "$(record_of "$name")" ] || echo "$name"
+  done
+}
+
+# kill_leftovers NAME: kills the processes that inherited the step's environment. The nodes of `trimaran up` leave the
+# step's process group, and would slow down all later steps.
+kill_leftovers() {
+  local pid
+  while IFS=/ read -r _ _ pid _; do
+    ! kill -KILL "$pid" 2>/dev/null || echo "killed the leftover process $pid" >>"$step_logs/$1.log"
+  done < <(grep -lsxzF "STEP_WRONG_RESULT=$step_results/$1/wrong" /proc/[0-9]*/environ)
+}
+
+# run_step NAME TEXT: runs a step, and reports TEXT if it passes.
+run_step() {
+  local name=$1 result=$2 own=$step_results/$1 began=$SECONDS status=0 running
+  # timeout signals the step's whole process group, and gives the step 30 s to stop its servers.
+  STEP_WRONG_RESULT=$own/wrong timeout -k 30 "${step_minutes[$name]}m" bash -euo pipefail -c "${step_command[$name]}" \
+    >"$step_logs/$name.log" 2>&1 </dev/null &
+  running=$!
+  trap 'kill $running 2>/dev/null; wait; kill_leftovers "$name"; exit 143' TERM
+  wait $running || status=$?
+  kill_leftovers "$name"
+  if [ $status = 124 ] && [ ! -e "$own/wrong" ]; then
+    result="TIMED OUT"
+    touch "$own/timed-out"
+  elif [ $status != 0 ]; then
+    result="FAILED with status $status"
+  fi
+  printf '%-26s %5d s  %s\n' "$name" $((SECONDS - began)) "$result" | tee "$own/line"
+  [ $status != 0 ] || cp "$own/line" "$(record_of "$name")"
+}
+
 # Runs one of the two workers, which executes each step that the other worker has not claimed.
 run_free_steps() {
-  local name began status result running=
-  trap 'kill $running 2>/dev/null; wait; exit 143' TERM
+  local name
+  for name in $(unfinished_steps "${step_names[@]}"); do
+    ! mkdir "$step_results/$name" 2>/dev/null || run_step "$name" passed
+  done
+}
+
+# The other worker's load may cause a timeout, but never excuses a wrong result.
+repeat_timed_out_steps() {
+  local name
   for name in "${step_names[@]}"; do
-    mkdir "$step_results/$name" 2>/dev/null || continue
-    began=$SECONDS status=0
-    # timeout signals the step's whole process group, and gives the step 30 s to stop its servers.
-    timeout -k 30 "${step_minutes[$name]}m" bash -euo pipefail -c "${step_command[$name]}" \
-      >"$step_logs/$name.log" 2>&1 </dev/null &
-    running=$!
-    wait $running || status=$?
-    case $status in
-      0) result=passed ;;
-      124) result="FAILED: timed out (the step's limit is ${step_minutes[$name]} min)" ;;
-      *) result="FAILED with status $status" ;;
-    esac
-    printf '%-18s %5d s  %s\n' "$name" $((SECONDS - began)) "$result" | tee "$step_results/$name/line"
+    [ -e "$step_results/$name/timed-out" ] || continue
+    mv "$step_logs/$name.log" "$step_logs/$name.timed-out.log"
+    run_step "$name" "FLAKY: timed out, then passed alone (see $name.timed-out.log)"
   done
 }
 
 # Runs all steps, even after a failure, and prints a summary. Fails if any step failed.
 run_steps() {
-  local name digit failed=0 workers=()
-  mkdir -p "$step_logs"
+  local name worker failed workers=()
   step_results=$(mktemp -d)
-  for digit in 0 5; do
-    PORT_DIGIT=$digit run_free_steps &
+  mkdir -p "$step_logs" "${step_records:-$step_results}"
+  trap 'kill "${workers[@]}" 2>/dev/null; wait; rm -rf "$step_results"; exit 130' INT TERM HUP
+  for worker in 0 1; do
+    STEP_WORKER=$worker run_free_steps &
     workers+=($!)
   done
-  trap 'kill "${workers[@]}" 2>/dev/null; wait; exit 130' INT TERM HUP
   wait "${workers[@]}"
-  for name in "${step_names[@]}"; do
-    grep -qs ' passed$' "$step_results/$name/line" && continue
-    failed=$((failed + 1))
-    printf '\n--- the end of %s\n' "$step_logs/$name.log"
-    tail -n 80 "$step_logs/$name.log"
+  repeat_timed_out_steps &
+  workers=($!)
+  wait "${workers[@]}"
+
+  failed=$(unfinished_steps "${step_names[@]}" | xargs)
+  for name in $failed; do
+    printf '\n--- the failures in %s, and its end\n' "$step_logs/$name.log"
+    grep -aE -m 5 -A 40 '^(FAILED|TIMED OUT) ' "$step_logs/$name.log" || true
+    tail -n 60 "$step_logs/$name.log"
   done
   printf '\nSummary (the logs are in %s):\n' "$step_logs"
   for name in "${step_names[@]}"; do
-    cat "$step_results/$name/line"
+    cat "$step_results/$name/line" 2>/dev/null || sed 's/$/ in an earlier run/' "$(record_of "$name")"
   done
   rm -rf "$step_results"
-  [ $failed = 0 ] || fail "$failed of ${#step_names[@]} steps"
+  [ -z "$failed" ] || fail "$failed"
 }

@@ -31,7 +31,6 @@ final class Report implements TestExecutionListener {
   private final Runnable onWrongResult;
   private final Map<TestIdentifier, Start> running = new HashMap<>();
   private int passed;
-  private int skipped;
   private int timedOut;
   private int wrong;
 
@@ -51,8 +50,7 @@ final class Report implements TestExecutionListener {
 
   @Override
   public synchronized void executionSkipped(TestIdentifier test, String reason) {
-    skipped++;
-    out.println("SKIPPED " + name(test) + ": " + reason);
+    fail(test, new AssertionError("a test must not be skipped: " + reason));
   }
 
   @Override
@@ -74,7 +72,7 @@ final class Report implements TestExecutionListener {
 
   /** Prints the totals, and returns the exit status. */
   synchronized int finish() {
-    out.println(passed + " passed, " + (timedOut + wrong) + " failed, " + skipped + " skipped");
+    out.println(passed + " passed, " + (timedOut + wrong) + " failed");
     return wrong > 0 ? 1 : timedOut > 0 ? TIMED_OUT : 0;
   }
 
@@ -111,7 +109,8 @@ final class Report implements TestExecutionListener {
   private static String name(TestIdentifier test) {
     if (test.getSource().orElse(null) instanceof MethodSource source) {
       String method = source.getMethodName();
-      String arguments = test.getDisplayName().startsWith(method) ? "" : " " + test.getDisplayName();
+      String arguments =
+          test.getDisplayName().startsWith(method) ? "" : " " + test.getDisplayName();
       return source.getJavaClass().getSimpleName() + "#" + method + arguments;
     }
     return test.getDisplayName();

@@ -17,7 +17,8 @@ enum Suite {
 
   boolean contains(String topLevelClass, Set<String> tags) {
     boolean mutants = tags.contains("mutants");
-    boolean slow = !topLevelClass.endsWith("Test") || tags.contains("slow") || tags.contains("long");
+    boolean slow =
+        !topLevelClass.endsWith("Test") || tags.contains("slow") || tags.contains("long");
     return switch (this) {
       case QUICK -> !mutants && !slow;
       case SLOW -> !mutants && slow;

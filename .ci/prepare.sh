@@ -1,0 +1,42 @@
+# shellcheck shell=bash
+# Sourced by .ci/run and .ci/long: the one build that all steps use, and the selection of modules and seeds.
+
+# Makes Maven take Trimaran's artifacts from this build, without installing them in the user's repository.
+repository=$PWD/target/ci/repository
+# shellcheck disable=SC2034 # The steps use it.
+own_repository=-Dmaven.repo.local=${repository@Q}
+
+# build_once MAVEN-ARGUMENT...: builds the jars, the tests, the launcher and the libraries. Steps only read them.
+build_once() {
+  export CI=true # A test that lacks a program or cannot inject its fault fails instead of skipping.
+  unset TRIMARAN_NO_BUILD
+  timed ./build -B --no-transfer-progress -Dclasspaths "$@"
+  timed ./trimaran version
+  timed install_libraries
+  # The servers of the steps exit too soon to benefit from the optimizing compiler.
+  export TRIMARAN_NO_BUILD=1 TRIMARAN_JAVA_OPTS=-XX:TieredStopAtLevel=1
+}
+
+# Mirrors the user's Maven repository with symbolic links, except for Trimaran's artifacts.
+install_libraries() {
+  local user=$HOME/.m2/repository own=$repository
+  rm -rf "$own"
+  mkdir -p "$user/dev" "$own/dev"
+  find "$user" -mindepth 1 -maxdepth 1 ! -name dev -exec ln -s {} "$own/" \;
+  find "$user/dev" -mindepth 1 -maxdepth 1 ! -name trimaran -exec ln -s {} "$own/dev/" \;
+  # With a different repository, Maven would compile the classes again.
+  ./build libraries -q -Dmaven.repo.local="$own" -Dmaven.javadoc.skip -Dmaven.main.skip -Dprotobuf.skip
+}
+
+# modules_with PATTERN: prints each module whose tests contain the extended regular expression.
+modules_with() {
+  local module
+  sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml | while read -r module; do
+    ! grep -rqsE "$1" "$module/src/test/java" || echo "$module"
+  done
+}
+
+# first_seed HASH: prints $FIRST_SEED, or a number below 2^48 that is derived from a Git hash.
+first_seed() {
+  echo "${FIRST_SEED:-$((16#${1:0:12}))}"
+}
