@@ -6,10 +6,7 @@ import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Libraries print nothing, tests do not sleep (those of chaos watch real processes, and may), and
- * cores take no lock.
- */
+/** Libraries print nothing, and cores take no lock. */
 final class ForbiddenCode implements SourceRule {
 
   private static final List<String> LIBRARIES =
@@ -21,7 +18,6 @@ final class ForbiddenCode implements SourceRule {
   @Override
   public List<String> violations(SourceFile file) {
     boolean library = !file.isTest() && LIBRARIES.stream().anyMatch(file::isIn);
-    boolean timeless = file.isTest() && !file.isIn("chaos");
     boolean core = !file.isTest() && CORES.stream().anyMatch(file::isIn);
     List<String> found = new ArrayList<>();
     new TreeScanner<Void, Void>() {
@@ -33,9 +29,6 @@ final class ForbiddenCode implements SourceRule {
                 || name.equals("System.err")
                 || name.endsWith(".printStackTrace"))) {
           found.add("%s: a library prints: %s".formatted(file.at(select), name));
-        }
-        if (timeless && (name.equals("Thread.sleep") || name.matches("(.*\\.)?[A-Z]+\\.sleep"))) {
-          found.add("%s: a test sleeps: %s".formatted(file.at(select), name));
         }
         return super.visitMemberSelect(select, nothing);
       }

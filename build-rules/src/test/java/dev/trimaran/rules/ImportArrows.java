@@ -19,8 +19,10 @@ final class ImportArrows {
   private static final Map<String, Set<String>> ARROWS =
       Map.ofEntries(
           Map.entry("base", Set.of()),
+          Map.entry("testsupport", Set.of()),
           Map.entry("pki", Set.of("base")),
           Map.entry("io", Set.of("base")),
+          Map.entry("io.loopback", Set.of()),
           Map.entry("simulation", Set.of("base")),
           Map.entry("linearizability", Set.of()),
           Map.entry("raft.core", Set.of("base")),
@@ -58,7 +60,9 @@ final class ImportArrows {
                   "events.toolkit",
                   "events.toolkit.remote",
                   "events.embedded")),
-          Map.entry("chaos", Set.of("base", "linearizability", "raft.client", "events.client")),
+          Map.entry(
+              "chaos",
+              Set.of("base", "io.loopback", "linearizability", "raft.client", "events.client")),
           Map.entry(
               "learn",
               Set.of(
@@ -109,6 +113,7 @@ final class ImportArrows {
                   "events.client",
                   "events.node",
                   "server",
+                  "io.loopback",
                   "chaos",
                   "testcluster")),
           Map.entry(
@@ -117,6 +122,7 @@ final class ImportArrows {
                   "base",
                   "pki",
                   "io",
+                  "io.loopback",
                   "simulation",
                   "raft.core",
                   "raft.node",

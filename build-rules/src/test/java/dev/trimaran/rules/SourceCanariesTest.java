@@ -90,12 +90,19 @@ class SourceCanariesTest {
   @ValueSource(
       strings = {
         "class A { void m() throws Exception { Thread.sleep(1); } }",
-        "class A { void m() throws Exception { TimeUnit.SECONDS.sleep(1); } }"
+        "class A { void m() throws Exception { TimeUnit.SECONDS.sleep(1); } }",
+        "class A { void m() { LockSupport.parkNanos(1); } }",
+        "class A { void m() { Thread.onSpinWait(); } }",
+        "class A { void m() { Awaitility.await(); } }",
+        "class A { Object s = new ServerSocket(0, 1, loopback); }",
+        "class A { Object r = new Random(); }",
+        "class A { long s = Long.getLong(\"fuzz.seed\", 1); }",
+        "@Tag(\"seedd\") class A {}",
+        "@Disabled class A {}"
       })
-  void aTestThatSleeps(String text) {
-    assertThat(new ForbiddenCode().violations(SourceFile.of(TEST, text))).hasSize(1);
-    String chaos = "chaos/src/test/java/dev/trimaran/chaos/ATest.java";
-    assertThat(new ForbiddenCode().violations(SourceFile.of(chaos, text))).isEmpty();
+  void aTestThatBreaksAConvention(String text) {
+    assertThat(new TestConventions().violations(SourceFile.of(TEST, text))).hasSize(1);
+    assertThat(new TestConventions().violations(SourceFile.of(CORE, text))).isEmpty();
   }
 
   @Test

@@ -46,6 +46,11 @@ class SourceTreeTest {
   }
 
   @Test
+  void testsUseTheSharedPortsWaitsSeedsAndTags() {
+    assertThat(violations(new TestConventions())).isEmpty();
+  }
+
+  @Test
   void everyPackageIsDescribedAndNullMarked() {
     assertThat(NullMarkedPackages.missing(sources)).isEmpty();
   }

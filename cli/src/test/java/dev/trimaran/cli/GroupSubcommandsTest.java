@@ -3,7 +3,6 @@ package dev.trimaran.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.CreateResp;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
@@ -12,6 +11,7 @@ import dev.trimaran.events.client.persistent.ReplayParkedResp;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
+import dev.trimaran.io.loopback.FreePorts;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;

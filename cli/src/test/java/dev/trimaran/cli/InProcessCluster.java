@@ -1,6 +1,6 @@
 package dev.trimaran.cli;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ConfigReader;

@@ -2,8 +2,8 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.io.loopback.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

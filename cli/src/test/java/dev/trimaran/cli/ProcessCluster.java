@@ -3,10 +3,10 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.cluster.LocalCredentials;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.cli.output.JsonReader;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.ChildJvm;

@@ -3,7 +3,6 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.events.client.monitoring.MonitoringGrpc;
 import dev.trimaran.events.client.monitoring.StatsReq;
@@ -11,6 +10,7 @@ import dev.trimaran.events.client.monitoring.StatsResp;
 import dev.trimaran.events.client.operations.OperationsGrpc;
 import dev.trimaran.events.client.operations.ScavengeResp;
 import dev.trimaran.events.client.operations.StartScavengeReq;
+import dev.trimaran.io.loopback.FreePorts;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;

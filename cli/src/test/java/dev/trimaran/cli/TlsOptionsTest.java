@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.events.client.operations.OperationsGrpc;
 import dev.trimaran.events.client.operations.ScavengeResp;
 import dev.trimaran.events.client.operations.StartScavengeReq;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
 import io.grpc.InsecureServerCredentials;

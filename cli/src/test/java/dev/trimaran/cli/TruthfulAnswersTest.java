@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.persistent.GetInfoReq;
 import dev.trimaran.events.client.persistent.GetInfoResp;
 import dev.trimaran.events.client.persistent.ListReq;
@@ -13,6 +12,7 @@ import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.LeaseGrpc;
 import dev.trimaran.raft.client.etcd.LeaseTimeToLiveRequest;

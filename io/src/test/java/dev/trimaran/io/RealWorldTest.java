@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.io.net.NetworkLimits;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.testsupport.Await;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToStreamOptions;

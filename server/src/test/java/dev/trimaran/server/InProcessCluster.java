@@ -2,8 +2,8 @@ package dev.trimaran.server;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.server.cluster.Concurrently;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;

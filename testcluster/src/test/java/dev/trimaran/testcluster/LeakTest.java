@@ -3,7 +3,7 @@ package dev.trimaran.testcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.Soak;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.trimaran.benchmarks.events;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
+import dev.trimaran.io.loopback.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package dev.trimaran.benchmarks.startup;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.benchmarks.harness.Contender;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
 import dev.trimaran.benchmarks.harness.Turn;
@@ -12,6 +11,7 @@ import dev.trimaran.benchmarks.report.Phase;
 import dev.trimaran.benchmarks.report.Row;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.io.loopback.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.trimaran.benchmarks.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.LeaseGrpc;
 import dev.trimaran.raft.client.etcd.LeaseKeepAliveRequest;

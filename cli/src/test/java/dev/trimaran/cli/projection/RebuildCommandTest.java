@@ -2,9 +2,9 @@ package dev.trimaran.cli.projection;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.io.loopback.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

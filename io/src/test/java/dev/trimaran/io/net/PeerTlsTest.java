@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;

@@ -1,9 +1,9 @@
 package dev.trimaran.io.net;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.simulation.conformance.NetworkConformance;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

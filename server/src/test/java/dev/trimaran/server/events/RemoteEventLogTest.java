@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendCondition;
@@ -21,6 +20,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.server.InProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;

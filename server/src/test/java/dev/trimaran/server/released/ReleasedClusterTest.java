@@ -6,9 +6,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.server.cluster.Concurrently;

@@ -9,7 +9,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
@@ -24,6 +23,7 @@ import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.SqlProjection;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;

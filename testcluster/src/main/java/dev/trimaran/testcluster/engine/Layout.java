@@ -2,7 +2,7 @@ package dev.trimaran.testcluster.engine;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.kv.cluster.Identities;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.ConfigReader;

@@ -1,7 +1,7 @@
 package dev.trimaran.testcluster.engine;
 
 import dev.trimaran.base.port.LinkFault;
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.server.node.RaftHost;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.ClusterPlan;

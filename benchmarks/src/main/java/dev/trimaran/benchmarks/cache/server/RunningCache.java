@@ -1,10 +1,10 @@
 package dev.trimaran.benchmarks.cache.server;
 
 import dev.trimaran.benchmarks.machine.Memory;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
 import dev.trimaran.chaos.process.resp.RespClient;
+import dev.trimaran.io.loopback.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,8 +24,7 @@ public record RunningCache(Protocol protocol, InetSocketAddress address, ServerP
   /** Starts the program in a group, and waits until it responds. */
   public static RunningCache start(CacheProgram program, ServerGroup group)
       throws IOException, InterruptedException {
-    var address =
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick());
+    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick());
     var server = new RunningCache(program.protocol(), address, group.server("server"));
     server.process.start(
         program.at(address.getPort(), Files.createDirectory(group.directory().resolve("data"))));

@@ -3,7 +3,7 @@ package dev.trimaran.benchmarks.cache.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

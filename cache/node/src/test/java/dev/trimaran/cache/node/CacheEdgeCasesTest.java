@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.node.clients.RunningCache;
 import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.io.loopback.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

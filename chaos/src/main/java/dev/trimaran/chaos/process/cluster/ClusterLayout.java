@@ -2,7 +2,7 @@ package dev.trimaran.chaos.process.cluster;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.trimaran.chaos.process.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.workload.OutageMeter;
+import dev.trimaran.io.loopback.FreePorts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -2,11 +2,11 @@ package dev.trimaran.chaos.process.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.HistoryRecorder;
 import dev.trimaran.chaos.history.Operation;
 import dev.trimaran.chaos.history.Outcome;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.etcd.KVGrpc;

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.migration.events;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.ListResp;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
@@ -10,6 +9,7 @@ import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.ReadResp.ReadEvent.RecordedEvent;
 import dev.trimaran.events.client.streams.StreamsGrpc;
+import dev.trimaran.io.loopback.FreePorts;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;

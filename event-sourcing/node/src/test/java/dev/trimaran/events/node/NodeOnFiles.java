@@ -1,9 +1,9 @@
 package dev.trimaran.events.node;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.io.net.NetworkLimits;
 import dev.trimaran.raft.node.RaftGroups;
 import java.io.IOException;

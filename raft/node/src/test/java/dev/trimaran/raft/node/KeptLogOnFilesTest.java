@@ -3,9 +3,9 @@ package dev.trimaran.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.Retention;

@@ -2,13 +2,13 @@ package dev.trimaran.cache.node.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.tls.ClientAuth;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.node.listener.Transport;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;

@@ -3,9 +3,9 @@ package dev.trimaran.cache.node.bus;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.node.listener.Transport;
+import dev.trimaran.io.loopback.FreePorts;
 import io.netty.channel.EventLoop;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

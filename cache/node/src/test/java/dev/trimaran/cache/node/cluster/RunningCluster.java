@@ -3,7 +3,6 @@ package dev.trimaran.cache.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.net.FreePorts;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.table.Member;
@@ -21,6 +20,7 @@ import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;

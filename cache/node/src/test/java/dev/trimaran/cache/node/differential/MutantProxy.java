@@ -1,6 +1,6 @@
 package dev.trimaran.cache.node.differential;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

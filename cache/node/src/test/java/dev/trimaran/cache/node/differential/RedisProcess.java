@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.differential;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.ConnectException;

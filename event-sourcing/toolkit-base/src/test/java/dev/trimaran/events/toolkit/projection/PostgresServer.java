@@ -1,6 +1,6 @@
 package dev.trimaran.events.toolkit.projection;
 
-import dev.trimaran.base.net.FreePorts;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;

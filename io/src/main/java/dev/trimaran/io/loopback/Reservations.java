@@ -1,4 +1,4 @@
-package dev.trimaran.base.net;
+package dev.trimaran.io.loopback;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package dev.trimaran.base.net;
+package dev.trimaran.io.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,5 +1,5 @@
 /** Loopback ports for the temporary servers of tests, benchmarks and the test cluster. */
 @NullMarked
-package dev.trimaran.base.net;
+package dev.trimaran.io.loopback;
 
 import org.jspecify.annotations.NullMarked;
