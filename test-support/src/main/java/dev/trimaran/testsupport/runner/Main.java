@@ -5,10 +5,10 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.DiscoverySelector;
-import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.TestPlan;
@@ -26,7 +26,13 @@ public final class Main {
   public static void main(String[] args) {
     int status;
     try {
-      var classes = DiscoverySelectors.selectClasspathRoots(Set.of(Path.of(args[0])));
+      // As in Surefire, a static nested class is a sample that its enclosing test runs.
+      var classes =
+          ReflectionSupport.streamAllClassesInClasspathRoot(
+                  Path.of(args[0]).toUri(), type -> true, name -> !name.contains("$"))
+              .sorted(Comparator.comparing(Class::getName))
+              .map(DiscoverySelectors::selectClass)
+              .toList();
       status = run(classes, Selection.parse(args[1]), System.out, Main::forbidRetry);
     } catch (IllegalArgumentException e) {
       System.err.println(e.getMessage());
@@ -41,12 +47,11 @@ public final class Main {
       PrintStream out,
       Runnable onWrongResult) {
     Launcher launcher = LauncherFactory.create();
-    // As in Surefire, a static nested class is a sample that its enclosing test runs.
     TestPlan plan =
         launcher.discover(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(classes)
-                .filters(ClassNameFilter.excludeClassNamePatterns(".*\\$.*"), selection)
+                .filters(selection)
                 .build());
     if (selection instanceof Selection.Named named && !named.unmatched().isEmpty()) {
       throw new IllegalArgumentException("the module has no test " + named.unmatched());
