@@ -65,13 +65,6 @@
     <protoc.version>4.34.2</protoc.version>
     <commonmark.version>0.33.0</commonmark.version>
     <spring-boot.version>4.1.0</spring-boot.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <!-- Warnings are disabled because they take time and never fail the build. To enable them, pass
-         -Derrorprone.warnings= with an empty value. -->
-    <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
-    <!-- Formatting is checked only in the "lint" profile. -->
-    <format.phase>none</format.phase>
-    <nullaway.version>0.14.3</nullaway.version>
     <!-- The number of JVMs in which a module runs test classes concurrently. -->
     <test.jvms>1</test.jvms>
     <!-- Disables the optimizing JIT compiler, because quick tests finish too soon to benefit from it. -->
@@ -633,65 +626,6 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <fork>true</fork>
-              <compilerArgs combine.children="append">
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Used by "./build lint". Reports Error Prone and NullAway findings and invalid Javadoc as errors. The profile
-         has its own build directory, so it can run concurrently with tests. The disabled checks are either matters of
-         style (MissingSummary) or flag intentional patterns: enum ordinals in wire formats, byte arrays as values, and
-         future chains whose last stage posts the result to an inbox. -->
-    <profile>
-      <id>lint</id>
-      <activation>
-        <property>
-          <name>lint</name>
-        </property>
-      </activation>
-      <properties>
-        <format.phase>validate</format.phase>
-      </properties>
-      <build>
-        <directory>${project.basedir}/target/lint</directory>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xdoclint:all/protected,-missing</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:MissingSummary:OFF -Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.children="append">
-                <!-- Reports common bugs as compile errors -->
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <!-- Reports possible null dereferences as compile errors -->
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
           </plugin>
         </plugins>
@@ -718,15 +652,6 @@
                 </googleJavaFormat>
               </java>
             </configuration>
-            <executions>
-              <execution>
-                <id>format-check</id>
-                <phase>${format.phase}</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

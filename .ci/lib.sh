@@ -101,3 +101,8 @@ install_packages() {
 pom_value() {
   sed -n "/<$1>/{s#.*<$1>\(.*\)</$1>.*#\1#p;q;}" pom.xml
 }
+
+# Prints the directories of the Maven modules.
+modules() {
+  sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml
+}

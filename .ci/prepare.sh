@@ -31,7 +31,7 @@ install_libraries() {
 # modules_with PATTERN: prints each module whose tests contain the extended regular expression.
 modules_with() {
   local module
-  sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml | while read -r module; do
+  for module in $(modules); do
     ! grep -rqsE "$1" "$module/src/test/java" || echo "$module"
   done
 }
