@@ -13,8 +13,10 @@ build_once() {
   timed ./build -B --no-transfer-progress -Dclasspaths "$@"
   timed ./trimaran version
   timed install_libraries
-  # The servers of the steps exit too soon to benefit from the optimizing compiler.
-  export TRIMARAN_NO_BUILD=1 TRIMARAN_JAVA_OPTS=-XX:TieredStopAtLevel=1
+  # The servers of the steps exit too soon to benefit from the optimizing compiler, or from compiling all the code that
+  # the AOT training used.
+  export TRIMARAN_JAVA_OPTS='-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining'
+  export TRIMARAN_NO_BUILD=1
 }
 
 # Mirrors the user's Maven repository with symbolic links, except for Trimaran's artifacts.

@@ -73,14 +73,10 @@ class SecureCommandsIT {
     local("cache set k v", "OK");
     local("ring show", "n3");
     local("stream append s T {}", "s");
-    local("sub list", "");
-    local(
-        "proj run "
-            + projection
-            + " --once --db jdbc:sqlite:"
-            + files.resolve("p.db")
-            + " --timeout 30",
-        "has processed all events");
+    local("sub create s readers", "OK");
+    local("sub list", "readers");
+    String database = " --db jdbc:sqlite:" + files.resolve("p.db");
+    local("proj run " + projection + " --once --timeout 30" + database, "has processed all events");
     local("member list", "3 voters");
     local("status", "EVENT STORE");
     local("backup --cache --to " + files.resolve("local"), "complete");

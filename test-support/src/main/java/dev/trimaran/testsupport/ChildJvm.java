@@ -35,9 +35,17 @@ public final class ChildJvm {
     return List.copyOf(command);
   }
 
-  /** These JVMs exit too soon to benefit from the optimizing compiler. */
+  /**
+   * These JVMs exit too soon to benefit from the optimizing compiler, or from compiling all the
+   * code that the AOT training used.
+   */
   private static List<String> flags(String heap) {
     return List.of(
-        "-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
+        "-Xmx" + heap,
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        "-XX:-UsePerfData",
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-AOTReplayTraining");
   }
 }

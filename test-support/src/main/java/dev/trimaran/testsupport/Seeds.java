@@ -1,6 +1,6 @@
 package dev.trimaran.testsupport;
 
-import java.util.concurrent.atomic.AtomicLong;
+import dev.trimaran.testsupport.runner.SeedReads;
 import java.util.stream.LongStream;
 
 /**
@@ -16,8 +16,6 @@ import java.util.stream.LongStream;
  */
 public final class Seeds {
 
-  private static final AtomicLong READS = new AtomicLong();
-
   private Seeds() {}
 
   /** One run of a randomized test. */
@@ -29,7 +27,7 @@ public final class Seeds {
 
   /** Returns the first seed. */
   public static long first() {
-    READS.incrementAndGet();
+    SeedReads.increment();
     return property("sim.seed", property("sim.firstSeed", 1));
   }
 
@@ -60,11 +58,6 @@ public final class Seeds {
         throw new AssertionError("seed " + seed + " failed; replay it with -Dsim.seed=" + seed, e);
       }
     }
-  }
-
-  /** Returns how often the first seed was read, which reveals a test that ignores it. */
-  public static long reads() {
-    return READS.get();
   }
 
   /** Unlike {@link Long#getLong}, rejects a value that is not a number. */

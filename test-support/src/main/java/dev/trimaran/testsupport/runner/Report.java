@@ -1,6 +1,5 @@
 package dev.trimaran.testsupport.runner;
 
-import dev.trimaran.testsupport.Seeds;
 import java.io.PrintStream;
 import java.net.SocketTimeoutException;
 import java.net.http.HttpTimeoutException;
@@ -42,7 +41,7 @@ final class Report implements TestExecutionListener {
 
   @Override
   public synchronized void executionStarted(TestIdentifier test) {
-    running.put(test, new Start(System.nanoTime(), Seeds.reads()));
+    running.put(test, new Start(System.nanoTime(), SeedReads.count()));
     if (isTopLevelClass(test)) {
       out.println("running " + name(test));
     }
@@ -61,7 +60,7 @@ final class Report implements TestExecutionListener {
       case FAILED -> fail(test, result.getThrowable().orElseThrow());
     }
     Start start = Objects.requireNonNull(running.remove(test));
-    if (requireSeeds && isTopLevelClass(test) && start.seedReads() == Seeds.reads()) {
+    if (requireSeeds && isTopLevelClass(test) && start.seedReads() == SeedReads.count()) {
       fail(test, new AssertionError("the class is tagged seeded, but takes no seed from Seeds"));
     }
     double seconds = (System.nanoTime() - start.nanos()) / 1e9;

@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import dev.trimaran.testsupport.Seeds;
+import dev.trimaran.testsupport.Soak;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class ClusterSimulationTest {
 
-  private static final int SEEDS = 8;
+  private static final int SEEDS = Soak.size(8, 200);
   private static final String KIND = System.getProperty("sim.kind", "");
   private static final int MAX_SEEDS_PER_BUG = 1000;
 
@@ -34,6 +35,7 @@ final class ClusterSimulationTest {
   @Test
   @Tag("slow")
   @Tag("seeded")
+  @Tag("soak")
   void allInvariantsHold() {
     List<AssertionError> failures = new ArrayList<>();
     long[] seeds =

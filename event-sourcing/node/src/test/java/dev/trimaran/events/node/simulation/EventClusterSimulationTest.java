@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class EventClusterSimulationTest {
 
-  private static final int SEEDS = 3;
+  private static final int SEEDS = Soak.size(3, 100);
   private static final int HUNT_SEEDS = Soak.size(4, 20);
   private static final int HUNT_ROUNDS = 900;
   private static final Duration SOON = Duration.ofSeconds(60);
@@ -57,6 +57,7 @@ class EventClusterSimulationTest {
 
   @Test
   @Tag("seeded")
+  @Tag("soak")
   void acknowledgedIsKeptOnceInOrderEverywhere() {
     SeedRunner.run(Seeds.first(), Seeds.count(SEEDS), simulation -> run(simulation, Set.of(), 150));
   }
@@ -65,6 +66,7 @@ class EventClusterSimulationTest {
   @Test
   @Tag("long")
   @Tag("seeded")
+  @Tag("soak")
   void longRunsPassWithoutAPlantedBug() {
     Seeds.range(HUNT_SEEDS)
         .forEach(
