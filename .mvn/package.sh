@@ -56,7 +56,7 @@ package() {
   else
     file=$name${form:+-$platform}.tar.gz
     pack "$stage" 0 -cf "$stage/${file%.gz}" "$name"
-    gzip -n -9 "$stage/${file%.gz}"
+    gzip -n "$stage/${file%.gz}"
   fi
   mv -f "$stage/$file" "$target/"
   (cd "$target" && checksum "$file" >"$file.sha256")
