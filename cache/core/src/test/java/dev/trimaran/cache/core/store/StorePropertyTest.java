@@ -25,7 +25,9 @@ class StorePropertyTest {
         seed -> {
           RandomStoreRun life = new RandomStoreRun(seed, config, keys);
 
-          for (int i = 0; i < STEPS; i++) {
+          // Some seeds need more steps to fill the store.
+          boolean mustEvict = config.maxBytes() > 0 && canEvict(config);
+          for (int i = 0; i < (mustEvict && life.model.evicted == 0 ? 20 * STEPS : STEPS); i++) {
             life.step();
             if (i % 10_000 == 0) {
               life.checkAll();
@@ -35,7 +37,7 @@ class StorePropertyTest {
 
           assertThat(life.scans).isGreaterThan(5);
           assertThat(life.model.expired).isGreaterThan(1000);
-          assertThat(life.model.evicted > 0).isEqualTo(config.maxBytes() > 0 && canEvict(config));
+          assertThat(life.model.evicted > 0).isEqualTo(mustEvict);
         });
   }
 
