@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { dataStories, demoEvents, demoKeysAndCache } from "./data.js";
-import { closeAll, inspect, offences, open, row, rows, trimaran, until } from "./harness.js";
+import { closeAll, inspect, offences, open, report, row, rows, trimaran, until } from "./harness.js";
 import { demoHealth, healthStories, manualPagesExist, realLinkFault, realManual } from "./health.js";
 import { largeCluster } from "./large.js";
 import { replays } from "./replay.js";
@@ -26,10 +26,10 @@ const leaderIn = (page, table, but) => row(page, table, ([node, role]) => role =
 const text = (page, selector) => page.textContent(selector);
 const shows = (page, selector, part) => until(part, async () => (await text(page, selector)).includes(part));
 
-/** All that is drawn of a moment. */
+/** All that is drawn of a moment. The history is omitted, because it depends on where the retained trace begins. */
 async function picture(page) {
   await page.evaluate(() => new Promise(requestAnimationFrame));
-  const drawn = await page.$$eval("svg, #moment, table", (all) => all.map((each) => each.outerHTML));
+  const drawn = await page.$$eval('svg, #moment, table:not([aria-label="History"])', (all) => all.map((each) => each.outerHTML));
   return drawn.join("\n").replaceAll(/<!--.*?-->/g, "");
 }
 
@@ -74,6 +74,7 @@ async function otherFaults(page) {
 
 async function sameAt(url, page) {
   const other = await open(url);
+  other.expectsFailures = true;
   await other.waitForSelector("#moment strong");
   await until("the same picture", async () => (await picture(other)) === (await picture(page)));
   await other.close();
@@ -87,6 +88,47 @@ async function fromTheMinority(url, cut) {
   await shows(page, "#ring", " 0 unavailable");
   assert.doesNotMatch(await text(page, "main"), new RegExp(`seen by ${cut}`));
   await page.close();
+}
+
+/** Opens a page whose faults last until the test ends them. The default of 30 s can pass within one step. */
+async function openWithLongFaults(url) {
+  const page = await open(url);
+  page.expectsFailures = true;
+  await page.route("**/api/fault", (route) => {
+    const body = route.request().postDataJSON();
+    return route.continue({ postData: body.fault === "heal" ? body : { ...body, seconds: "600" } });
+  });
+  return page;
+}
+
+/** Kills the node that serves the page. The notices disappear, so the test waits for all of them at once. */
+async function killServingLeader(page, leader) {
+  await row(page, "kv", ([node, role]) => node === leader && role === "leader");
+  await shows(page, "#verdict h2", "The cluster is serving");
+  await page.keyboard.press("k");
+  await Promise.all([
+    shows(page, "#faults .outcome", `kill ${leader}`),
+    shows(page, ".gone", `${leader}, which served this page, is unreachable. Switched to`),
+  ]);
+  await shows(page, `button[data-node="${leader}"]`, "killed · ");
+  await row(page, "kv", ([node, role]) => node === leader && role === "dead");
+  assert.doesNotMatch(await text(page, "header"), new RegExp(`served by ${leader}`));
+}
+
+/** Runs right after the election, because a node retains only the last minutes of its trace. */
+async function sharedMoment(page, url) {
+  await page.keyboard.press("2");
+  await row(page, "Nodes", ([, role]) => role === "leader");
+  await row(page, "Nodes", ([, role]) => role === "follower");
+  await page.keyboard.press("[");
+  await shows(page, "#moment", "is leader");
+  await page.keyboard.press("ArrowLeft");
+  writeFileSync(`${scratch}/trace.ndjson`, await (await fetch(`${url}api/trace`)).text());
+  await check("a link rebuilds a moment", () => sameAt(page.url(), page));
+  await check("so does a file", async () => {
+    const [viewer] = await trimaran("trace", "open", scratch).said(/http:[^#]+/);
+    await sameAt(viewer + new URL(page.url()).hash, page);
+  });
 }
 
 async function live() {
@@ -104,21 +146,14 @@ async function live() {
   await check("the help links to the manual", () => realManual(page));
   const [leader] = await leaderIn(page, "kv");
   await page.close();
-  page = await open(urlOf(leader));
-  page.expectsFailures = true;
-  await row(page, "kv", ([node, role]) => node === leader && role === "leader");
-  await shows(page, "#verdict h2", "The cluster is serving");
-  await page.keyboard.press("k");
-  await shows(page, "#faults .outcome", `kill ${leader}`);
-  await shows(page, `button[data-node="${leader}"]`, "killed · ");
-  await check("a kill is seen", () => row(page, "kv", ([node, role]) => node === leader && role === "dead"));
+  page = await openWithLongFaults(urlOf(leader));
+  await check("a kill is seen", () => killServingLeader(page, leader));
   const [winner] = await leaderIn(page, "kv", leader);
-  await shows(page, ".gone", "Switched to");
-  assert.doesNotMatch(await text(page, "header"), new RegExp(`served by ${leader}`));
-  assert.match(await text(page, ".gone"), new RegExp(`${leader}, which served this page, is unreachable`));
   console.log(" ", (await demo.said(/n\d killed, n\d leads after \d+ ms, 0 acknowledged writes lost/))[0]);
   await check("back and forth give the same pictures", () => rewind(page, winner));
-  await page.keyboard.press("ArrowLeft");
+  await page.close();
+  page = await openWithLongFaults(urlOf(winner));
+  await sharedMoment(page, urlOf(winner));
   await inspect(page, "raft");
 
   await page.keyboard.press("l");
@@ -131,10 +166,8 @@ async function live() {
   await row(page, "Members", ([node, state]) => node === cut && state === "voter");
   await check("a cut is seen", () => row(page, "kv", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
   await leaderIn(page, "kv", cut);
-  // The 30 s of the key's fault can pass before a busy machine has loaded another page.
-  await trimaran("fault", "cut", cut, "--for", "600", "--dir", directory).said(/for 600 s/);
   await check("its node shows the majority's view", () => fromTheMinority(urlOf(cut), cut));
-  await furtherFaults(page, { cut, winner, directory, urlOf });
+  await furtherFaults(page, { cut, directory, urlOf });
 
   demo.child.kill("SIGINT");
   await demo.ended;
@@ -145,33 +178,18 @@ async function live() {
   }
 }
 
-async function furtherFaults(page, { cut, winner, directory, urlOf }) {
+async function furtherFaults(page, { cut, directory, urlOf }) {
   await check("a cut and a pause end by themselves", async () => {
     await trimaran("fault", "cut", cut, "--for", "1", "--dir", directory).said(/for 1 s/);
     await row(page, "kv", (cells) => cells[0] === cut && cells[1] === "follower" && !cells[5]);
-    await trimaran("fault", "pause", cut, "--for", "5", "--dir", directory).said(/for 5 s/);
+    await trimaran("fault", "pause", cut, "--for", "600", "--dir", directory).said(/for 600 s/);
     await row(page, "kv", ([node, role]) => node === cut && role === "silent");
+    await trimaran("fault", "pause", cut, "--for", "1", "--dir", directory).said(/for 1 s/);
     await row(page, "kv", ([node, role]) => node === cut && role === "follower");
   });
   await check("the buttons of the other faults", () => otherFaults(page));
   await check("one link is partitioned and healed", () => realLinkFault(page));
-  const [, , term] = await leaderIn(page, "kv");
   await page.close();
-
-  const before = await open(`${urlOf(winner)}#/raft`);
-  await check("a link rebuilds a moment", async () => {
-    await row(before, "Nodes", (cells) => cells[1] === "leader" && Number(cells[2]) >= Number(term));
-    await before.keyboard.press("[");
-    await shows(before, "#moment", "is leader");
-    await before.keyboard.press("ArrowLeft");
-    await sameAt(before.url(), before);
-  });
-  await check("so does a file", async () => {
-    writeFileSync(`${scratch}/trace.ndjson`, await (await fetch(`${urlOf(winner)}api/trace`)).text());
-    const [viewer] = await trimaran("trace", "open", scratch).said(/http:[^#]+/);
-    await sameAt(viewer + new URL(before.url()).hash, before);
-  });
-  await before.close();
   await check("a restart", async () => {
     const pid = () => readFileSync(`${directory}/n1/process`, "utf8");
     const earlier = pid();
@@ -235,6 +253,8 @@ try {
     await check("the trace of a bug hunt", hunt);
     await check("100 nodes, 10,000 streams, a million keys", large);
   }
+} catch (error) {
+  report(error);
 } finally {
   await closeAll();
   rmSync(scratch, { recursive: true });

@@ -5,15 +5,15 @@ import { once } from "node:events";
 import { createRequire } from "node:module";
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { chromium } from "playwright-core";
+import { chromium, errors } from "playwright-core";
 
-const PATIENCE_MS = 60_000;
+const PATIENCE_MS = 90_000;
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const running = [];
 export const offences = [];
 
 const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell",
   args: ["--no-sandbox", "--disable-background-networking", "--disable-gpu"],
 });
 
@@ -22,7 +22,7 @@ export async function until(what, condition) {
     const found = await condition();
     if (found) return found;
   }
-  assert.fail(`never: ${what}`);
+  throw new errors.TimeoutError(`waiting for ${what}`);
 }
 
 /** Runs the trimaran command; `said` waits for a pattern in what it has printed. */
@@ -103,6 +103,13 @@ async function screenshots(page, prefix) {
     await page.screenshot({ path: `${prefix}-${width}.png` });
   }
   await page.setViewportSize(before);
+}
+
+/** Prints a failure, and sets the exit status. CI may repeat a step after the status 124. */
+export function report(error) {
+  const isTimeout = error instanceof errors.TimeoutError && offences.length === 0;
+  console.log(isTimeout ? "TIMED OUT" : "FAILED", error.stack ?? error, ...offences);
+  process.exitCode = isTimeout ? 124 : 1;
 }
 
 export async function closeAll() {

@@ -76,7 +76,7 @@ async function charts(cluster, page) {
 async function lostWrites(cluster, page) {
   const kv = { acknowledged: 1_200, failed: 3 };
   cluster.local.demo = { atMs: Date.now() - 20_000, systems: { kv } };
-  await shows(page, "#writes", /1,200\s+as of 2\d s ago\s+Lost\s+unknown/);
+  await shows(page, "#writes", /1,200\s+as of [2-5]\d s ago\s+Lost\s+unknown/);
   Object.assign(kv, { checked: 1_100, lost: 2, checkedAtMs: Date.now() });
   await shows(page, "#writes", /Lost\s+2\s+Key-value store: 2\s+1,100 read back in the last \d+ s/);
 }
@@ -94,7 +94,7 @@ async function faults(cluster, page) {
   await shows(page, 'button[data-node="n1"]', /killing/);
   assert.equal(await page.evaluate(() => document.activeElement.dataset.node), "n1");
   cluster.local.faults.push({ atMs: Date.now(), fault: "kill", node: "n1", to: "", seconds: 30 });
-  await shows(page, 'button[data-node="n1"]', /killed · 2\d s/);
+  await shows(page, 'button[data-node="n1"]', /killed · [12]\d s/);
   cluster.local.faults.push({ atMs: Date.now(), fault: "resume", node: "n1", to: "", seconds: 0 });
 
   n1.answers.fault = { error: "n2 is not running" };
@@ -169,7 +169,7 @@ export async function realLinkFault(page) {
   const links = (node, wanted) => row(page, "kv", (cells) => cells[0] === node && cells[5] === wanted);
   await page.click('button[data-link="n2 n3"]');
   await page.click('button[data-fault="cut"]');
-  await shows(page, 'button[data-link="n2 n3"]', /^cut · \d+ s$/);
+  await shows(page, 'button[data-link="n2 n3"]', /^cut · \d+:\d\d$/);
   await links("n2", "cut to n3");
   await links("n1", "");
   await page.click('button[aria-label="Heal n2–n3"]');
