@@ -1,5 +1,7 @@
 package dev.trimaran.base;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The ID of a node in a cluster. An ID is a nonzero 64-bit value and is never reused for another
  * node.
@@ -15,6 +17,18 @@ public record NodeId(long value) implements Comparable<NodeId> {
   @Override
   public int compareTo(NodeId other) {
     return Long.compareUnsigned(value, other.value);
+  }
+
+  // Every message looks up IDs, and a record's generated methods are slow until the optimizing
+  // compiler has inlined them.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NodeId id && value == id.value;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(value);
   }
 
   @Override

@@ -112,23 +112,21 @@ public final class RingView {
 
   /** Returns the virtual nodes for which this node cannot serve requests. */
   public List<Integer> unavailable() {
+    // A reachable primary stops serving if it has no quorum and cannot shrink its in-sync set.
+    boolean canShrink = missingVoterMajority().isEmpty();
     return vnodes(vnode -> {
       Peer primary = peers.of(table().row(vnode).primary());
       Primary own = primary != null && primary.isSelf() ? node.primaries().of(vnode) : null;
       return primary == null
           || primary.isLost()
           || (primary.isSelf() && (own == null || (!own.serves() && !own.isHandingOver())))
-          || (!primary.isSelf() && lacksQuorum(table().row(vnode)));
+          || (!primary.isSelf() && !canShrink && lacksQuorum(table().row(vnode)));
     });
   }
 
-  /**
-   * A reachable primary stops serving if it has no quorum and cannot shrink its in-sync replica
-   * set.
-   */
   private boolean lacksQuorum(Row row) {
     long alive = row.inSync().stream().filter(member -> !isDown(member)).count();
-    return alive < Row.quorum(row.inSync()) && !missingVoterMajority().isEmpty();
+    return alive < Row.quorum(row.inSync());
   }
 
   private boolean isDown(Member member) {

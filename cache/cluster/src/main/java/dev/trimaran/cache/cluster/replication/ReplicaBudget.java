@@ -223,15 +223,14 @@ final class ReplicaBudget {
   }
 
   private Status current(Entry entry) {
-    boolean isInSync = isInSync(entry);
-    if (isInSync && isPlanned(entry)) {
+    if (entry.status == Status.NONE || (isInSync(entry) && isPlanned(entry))) {
       return Status.NONE;
     }
     boolean hasLapsed =
         peers.now() - entry.requestedMs > LAPSE_TIMEOUTS * peers.rules().timeoutMs();
     return switch (entry.status) {
       case NONE -> Status.NONE;
-      case OPTIONAL, REQUIRED -> hasLapsed && !isInSync ? Status.NONE : entry.status;
+      case OPTIONAL, REQUIRED -> hasLapsed && !isInSync(entry) ? Status.NONE : entry.status;
       case DECLINED -> hasLapsed ? Status.NONE : Status.DECLINED;
       case RELEASING -> {
         if (row(entry).primary().equals(peers.self())) {
@@ -243,6 +242,9 @@ final class ReplicaBudget {
   }
 
   private boolean isDroppable(Entry entry) {
+    if (!holds(entry)) {
+      return false;
+    }
     boolean isDispensable =
         switch (entry.status) {
           case OPTIONAL, RELEASING -> true;
@@ -250,7 +252,7 @@ final class ReplicaBudget {
           case NONE -> !isInSync(entry) && !isPlanned(entry);
           case REQUIRED -> false;
         };
-    Peer primary = isDispensable && holds(entry) ? peers.of(row(entry).primary()) : null;
+    Peer primary = isDispensable ? peers.of(row(entry).primary()) : null;
     return primary != null && !primary.isSelf() && Admissions.isSupportedBy(primary);
   }
 

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.cluster.table;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * One incarnation of a node. A restarted process has lost its memory, so it is a different member.
  *
@@ -10,6 +12,18 @@ public record Member(String node, int run) {
 
   /** The primary of a virtual node that never had one. */
   public static final Member NOBODY = new Member("", 0);
+
+  // Every tick compares members for each shard, and a record's generated methods are slow until the
+  // optimizing compiler has inlined them.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Member member && run == member.run && node.equals(member.node);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * node.hashCode() + run;
+  }
 
   @Override
   public String toString() {
