@@ -8,15 +8,16 @@ const nodes = process.argv.slice(2).map((port) => ({ host: "127.0.0.1", port: Nu
 async function run(name, client) {
   client.on("error", () => {});
   await client.connect();
-  for (let round = 0; ; round++) {
+  for (let round = 0, failures = 0; ; round++) {
     let outcome = "done";
     try {
       for (let i = 0; i < 12; i++) {
-        const key = `${name}:${i}`;
+        const key = `{${name}:${i}}${failures}`;
         await client.set(key, `${round}`);
         if ((await client.get(key)) !== `${round}`) outcome = `wrong ${key}`;
       }
     } catch (error) {
+      failures++;
       outcome = `failed ${error.message}`;
     }
     console.log(name, outcome);

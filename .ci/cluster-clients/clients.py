@@ -16,11 +16,11 @@ KEYS = range(12)
 
 
 def by_library(client):
-    def one(name, value):
-        for i in KEYS:
-            client.set(f"{name}:{i}", value)
-            if client.get(f"{name}:{i}") != value.encode():
-                return f"wrong {name}:{i}"
+    def one(keys, value):
+        for key in keys:
+            client.set(key, value)
+            if client.get(key) != value.encode():
+                return f"wrong {key}"
         return "done"
 
     return one
@@ -30,22 +30,24 @@ def tool(words, text=None):
     return subprocess.run(words, input=text, capture_output=True, text=True, timeout=1, check=True).stdout
 
 
-def by_cli(name, value):
-    lines = "".join(f"set {name}:{i} {value}\nget {name}:{i}\n" for i in KEYS)
+def by_cli(keys, value):
+    lines = "".join(f"set {key} {value}\nget {key}\n" for key in keys)
     said = [line for line in tool(["redis-cli", "-c", "-p", ports[0]], lines).splitlines() if line[:2] != "->"]
     return "done" if said == ["OK", value] * len(KEYS) else "failed"
 
 
-def by_benchmark(_name, _value):
+def by_benchmark(_keys, _value):
     said = tool(["redis-benchmark", "--cluster", "-p", ports[0], "-c", "4", "-n", "40", "-t", "set", "-q"])
     return "done" if "requests per second" in said else "failed"
 
 
 def run(name, one):
+    failures = 0
     for round_ in range(sys.maxsize):
         try:
-            outcome = one(name, str(round_))
+            outcome = one([f"{{{name}:{i}}}{failures}" for i in KEYS], str(round_))
         except (RedisError, RedisClusterException, subprocess.SubprocessError) as error:
+            failures += 1
             outcome = f"failed {type(error).__name__}"
         os.write(1, f"{name} {outcome}\n".encode())
         time.sleep(0.05)

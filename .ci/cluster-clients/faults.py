@@ -2,6 +2,7 @@
 
 Each client repeats a round in which it writes twelve keys and reads them back. After each round it prints its name and
 `done`, `failed` or `wrong`. No round may be wrong, and every client must complete rounds again while a fault lasts.
+A write that timed out may still be executed later, so a client continues with new keys in the same slots.
 The client `server` uses the plain port of a node that has no fault, so its stall is that of the cluster itself.
 Redisson, and the clients whose names end in `-replica`, read from replicas if the cluster lists any.
 """

@@ -95,8 +95,15 @@ public class Clients {
       String name, BiConsumer<String, String> set, UnaryOperator<String> get) {
     Thread.ofPlatform()
         .start(() -> {
+          int failures = 0;
           for (long round = 0; ; round++) {
-            System.out.println(name + " " + round(name, Long.toString(round), set, get));
+            try {
+              System.out.println(
+                  name + " " + round(name, failures, Long.toString(round), set, get));
+            } catch (RuntimeException e) {
+              failures++;
+              System.out.println(name + " failed " + e.getClass().getSimpleName());
+            }
             try {
               Thread.sleep(50);
             } catch (InterruptedException e) {
@@ -107,18 +114,18 @@ public class Clients {
   }
 
   private static String round(
-      String name, String value, BiConsumer<String, String> set, UnaryOperator<String> get) {
-    try {
-      for (int i = 0; i < 12; i++) {
-        String key = name + ":" + i;
-        set.accept(key, value);
-        if (!value.equals(get.apply(key))) {
-          return "wrong " + key;
-        }
+      String name,
+      int failures,
+      String value,
+      BiConsumer<String, String> set,
+      UnaryOperator<String> get) {
+    for (int i = 0; i < 12; i++) {
+      String key = "{" + name + ":" + i + "}" + failures;
+      set.accept(key, value);
+      if (!value.equals(get.apply(key))) {
+        return "wrong " + key;
       }
-      return "done";
-    } catch (RuntimeException e) {
-      return "failed " + e.getClass().getSimpleName();
     }
+    return "done";
   }
 }
