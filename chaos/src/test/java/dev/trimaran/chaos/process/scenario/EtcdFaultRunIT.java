@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.trimaran.chaos.process.cluster.Program;
+import dev.trimaran.testsupport.Soak;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,16 +47,22 @@ class EtcdFaultRunIT {
   }
 
   @Test
+  @Tag("soak")
   void aClusterThatKeepsItsDataIsGreenAndLeavesNothingBehind() throws Exception {
     RunReport report = run(false);
     assertThat(report.violations()).isEmpty();
-    assertThat(report.faults()).isEqualTo(1);
+    assertThat(report.faults()).isPositive();
     assertThat(directory).isEmptyDirectory();
   }
 
   private RunReport run(boolean wipe) throws IOException, InterruptedException {
     return FaultRun.run(
-        RunPlan.of(Scenario.KILL_LEADER, Program.etcd(), 3, Duration.ofSeconds(1), directory)
+        RunPlan.of(
+                Scenario.KILL_LEADER,
+                Program.etcd(),
+                3,
+                Duration.ofSeconds(Soak.size(1, 60)),
+                directory)
             .withWipe(wipe));
   }
 }

@@ -36,12 +36,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a scavenge gives back, how fast, and what appends notice of it. Its name keeps it out of
- * builds; run by hand, some ten seconds:
+ * What a scavenge gives back, how fast, and what appends notice of it. It takes about ten seconds:
  *
  * <pre>
- *   ./build -q -pl event-sourcing/node -am test -Dtest=ScavengeMeasure \
- *       -Dsurefire.failIfNoSpecifiedTests=false -Devents=200000 -Dbytes=1000 -Drate=64
+ *   .ci/tests event-sourcing/node ScavengeMeasure -Devents=200000 -Dbytes=1000 -Drate=64
  * </pre>
  *
  * <p>Events of so many bytes, 20 a command, 100 for each stream, of which each keeps its last 20;
