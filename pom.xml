@@ -71,7 +71,9 @@
     <test.jvm.jit>-XX:TieredStopAtLevel=1</test.jvm.jit>
     <!-- For longer tests, the optimizing compiler runs with twenty times its usual thresholds. -->
     <hot.code.jit>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</hot.code.jit>
-    <test.jvm.args>-Xmx1g -XX:+UseSerialGC ${test.jvm.jit} --enable-native-access=ALL-UNNAMED</test.jvm.args>
+    <!-- Page faults are expensive in virtual machines. Only Linux has this option. -->
+    <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
+    <test.jvm.args>-Xmx1g -XX:+UseSerialGC ${huge.pages} ${test.jvm.jit} --enable-native-access=ALL-UNNAMED</test.jvm.args>
   </properties>
 
   <dependencyManagement>

@@ -16,6 +16,7 @@ build_once() {
   # The servers of the steps exit too soon to benefit from the optimizing compiler, or from compiling all the code that
   # the AOT training used.
   export TRIMARAN_JAVA_OPTS='-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining'
+  TRIMARAN_JAVA_OPTS+=" $(pom_value huge.pages)"
   export TRIMARAN_NO_BUILD=1
 }
 

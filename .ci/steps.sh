@@ -8,8 +8,9 @@ step_logs=target/ci
 # If set, the directory that records the passed steps, so that a later run can skip them.
 step_records=
 
-# step NAME MINUTES COMMAND: declares a step. Steps start in the order of their declaration, so declare the
-# longest first. COMMAND is a line of Bash, which exits with 124 if it failed by a timeout.
+# step NAME MINUTES COMMAND: declares a step. COMMAND is a line of Bash, which exits with 124 if it failed by a timeout.
+# One worker starts at the first step and the other at the last. Two clusters slow each other down more than a cluster
+# and a computation do, so declare the clusters first, the short steps in the middle, and the computations last.
 step() {
   step_names+=("$1")
   step_minutes[$1]=$2
@@ -75,8 +76,8 @@ run_step() {
 
 # Runs one of the two workers, which executes each step that the other worker has not claimed.
 run_free_steps() {
-  local name
-  for name in $(unfinished_steps "${step_names[@]}"); do
+  local name order=(cat tac)
+  for name in $(unfinished_steps "${step_names[@]}" | "${order[STEP_WORKER]}"); do
     ! mkdir "$step_results/$name" 2>/dev/null || run_step "$name" passed
   done
 }
@@ -107,14 +108,15 @@ run_steps() {
   wait "${workers[@]}"
 
   failed=$(unfinished_steps "${step_names[@]}" | xargs)
-  for name in $failed; do
-    printf '\n--- the failures in %s, and its end\n' "$step_logs/$name.log"
-    grep -aE -m 5 -A 40 '^(FAILED|TIMED OUT) ' "$step_logs/$name.log" || true
-    tail -n 60 "$step_logs/$name.log"
-  done
   printf '\nSummary (the logs are in %s):\n' "$step_logs"
   for name in "${step_names[@]}"; do
     cat "$step_results/$name/line" 2>/dev/null || sed 's/$/ in an earlier run/' "$(record_of "$name")"
+  done
+  # The failures come last, because a CI service may show only the end of the output.
+  for name in $failed; do
+    printf '\n--- the end of %s, and its first failures\n' "$step_logs/$name.log"
+    tail -n 60 "$step_logs/$name.log"
+    grep -aE -m 3 -A 12 '^(FAILED|TIMED OUT) ' "$step_logs/$name.log" || true
   done
   rm -rf "$step_results"
   [ -z "$failed" ] || fail "$failed"

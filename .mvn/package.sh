@@ -94,8 +94,8 @@ has_licence() {
 
 add_runtime() {
   [ -x "$jdk/bin/jlink" ] || fail "$jdk has no jlink: export TRIMARAN_JAVA_HOME=/path/to/a/full/jdk-25"
-  "$jdk/bin/jlink" --add-modules "$modules" --strip-java-debug-attributes --no-header-files \
-    --no-man-pages --output "$1/runtime" >"$stage/jlink.log" 2>&1 ||
+  "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 --add-modules "$modules" --strip-java-debug-attributes \
+    --no-header-files --no-man-pages --output "$1/runtime" >"$stage/jlink.log" 2>&1 ||
     fail "jlink failed: $(cat "$stage/jlink.log")"
   chmod -R u+w "$1/runtime"
 }

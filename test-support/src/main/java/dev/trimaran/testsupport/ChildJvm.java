@@ -45,6 +45,9 @@ public final class ChildJvm {
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-XX:-UsePerfData",
+        "-XX:+IgnoreUnrecognizedVMOptions", // Only Linux has the next option.
+        "-XX:+UseTransparentHugePages",
+        "-Xlog:pagesize=off",
         "-XX:+UnlockDiagnosticVMOptions",
         "-XX:-AOTReplayTraining");
   }
