@@ -113,6 +113,15 @@ async function faults(cluster, page) {
   await until("the page fits a phone", () => page.evaluate(() => document.documentElement.scrollWidth <= 390));
 }
 
+/** A busy page's estimate of the cluster's time can be earlier than the newest entry in the log. */
+async function replacedFault(cluster, page) {
+  const pause = { atMs: Date.now(), fault: "pause", node: "n1", to: "", seconds: 600 };
+  cluster.local.faults.push(pause);
+  await shows(page, 'button[data-node="n1"]', /paused/);
+  cluster.local.faults.push({ ...pause, atMs: pause.atMs + 300_000, fault: "kill" });
+  await shows(page, 'button[data-node="n1"]', /killed/);
+}
+
 async function help(cluster, page) {
   await page.press("#faults a[aria-haspopup]", "Enter");
   await shows(page, "dialog", /Pause freezes a node/);
@@ -124,6 +133,7 @@ async function help(cluster, page) {
 export const healthStories = Object.entries({
   "the verdict follows the cluster, and admits what it cannot know": verdicts,
   "the charts have a history, faults and elections": charts,
+  "a fault replaces the node's previous fault": replacedFault,
   "lost writes, the help panel, and faults of nodes and links": async (cluster, page) => {
     for (const story of [lostWrites, help, faults]) await story(cluster, page);
   },

@@ -59,7 +59,9 @@ export function periods(log: LoggedFault[]): (LoggedFault & { endMs: number })[]
 
 /** Killed and paused nodes cannot report their faults, so these come from the log. */
 export function processFaults(log: LoggedFault[], nowMs: number): ActiveFault[] {
-  return periods(log)
+  // `nowMs` is an estimate, and can be earlier than the command that has replaced a fault.
+  const remaining = log.filter((fault, i) => !log.slice(i + 1).some((later) => ends(later, fault)));
+  return periods(remaining)
     .filter(({ fault, endMs }) => isProcessFault(fault) && endMs > nowMs)
     .map(({ fault, node, endMs }) => ({ fault, node, leftMs: endMs - nowMs }));
 }
