@@ -149,6 +149,8 @@ async function live() {
   page = await openWithLongFaults(urlOf(leader));
   await check("a kill is seen", () => killServingLeader(page, leader));
   const [winner] = await leaderIn(page, "kv", leader);
+  const [verdict, lost] = await demo.said(/n\d killed, .*, (\d+) acknowledged writes lost/);
+  assert.equal(lost, "0", verdict);
   console.log(" ", (await demo.said(/n\d killed, n\d leads after \d+ ms, 0 acknowledged writes lost/))[0]);
   await check("back and forth give the same pictures", () => rewind(page, winner));
   await page.close();

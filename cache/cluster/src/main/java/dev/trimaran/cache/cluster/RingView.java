@@ -112,7 +112,7 @@ public final class RingView {
 
   /** Returns the virtual nodes for which this node cannot serve requests. */
   public List<Integer> unavailable() {
-    // A reachable primary stops serving if it has no quorum and cannot shrink its in-sync set.
+    // A primary stops serving if it has no quorum and cannot shrink its in-sync replica set.
     boolean canShrink = missingVoterMajority().isEmpty();
     return vnodes(vnode -> {
       Peer primary = peers.of(table().row(vnode).primary());

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a scavenge gives back, how fast, and what appends notice of it. It takes about ten seconds:
+ * Measures the space that a scavenge frees, its speed, and its effect on append latency. A run
+ * takes about ten seconds:
  *
  * <pre>
  *   .ci/tests event-sourcing/node ScavengeMeasure -Devents=200000 -Dbytes=1000 -Drate=64
