@@ -48,7 +48,10 @@ public abstract class LoopsConformance {
   /** Returns the implementation under test, which must be the same instance throughout a test. */
   protected abstract Loops loops();
 
-  /** Waits until {@code condition} is true, and fails the test on a timeout. */
+  /**
+   * Waits until {@code condition} is true, and fails the test on a timeout. The condition must then
+   * stay true, because an implementation may only sample it.
+   */
   protected abstract void await(BooleanSupplier condition);
 
   private Loop start(Poller poller) {
@@ -67,7 +70,7 @@ public abstract class LoopsConformance {
   void pollsSoonAndThenWhenDue() {
     CountingPoller poller = new CountingPoller(now -> now + 5 * NANOS_PER_MILLI);
     Loop loop = start(poller);
-    await(() -> poller.count() == 4);
+    await(() -> poller.count() >= 4);
     loop.stop();
     for (int i = 1; i < 4; i++) {
       assertThat(poller.gap(i)).isGreaterThanOrEqualTo(5 * NANOS_PER_MILLI);
@@ -125,7 +128,7 @@ public abstract class LoopsConformance {
     loop.stop();
     CountingPoller other = new CountingPoller(now -> now + 10 * NANOS_PER_MILLI);
     Loop otherLoop = start(other);
-    await(() -> other.count() == 3);
+    await(() -> other.count() >= 3);
     otherLoop.stop();
     assertThat(poller.count()).isEqualTo(count);
   }
