@@ -52,7 +52,10 @@ public interface Disk {
    */
   void rename(String from, String to, IoQueue queue, Completion completion);
 
-  /** Deletes a file. Succeeds if the file does not exist. */
+  /**
+   * Deletes a file. Succeeds if the file does not exist. Wait for the completion before reusing the
+   * path, because {@link #open} bypasses the queue and would open the file that is being deleted.
+   */
   void delete(String path, IoQueue queue, Completion completion);
 
   /** Makes the directory entries of {@code directory} durable. */

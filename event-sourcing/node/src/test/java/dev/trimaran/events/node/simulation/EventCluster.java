@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
@@ -109,6 +110,9 @@ final class EventCluster {
   void start(NodeId id, boolean rejoin) {
     EventNode before = nodes.get(id);
     if (before != null && before.raft().stopped().isDone()) {
+      assertThat(before.raft().stopped().exceptionNow())
+          .as("only an injected fault stops a node")
+          .hasStackTraceContaining("injected");
       simulation.disk(id).settings(DiskSettings.HEALTHY);
       crash(id);
     } else if (before != null) {
@@ -223,6 +227,13 @@ final class EventCluster {
         && nodes.values().stream()
             .allMatch(node -> node.raft().applied() == node.raft().view().lastIndex())
         && nodes.values().stream().mapToLong(node -> node.raft().applied()).distinct().count() == 1;
+  }
+
+  /** Describes each node on its own line, for the message of a failed check. */
+  String status() {
+    return nodes.values().stream()
+        .map(node -> "\n" + node.raft().view() + ", applied " + node.raft().applied())
+        .collect(joining());
   }
 
   // ---- scripted steps, which run the simulation until they are complete

@@ -153,9 +153,12 @@ class EventClusterSimulationTest {
       }
     }
     cluster.heal();
-    boolean done = simulation.runUntil(() -> clients.open == 0 && cluster.settled(), SOON);
+    boolean done = simulation.runUntil(() -> cluster.settled() && clients.open == 0, SOON);
     requireSound(simulation, clients);
-    assertThat(done).as("all is answered and the nodes agree").isTrue();
+    assertThat(done)
+        .as(() ->
+            "all is answered and the nodes agree; unanswered: " + clients.open + cluster.status())
+        .isTrue();
     scavengeAll(cluster);
     ofStreams.forEach(follower -> follower.read(cluster.nodes.values().iterator().next()));
     compare(cluster, clients, Stream.concat(followers.stream(), Stream.of(reconnecting)).toList());

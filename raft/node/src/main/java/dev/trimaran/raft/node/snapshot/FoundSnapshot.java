@@ -6,6 +6,7 @@ import dev.trimaran.raft.node.model.StorageIdentity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Dam
       if (Format.isSnapshot(name)) {
         paths.add(path);
       } else if (name.endsWith(".tmp")) {
-        disk.delete(path, Disk.IoQueue.BULK, failure -> {});
+        deleteNow(disk, path);
       }
     }
     Damaged damaged = null;
@@ -54,5 +55,13 @@ public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Dam
       }
     }
     return new FoundSnapshot(null, damaged);
+  }
+
+  /** Waits for the deletion, which could otherwise remove the next snapshot's temporary file. */
+  private static void deleteNow(Disk disk, String path) {
+    var deleted = new CompletableFuture<Void>();
+    disk.delete(path, Disk.IoQueue.BULK, _ -> deleted.complete(null));
+    disk.beforeBlocking();
+    deleted.join();
   }
 }

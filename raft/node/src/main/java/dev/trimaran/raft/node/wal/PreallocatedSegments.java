@@ -221,8 +221,9 @@ final class PreallocatedSegments {
     if (failure == null) {
       onFileInPlace(null);
     } else {
-      disk.delete(Layout.path(number), Disk.IoQueue.BULK, deleted -> {});
-      handleFailure(failure);
+      // A retry must wait for the deletion, or it would fill a file that then loses its name.
+      disk.delete(
+          Layout.path(number), Disk.IoQueue.BULK, _ -> loop.execute(() -> handleFailure(failure)));
     }
   }
 

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.Disk;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.node.memory.MemoryDisk;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.model.WrongDirectoryException;
+import dev.trimaran.simulation.Simulation;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -120,6 +123,19 @@ class SnapshotStoreTest {
     fixture.take(10);
     assertThat(fixture.told).containsExactly("taken 10");
     assertThat(content(fixture.disk)).isEqualTo("10: first second third");
+  }
+
+  @Test
+  void theCleanupAtStartupDoesNotDeleteTheNextSnapshot() throws IOException {
+    var simulation = new Simulation(1);
+    Disk disk = simulation.world(new NodeId(1)).disk();
+    disk.open("snapshot/writing.tmp", Disk.IoQueue.BULK).close();
+    Fixture listener = new Fixture(new MemoryDisk());
+    var latest = FoundSnapshot.read(disk, IDENTITY).intact();
+    new SnapshotStore(disk, IDENTITY, latest, Runnable::run, listener)
+        .write(at(10), "table".getBytes(UTF_8), source());
+    simulation.run(Duration.ofSeconds(1));
+    assertThat(listener.told).containsExactly("taken 10");
   }
 
   @Test
