@@ -17,12 +17,13 @@ const browser = await chromium.launch({
   args: ["--no-sandbox", "--disable-background-networking", "--disable-gpu"],
 });
 
-export async function until(what, condition) {
+/** Waits for an expected value. If it never appears, the result is wrong, and CI does not repeat the step. */
+export async function until(what, condition, Failure = Error) {
   for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(50)) {
     const found = await condition();
     if (found) return found;
   }
-  throw new errors.TimeoutError(`waiting for ${what}`);
+  throw new Failure(`expected within ${PATIENCE_MS} ms: ${what}`);
 }
 
 /** Runs the trimaran command; `said` waits for a pattern in what it has printed. */
@@ -37,7 +38,7 @@ export function trimaran(...words) {
       const found = printed.match(pattern);
       assert.ok(found || child.exitCode === null || child.stdout.readable, `${words[0]} ended: ${printed}`);
       return found;
-    });
+    }, errors.TimeoutError);
   return { child, ended, said };
 }
 
