@@ -162,6 +162,9 @@ final class ReaderPropertyTest {
 
   private void scavenge() throws IOException {
     int size = fixture.events.size();
+    if (size == 0) {
+      return;
+    }
     int position = random.nextInt(size);
     boolean inMemory = fixture.index.recent(fixture.entries.get(position)) != null;
     boolean tombstone = fixture.events.get(position).type().startsWith("$");
