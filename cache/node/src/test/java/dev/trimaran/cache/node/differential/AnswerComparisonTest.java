@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A connection that is lost hides all that follows, so it is never an agreement by accident. */
@@ -32,6 +33,17 @@ final class AnswerComparisonTest {
         Answer.row(
             List.of(Answer.scalar(':', Answer.latin(":1\r\n"), Answer.latin("1")), Answer.SILENT));
     assertThat(agreed(judgement, broken, broken)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 101, true", "100, 9000, false", "-1, -2, false", "-1, 0, false"})
+  void timesInAnArrayHaveATolerance(String left, String right, boolean expected) {
+    assertThat(agreed(ComparisonRule.TIME, arrayOf(left), arrayOf(right))).isEqualTo(expected);
+  }
+
+  private static Answer arrayOf(String number) {
+    return Answer.row(
+        List.of(Answer.scalar(':', Answer.latin(":" + number + "\r\n"), Answer.latin(number))));
   }
 
   @Test

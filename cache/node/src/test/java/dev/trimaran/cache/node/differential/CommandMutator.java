@@ -37,7 +37,13 @@ final class CommandMutator {
         }
       }
     }
-    return command.with(words);
+    return isValkeyExtension(words) ? command : command.with(words);
+  }
+
+  /** Redis rejects this write and Trimaran executes it, so all later replies could differ. */
+  private static boolean isValkeyExtension(List<byte[]> words) {
+    return lower(words.getFirst()).equals("hsetex")
+        && words.stream().anyMatch(word -> lower(word).equals("nx"));
   }
 
   private static byte[] junk(Random random) {

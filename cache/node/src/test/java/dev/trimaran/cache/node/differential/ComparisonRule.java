@@ -27,7 +27,7 @@ enum ComparisonRule {
   SCANPAIRS,
   /** What a whole iteration found: the same set; elements may come more than once. */
   FOUND,
-  /** An integer near the other; negative ones are answers in themselves. */
+  /** An integer, or an array of integers, within a tolerance. Negative values must be equal. */
   TIME,
   /**
    * The same bytes, except that times of a stream are near, and that its tree's nodes and what
@@ -65,7 +65,12 @@ enum ComparisonRule {
       return left.rawText().equals(right.rawText());
     }
     if (this == TIME) {
-      return near(left, right);
+      List<Answer> times = left.items();
+      return times.isEmpty()
+          ? near(left, right)
+          : shape(left).equals(shape(right))
+              && IntStream.range(0, times.size())
+                  .allMatch(i -> near(times.get(i), right.items().get(i)));
     }
     if (this == ROUNDED) {
       List<String> one = left.leaves();
