@@ -79,6 +79,10 @@ class TicketsTest {
     }
     simulation.network().heal();
     startAll(cluster);
+    for (RaftNode node : cluster.nodes()) { // the faults may have blocked all earlier proposals
+      simulation.run(Duration.ofSeconds(5));
+      node.propose(new byte[0]).thenAccept(result -> taken.add(((Ticket) result).number()));
+    }
     boolean agreed = simulation.runUntil(() -> agree(cluster, taken), Duration.ofMinutes(1));
     assertThat(taken).isNotEmpty().doesNotHaveDuplicates();
     assertThat(agreed).as("all nodes have the same state").isTrue();
