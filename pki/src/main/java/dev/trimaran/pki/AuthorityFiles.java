@@ -53,7 +53,7 @@ record AuthorityFiles(Path directory, String name) {
     try {
       certificate.verify(authority.getPublicKey());
       return true;
-    } catch (GeneralSecurityException _) {
+    } catch (GeneralSecurityException e) {
       return false;
     }
   }

@@ -393,7 +393,7 @@ public final class CertificateDirectory {
       try (FileChannel channel =
               FileChannel.open(
                   directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-          FileLock _ = channel.lock()) {
+          FileLock unused = channel.lock()) {
         return change.run();
       }
     }

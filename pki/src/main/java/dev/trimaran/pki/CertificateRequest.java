@@ -95,7 +95,7 @@ public record CertificateRequest(
       return host.contains(":") || host.chars().filter(c -> c == '.').count() == 3
           ? Optional.of(InetAddress.ofLiteral(host))
           : Optional.empty();
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }

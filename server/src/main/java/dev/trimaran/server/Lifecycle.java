@@ -48,7 +48,7 @@ final class Lifecycle {
     RunningRoles node;
     try {
       node = RunningRoles.start(config);
-    } catch (NodeRemovedException _) {
+    } catch (NodeRemovedException e) {
       logRemoval(config);
       Thread.ofPlatform().start(() -> System.exit(0));
       return true;
@@ -67,7 +67,7 @@ final class Lifecycle {
         .addShutdownHook(new Thread(() -> stop(node, name, stopping), "trimaran-stop"));
     var unusedStopped =
         node.anyStopped()
-            .whenComplete((_, failure) -> {
+            .whenComplete((result, failure) -> {
               if (node.isRemoved()) {
                 logRemoval(config);
               }

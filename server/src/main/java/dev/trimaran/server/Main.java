@@ -177,7 +177,7 @@ public final class Main {
       return false;
     }
     // Open the probe endpoints first, so that /livez responds as early as possible.
-    try (var _ = StartupProbes.open(config)) {
+    try (var unused = StartupProbes.open(config)) {
       // A node may wait a long time to be added to its cluster, and its certificate may be
       // corrected in the meantime.
       tls.startReloading();

@@ -174,7 +174,7 @@ public final class RunningRoles implements AutoCloseable {
     causes.add(membershipEnded);
     for (CompletableFuture<Void> each : causes) {
       var unused =
-          each.whenComplete((_, failure) -> {
+          each.whenComplete((result, failure) -> {
             if (failure == null) {
               any.complete(null);
             } else {

@@ -201,9 +201,9 @@ class ClientPortsTlsTest {
   @Test
   void everyPortRejectsUntrustedClientsAndFollowsAReload() throws IOException {
     ServerConfig config = config();
-    try (var _ = StartupProbes.open(config)) {
+    try (var unused = StartupProbes.open(config)) {
       assertOnlyTrustedClientsAreServed(EnumSet.range(Port.CLIENT, Port.DASHBOARD));
-      try (var _ = startReady(config)) {
+      try (var ignored = startReady(config)) {
         assertOnlyTrustedClientsAreServed(ALL);
         assertReloadApplies(config, ALL);
       }
@@ -213,7 +213,7 @@ class ClientPortsTlsTest {
   @Test
   void theMemberPortAndTheProbePortOfACacheNodeDoTheSame() throws IOException {
     ServerConfig config = config("--roles=cache");
-    try (var _ = startReady(config)) {
+    try (var unused = startReady(config)) {
       assertOnlyTrustedClientsAreServed(EnumSet.of(Port.CLIENT, Port.METRICS));
       assertReloadApplies(config, EnumSet.of(Port.CLIENT, Port.METRICS));
     }
@@ -223,12 +223,12 @@ class ClientPortsTlsTest {
   void optionalModeServesBothKindsAndCountsClearText() throws IOException {
     ServerConfig config = config("--tls-mode=optional");
     Tls trusted = as(alice);
-    try (var _ = StartupProbes.open(config);
+    try (var unused = StartupProbes.open(config);
         Socket early = clear(Port.CLIENT)) {
       assertThat(ask(early, Port.CLIENT)).matches(SERVED);
       assertThat(askOnce(Port.CLIENT, trusted)).matches(SERVED);
     }
-    try (var _ = startReady(config)) {
+    try (var unused = startReady(config)) {
       for (Port port : ALL) {
         if (port != Port.CACHE_CLUSTER) { // That port shares the gauge of CACHE.
           var gauge = ServerTls.of(config).clearConnections(ServerTls.Port.valueOf(port.name()));
@@ -249,7 +249,7 @@ class ClientPortsTlsTest {
   void eachAddressFollowsItsOwnScheme() throws IOException {
     String listen = "https://%s,http://%s,http://%s,https://%3$s".formatted(at(0), at(8), at(9));
     ServerConfig config = config("--listen-client=" + listen, "--listen-metrics=http://" + at(1));
-    try (var _ = startReady(config)) {
+    try (var unused = startReady(config)) {
       assertThat(healthCheck("http://" + at(0) + "/livez")).contains("requires TLS");
       for (int index : List.of(1, 8, 9)) {
         assertThat(healthCheck("http://" + at(index) + "/livez")).isEqualTo("0 healthy");
@@ -285,7 +285,7 @@ class ClientPortsTlsTest {
     String events =
         "kurrentdb://admin:changeit@%s,%1$s?tlsCaFile=%s"
             .formatted(at(Port.EVENTS.ordinal()), directory.resolve("ca.crt"));
-    try (var _ = startReady(config("--tls-client-auth=optional"));
+    try (var unused = startReady(config("--tls-client-auth=optional"));
         HttpClient http = HttpClient.newBuilder().sslContext(as(alice).context()).build()) {
       HttpResponse<String> put = post(http, at(0) + "/v3/kv/put", "{\"key\":\"aw==\"}");
       assertThat(put.version()).isEqualTo(HttpClient.Version.HTTP_2);
@@ -314,7 +314,7 @@ class ClientPortsTlsTest {
   @Test
   void aClearTextDashboardIsNoWayAroundClientCertificates() throws IOException {
     String dashboard = "http://" + at(Port.DASHBOARD.ordinal());
-    try (var _ = startReady(config("--dashboard-listen=" + dashboard))) {
+    try (var unused = startReady(config("--dashboard-listen=" + dashboard))) {
       for (String path :
           List.of("keys", "ring", "streams", "data/keys", "data/entries", "data/events")) {
         assertThat(healthCheck(dashboard + "/api/" + path)).contains("403");
@@ -347,9 +347,9 @@ class ClientPortsTlsTest {
 
   @Test
   void dashboardsShowTheirPeersDuringARollingSwitch() throws Exception {
-    try (var _ = startReady(dashboard(0, ""));
-        var _ = startReady(dashboard(1, "optional"));
-        var _ = startReady(dashboard(2, "require"))) {
+    try (var unused = startReady(dashboard(0, ""));
+        var ignored = startReady(dashboard(1, "optional"));
+        var alsoUnused = startReady(dashboard(2, "require"))) {
       awaitHealth("http://" + at(0), "n0=alive", "n1=alive");
       awaitHealth("https://" + at(1), "n0=alive", "n1=alive", "n2=alive");
       // A node that requires TLS does not fall back to clear text.

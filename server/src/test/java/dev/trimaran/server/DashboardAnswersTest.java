@@ -59,7 +59,7 @@ class DashboardAnswersTest {
 
   @Test
   void theFeedSaysWhenEachNodeLastAnswered() throws IOException {
-    try (var _ = start("--roles=cache", "--dashboard-nodes=n2=127.0.0.1:" + ports.getLast())) {
+    try (var unused = start("--roles=cache", "--dashboard-nodes=n2=127.0.0.1:" + ports.getLast())) {
       JsonNode checkpoint =
           first(
               "feed",
@@ -78,8 +78,8 @@ class DashboardAnswersTest {
     String other = "127.0.0.1:" + ports.getLast();
     List<String> words = List.of("--roles=cache", "--dashboard-listen=" + other);
     var loading = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    try (var _ = StartupProbes.open(loading);
-        var _ = start("--roles=cache", "--dashboard-nodes=n2=" + other)) {
+    try (var unused = StartupProbes.open(loading);
+        var ignored = start("--roles=cache", "--dashboard-nodes=n2=" + other)) {
       first("feed", line -> line.at("/contacts/n2/health").asString("").equals("starting"));
     }
   }
@@ -87,7 +87,7 @@ class DashboardAnswersTest {
   @Test
   void withoutALeaderSubscriptionsAreUnknownRatherThanNone() throws IOException {
     String members = "--initial-cluster=n1=127.0.0.1:1,n2=127.0.0.1:" + ports.getLast();
-    try (var _ = start("--roles=events", members)) {
+    try (var unused = start("--roles=events", members)) {
       JsonNode figures = first("feed", line -> line.has("events"));
       assertThat(figures.has("groups")).isFalse();
       assertThat(figures.has("ageMs")).isTrue();
@@ -105,12 +105,12 @@ class DashboardAnswersTest {
       node.ready().join();
       kv.put(PutRequest.newBuilder().setKey(ByteString.fromHex("61ff01")).build()).join();
       kv.put(PutRequest.newBuilder().setKey(ByteString.fromHex("ff")).build()).join();
-      assertThat(first("keys", _ -> true).get("count").asInt()).isEqualTo(2);
-      assertThat(first("keys?prefix=a", _ -> true).findValuesAsString("key"))
+      assertThat(first("keys", unused -> true).get("count").asInt()).isEqualTo(2);
+      assertThat(first("keys?prefix=a", unused -> true).findValuesAsString("key"))
           .containsExactly("a\\xff\u0001");
 
       cache.set("long", "x".repeat(20_000));
-      JsonNode found = first("cache?key=long", _ -> true);
+      JsonNode found = first("cache?key=long", unused -> true);
       assertThat(found.get("length").asInt()).isEqualTo(20_000);
       assertThat(found.get("value").asString()).hasSize(found.get("maxShown").asInt());
     }

@@ -84,11 +84,11 @@ class DashboardTest {
   void itIsNoWayRoundALogin() throws IOException {
     Map<String, String> secrets = new HashMap<>(Map.of("TRIMARAN_CACHE_PASSWORD", "of the cache"));
     String set = "{\"key\":\"k\",\"value\":\"v\"}";
-    try (var _ = RunningRoles.start(config(secrets, "--roles=cache"))) {
+    try (var unused = RunningRoles.start(config(secrets, "--roles=cache"))) {
       assertThat(ask("POST /api/cache", set)).contains(" 403 ", "--dashboard-password-file");
     }
     secrets.put("TRIMARAN_DASHBOARD_PASSWORD", "sesame");
-    try (var _ = RunningRoles.start(config(secrets, "--roles=cache"))) {
+    try (var unused = RunningRoles.start(config(secrets, "--roles=cache"))) {
       assertThat(ask("POST /api/cache", set)).contains(" 401 ");
       for (String wrong : List.of("Ondyb25n", "c2VzYW1l", "c2VzYW1lOg==", "?")) {
         assertThat(ask("GET /api/feed", "", "Authorization: Basic " + wrong)).contains(" 401 ");
@@ -143,7 +143,7 @@ class DashboardTest {
   @Test
   void idleCallersCannotUseUpTheFiles() throws IOException {
     List<Socket> idle = new ArrayList<>();
-    try (var _ = RunningRoles.start(config(Map.of(), "--roles=cache"))) {
+    try (var unused = RunningRoles.start(config(Map.of(), "--roles=cache"))) {
       for (int i = 0; i < 256; i++) {
         idle.add(new Socket("127.0.0.1", port));
       }

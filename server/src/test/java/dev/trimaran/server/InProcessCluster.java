@@ -100,7 +100,7 @@ public final class InProcessCluster implements AutoCloseable {
   }
 
   public int port(int node, Port port) {
-    return ports.computeIfAbsent(new Listener(node, port), _ -> FreePorts.pick());
+    return ports.computeIfAbsent(new Listener(node, port), unused -> FreePorts.pick());
   }
 
   public String address(int node, Port port) {
@@ -175,7 +175,7 @@ public final class InProcessCluster implements AutoCloseable {
   public ManagedChannel channel(int node, Port port) {
     return channels.computeIfAbsent(
         new Listener(node, port),
-        _ ->
+        unused ->
             NettyChannelBuilder.forTarget(address(node, port))
                 .usePlaintext()
                 .maxInboundMessageSize(64 << 20)

@@ -84,7 +84,7 @@ class MemberServiceTest {
 
   @Test
   void bothStoresServeTheListAndTheEventStoreRequiresAnAdministrator() throws Exception {
-    try (RunningRoles _ =
+    try (RunningRoles ignored =
         start("--roles=kv,events", "--events-listen=" + events, "--events-authentication=on")) {
       MembersBlockingStub open = at(client);
       assertRejected(() -> open.add(add("", unused)), "INVALID_ARGUMENT", "no name");
@@ -121,7 +121,7 @@ class MemberServiceTest {
   @Test
   void aNameThatALeavingMemberSharesIsNotRemoved() throws Exception {
     try (RunningRoles roles = start()) {
-      requireNonNull(roles.host()).members().addGate(_ -> "its cache data to move");
+      requireNonNull(roles.host()).members().addGate(member -> "its cache data to move");
       MembersBlockingStub members = at(client);
       String old = Long.toHexString(members.add(add("n2", unused)).getMember().getId());
       members.remove(remove("n2"));
@@ -148,7 +148,7 @@ class MemberServiceTest {
 
   @Test
   void aCacheOnlyMemberServesTheListOnItsClientAddress() throws Exception {
-    try (RunningRoles _ =
+    try (RunningRoles unused =
         start(
             "--roles=cache",
             "--cache-vnodes=1",

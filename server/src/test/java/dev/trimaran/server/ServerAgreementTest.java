@@ -49,7 +49,10 @@ class ServerAgreementTest {
     String on = "--events-authentication=on";
     try (InProcessCluster cluster = cluster(3, "events")) {
       var wrong =
-          cluster.start(1, key("b"), on).anyStopped().whenCompleteAsync((_, _) -> cluster.stop(1));
+          cluster
+              .start(1, key("b"), on)
+              .anyStopped()
+              .whenCompleteAsync((result, failure) -> cluster.stop(1));
       Concurrently.forEach(List.of(2, 3), node -> cluster.start(node, right, on));
       assertThatThrownBy(() -> join(wrong)).hasMessageContaining("n1 has the master key");
       cluster.awaitReady();
@@ -97,12 +100,12 @@ class ServerAgreementTest {
                   cluster
                       .start(node)
                       .anyStopped()
-                      .exceptionallyAsync(_ -> {
+                      .exceptionallyAsync(ignored -> {
                         cluster.stop(node);
                         stopped.complete(node);
                         return null;
                       });
-            } catch (IOException _) {
+            } catch (IOException e) {
               stopped.complete(node);
             }
           });

@@ -71,7 +71,7 @@ class StartupProbesTest {
   @Test
   void aLoadingNodeIsAliveAndNotReadyOnEveryPortThatHasProbes() throws Exception {
     ServerConfig config = config("--roles=kv,events");
-    try (var _ = StartupProbes.open(config)) {
+    try (var unused = StartupProbes.open(config)) {
       for (int port : ports) {
         assertThat(healthCheck(port, "/livez")).isEqualTo("0 healthy");
         assertThat(healthCheck(port, "/readyz")).startsWith("1 ").contains("503", "is starting");
@@ -93,7 +93,7 @@ class StartupProbesTest {
   @Test
   void connectionsBeyondTheLimitAreClosed() throws IOException {
     List<Socket> idle = new ArrayList<>();
-    try (var _ = StartupProbes.open(config())) {
+    try (var unused = StartupProbes.open(config())) {
       while (idle.size() <= StartupPort.MAX_CONNECTIONS) {
         idle.add(new Socket("127.0.0.1", client));
       }
@@ -109,7 +109,7 @@ class StartupProbesTest {
 
   @Test
   void aWriteMovesOnFromALoadingNodeToOneThatServes() throws IOException {
-    try (var _ = StartupProbes.open(config());
+    try (var unused = StartupProbes.open(config());
         var node = RunningRoles.start(config("--listen-client=127.0.0.1:0", "--listen-metrics="))) {
       node.ready().join();
       int serving = requireNonNull(node.store()).clientPorts().getFirst();
@@ -132,7 +132,7 @@ class StartupProbesTest {
 
   @Test
   void aTakenMetricsPortIsReportedUnderItsOwnFlag() throws IOException {
-    try (var _ = new ServerSocket(metrics, 1, InetAddress.getLoopbackAddress())) {
+    try (var unused = new ServerSocket(metrics, 1, InetAddress.getLoopbackAddress())) {
       for (String role : List.of("kv", "cache")) {
         assertThatThrownBy(() -> RunningRoles.start(config("--roles=" + role)))
             .hasMessageContainingAll("metrics on 127.0.0.1:" + metrics, "--listen-metrics");

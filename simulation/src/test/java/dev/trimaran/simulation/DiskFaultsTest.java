@@ -182,10 +182,10 @@ class DiskFaultsTest {
   void aKilledProcessLosesNothingUntilThePowerFails() throws IOException {
     simulation.disk(A).settings(DiskSettings.HEALTHY.withSurvival(0));
     DiskFile file = simulation.world(A).disk().open("file", IoQueue.LOG);
-    file.write(0, filled(1000, 1), _ -> {});
-    file.sync(_ -> {});
-    simulation.world(A).disk().syncDirectory("", IoQueue.LOG, _ -> {});
-    file.write(0, filled(1000, 2), _ -> {});
+    file.write(0, filled(1000, 1), failure -> {});
+    file.sync(failure -> {});
+    simulation.world(A).disk().syncDirectory("", IoQueue.LOG, failure -> {});
+    file.write(0, filled(1000, 2), failure -> {});
     simulation.run(Duration.ofSeconds(1));
     simulation.kill(A);
     assertThat(content(simulation.world(A).disk(), "file")).containsOnly(2);
@@ -198,18 +198,18 @@ class DiskFaultsTest {
   void aSecondSyncIsNoRemedy() throws IOException {
     simulation.disk(A).settings(DiskSettings.HEALTHY.withSurvival(0));
     DiskFile file = simulation.world(A).disk().open("file", IoQueue.LOG);
-    file.write(0, filled(8192, 1), _ -> {});
-    file.sync(_ -> {});
-    simulation.world(A).disk().syncDirectory("", IoQueue.LOG, _ -> {});
+    file.write(0, filled(8192, 1), failure -> {});
+    file.sync(failure -> {});
+    simulation.world(A).disk().syncDirectory("", IoQueue.LOG, failure -> {});
     simulation.run(Duration.ofSeconds(1));
     simulation.disk(A).settings(simulation.disk(A).settings().withFailures(0, 1));
-    file.write(0, filled(8192, 2), _ -> {});
+    file.write(0, filled(8192, 2), failure -> {});
     file.sync(failure -> assertThat(failure).isNotNull());
     simulation.run(Duration.ofSeconds(1));
     simulation.kill(A);
     simulation.disk(A).settings(DiskSettings.HEALTHY.withSurvival(0));
     DiskFile again = simulation.world(A).disk().open("file", IoQueue.LOG);
-    again.write(0, filled(4096, 2), _ -> {});
+    again.write(0, filled(4096, 2), failure -> {});
     again.sync(failure -> assertThat(failure).isNull());
     simulation.run(Duration.ofSeconds(1));
     simulation.crash(A);

@@ -60,7 +60,7 @@ final class ServerLoader extends URLClassLoader {
           Proxy.newProxyInstance(
               Engine.class.getClassLoader(),
               new Class<?>[] {Engine.class},
-              (_, method, arguments) -> loader.invoke(engine, method, arguments));
+              (proxy, method, arguments) -> loader.invoke(engine, method, arguments));
     } catch (IOException | URISyntaxException | ReflectiveOperationException e) {
       throw new IllegalStateException(
           "cannot load the servers of trimaran-testcluster: %s; check the jar, and the free space in %s"

@@ -343,7 +343,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     }
     try {
       Runtime.getRuntime().removeShutdownHook(exitHook);
-    } catch (IllegalStateException _) {
+    } catch (IllegalStateException e) {
       // The JVM is exiting. A second stop by the hook has no effect.
     }
     exitHook = null;

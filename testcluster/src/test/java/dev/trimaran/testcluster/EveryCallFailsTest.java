@@ -109,7 +109,7 @@ class EveryCallFailsTest {
     private static void retry(Consumer<Jedis> command) {
       try (var redis = new Jedis(cluster.redisUri(), 30_000)) {
         command.accept(redis);
-      } catch (JedisException _) {
+      } catch (JedisException e) {
         retry(command);
       }
     }

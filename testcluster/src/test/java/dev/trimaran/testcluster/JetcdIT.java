@@ -260,7 +260,7 @@ class JetcdIT {
   void aLockFencesTheWritesOfAFormerHolder() {
     long lease = grant();
     ByteSequence key;
-    try (var _ = client.getLeaseClient().keepAlive(lease, Observers.observer(_ -> {}))) {
+    try (var unused = client.getLeaseClient().keepAlive(lease, Observers.observer(ignored -> {}))) {
       key = get(client.getLockClient().lock(bytes("deploy"), lease)).getKey();
     }
     var held = new Cmp(key, Cmp.Op.GREATER, CmpTarget.createRevision(0));

@@ -34,22 +34,22 @@ final class Order {
   }
 
   static final Decider<Command, Status, Event> DECIDER =
-      Decider.of(Status.NEW, Order::decide, (_, event) -> statusAfter(event));
+      Decider.of(Status.NEW, Order::decide, (status, event) -> statusAfter(event));
 
   private static List<Event> decide(Command command, Status status) {
     return switch (command) {
       case Place(String id, int cents) when status == Status.NEW -> List.of(new Placed(id, cents));
       case Pay(String id) when status == Status.PLACED -> List.of(new Paid(id));
       case Cancel(String id) when status == Status.PLACED -> List.of(new Cancelled(id));
-      case Place _, Pay _, Cancel _ -> throw new IllegalStateException("the order is " + status);
+      default -> throw new IllegalStateException("the order is " + status);
     };
   }
 
   static Status statusAfter(Event event) {
     return switch (event) {
-      case Placed _ -> Status.PLACED;
-      case Paid _ -> Status.PAID;
-      case Cancelled _ -> Status.CANCELLED;
+      case Placed ignored -> Status.PLACED;
+      case Paid ignored -> Status.PAID;
+      case Cancelled ignored -> Status.CANCELLED;
     };
   }
 }

@@ -51,7 +51,7 @@ public class Shop {
   ProcessDefinition<Boolean, Order.Event> payment(
       @Value("${shop.payment-timeout}") Duration timeout) {
     Decider<Input<Order.Event>, Boolean, Action> stateless =
-        Decider.of(true, (input, _) -> react(input, timeout), (state, _) -> state);
+        Decider.of(true, (input, state) -> react(input, timeout), (state, action) -> state);
     return ProcessDefinition.of("payment", stateless)
         .follows(Order.Event.class, Order.Event::order)
         .commands(Order.Command.class, Order.DECIDER);
@@ -59,10 +59,10 @@ public class Shop {
 
   private static List<Action> react(Input<Order.Event> input, Duration timeout) {
     return switch (input) {
-      case Input.Happened(Order.Placed _) -> List.of(new Action.Remind("payment", timeout));
-      case Input.Expired(String id, _) ->
+      case Input.Happened(Order.Placed ignored) -> List.of(new Action.Remind("payment", timeout));
+      case Input.Expired(String id, var deadline) ->
           List.of(new Action.Send("order-" + id, new Order.Cancel(id)));
-      case Input.Happened<?> _, Input.Refused<?> _ -> List.of(new Action.End());
+      default -> List.of(new Action.End());
     };
   }
 }

@@ -45,7 +45,7 @@ public final class CommandLineText {
     try {
       splitArguments =
           Files.exists(commandLine) ? splitArguments(Files.readAllBytes(commandLine)) : List.of();
-    } catch (IOException _) {
+    } catch (IOException e) {
       splitArguments = List.of();
     }
     String[] recovered = new String[decoded.length];
@@ -76,7 +76,7 @@ public final class CommandLineText {
   private static String decodeUtf8(byte[] argument, int index) {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(argument)).toString();
-    } catch (CharacterCodingException _) {
+    } catch (CharacterCodingException e) {
       throw notUtf8("argument " + (index + 1));
     }
   }

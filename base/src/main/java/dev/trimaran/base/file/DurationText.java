@@ -65,7 +65,7 @@ public final class DurationText {
       if (unit.getDuration().multipliedBy(count).equals(duration)) {
         return count;
       }
-    } catch (ArithmeticException _) {
+    } catch (ArithmeticException e) {
       throw tooLong(text);
     }
     String name = unit == ChronoUnit.MILLIS ? "milliseconds" : unit.name().toLowerCase(Locale.ROOT);
@@ -97,7 +97,7 @@ public final class DurationText {
     BigDecimal[] parts = nanos.divideAndRemainder(BigDecimal.valueOf(1_000_000));
     try {
       return Duration.ofMillis(parts[0].longValueExact()).plusNanos(parts[1].longValue());
-    } catch (ArithmeticException _) {
+    } catch (ArithmeticException e) {
       throw tooLong(text);
     }
   }

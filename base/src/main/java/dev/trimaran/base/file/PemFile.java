@@ -242,7 +242,7 @@ public final class PemFile {
       signature.initVerify(publicKey);
       signature.update(text);
       return signature.verify(signed);
-    } catch (GeneralSecurityException _) {
+    } catch (GeneralSecurityException e) {
       return false; // For example, the keys use different curves.
     }
   }

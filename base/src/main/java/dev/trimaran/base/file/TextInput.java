@@ -139,7 +139,7 @@ public final class TextInput implements Closeable {
               .decode(ByteBuffer.wrap(bytes.toByteArray()))
               .toString();
       return text.startsWith(BYTE_ORDER_MARK) ? text.substring(BYTE_ORDER_MARK.length()) : text;
-    } catch (CharacterCodingException _) {
+    } catch (CharacterCodingException e) {
       throw unreadable(
           isUtf16
               ? "is not UTF-16, although the file has a UTF-16 byte order mark"
@@ -199,9 +199,9 @@ public final class TextInput implements Closeable {
     }
     try {
       return Files.newInputStream(file);
-    } catch (NoSuchFileException _) {
+    } catch (NoSuchFileException e) {
       throw new FileNotFoundException("there is no file " + file);
-    } catch (AccessDeniedException _) {
+    } catch (AccessDeniedException e) {
       throw new IOException(
           "this user may not read %s; change its owner or its permissions".formatted(file));
     }

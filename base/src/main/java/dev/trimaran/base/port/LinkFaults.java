@@ -11,7 +11,7 @@ public interface LinkFaults {
   long LOST = -1;
 
   /** An instance that injects no faults. */
-  LinkFaults NONE = _ -> 0;
+  LinkFaults NONE = peer -> 0;
 
   /** Returns the delay of the next frame to the peer in milliseconds, or {@link #LOST}. */
   long delayMs(String peer);

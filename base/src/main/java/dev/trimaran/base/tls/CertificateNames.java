@@ -40,7 +40,7 @@ public final class CertificateNames {
         }
       }
       return Optional.empty();
-    } catch (NamingException _) {
+    } catch (NamingException e) {
       return Optional.empty();
     }
   }
@@ -112,7 +112,7 @@ public final class CertificateNames {
   private static Optional<InetAddress> address(String host) {
     try {
       return Optional.of(InetAddress.ofLiteral(host.replaceFirst("%[^\\]]*", "")));
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }
@@ -126,7 +126,7 @@ public final class CertificateNames {
           names.add(name);
         }
       }
-    } catch (CertificateParsingException _) {
+    } catch (CertificateParsingException e) {
       // A damaged extension matches no name.
     }
     return names;

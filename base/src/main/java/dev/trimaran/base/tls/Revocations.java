@@ -101,7 +101,7 @@ record Revocations(Path file, List<X509CRL> lists) {
     try {
       list.verify(issuer.getPublicKey());
       return true;
-    } catch (GeneralSecurityException _) {
+    } catch (GeneralSecurityException e) {
       return false;
     }
   }

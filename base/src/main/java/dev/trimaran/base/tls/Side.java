@@ -26,7 +26,7 @@ enum Side {
     try {
       List<String> usages = certificate.getExtendedKeyUsage();
       return usages == null || usages.contains(usageOid) || usages.contains(ANY_USAGE_OID);
-    } catch (CertificateParsingException _) {
+    } catch (CertificateParsingException e) {
       return false;
     }
   }

@@ -201,7 +201,7 @@ public final class Tls {
   private static List<X509Certificate> peerChain(SSLSession session) {
     try {
       return Stream.of(session.getPeerCertificates()).map(X509Certificate.class::cast).toList();
-    } catch (SSLPeerUnverifiedException _) {
+    } catch (SSLPeerUnverifiedException e) {
       return List.of();
     }
   }

@@ -160,7 +160,7 @@ record Trust(
         PKIXCertPathBuilderResult result = buildPath(chain, now);
         result.getCertPath().getCertificates().forEach(each -> path.add((X509Certificate) each));
         path.add(result.getTrustAnchor().getTrustedCert());
-      } catch (GeneralSecurityException _) {
+      } catch (GeneralSecurityException e) {
         throw diagnose(chain, name, now);
       }
       checkNameConstraints(path.getLast(), chain.getFirst(), name);
@@ -201,7 +201,7 @@ record Trust(
     try {
       selector.setNameConstraints(Arrays.copyOfRange(extension, headerBytes, extension.length));
       permitted = selector.match(leaf);
-    } catch (IOException _) {
+    } catch (IOException e) {
       permitted = false;
     }
     if (!permitted) {
@@ -271,7 +271,7 @@ record Trust(
     try {
       certificate.verify(issuer.getPublicKey());
       return true;
-    } catch (GeneralSecurityException _) {
+    } catch (GeneralSecurityException e) {
       return false;
     }
   }

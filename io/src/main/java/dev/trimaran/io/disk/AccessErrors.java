@@ -74,7 +74,7 @@ final class AccessErrors {
   private static String owner(Path file) {
     try {
       return "user " + Files.getOwner(file).getName();
-    } catch (IOException | UnsupportedOperationException _) {
+    } catch (IOException | UnsupportedOperationException e) {
       return "an unknown user";
     }
   }

@@ -115,7 +115,7 @@ public final class FileDisk implements Disk, Closeable {
           found.add(name);
         }
       }
-    } catch (NoSuchFileException | NotDirectoryException _) {
+    } catch (NoSuchFileException | NotDirectoryException e) {
       return List.of();
     } catch (DirectoryIteratorException e) {
       throw new IOException("cannot list " + directory, e);
@@ -130,7 +130,7 @@ public final class FileDisk implements Disk, Closeable {
   private static boolean isFile(Path path) throws IOException {
     try {
       return Files.readAttributes(path, BasicFileAttributes.class).isRegularFile();
-    } catch (NoSuchFileException _) {
+    } catch (NoSuchFileException e) {
       return false;
     }
   }

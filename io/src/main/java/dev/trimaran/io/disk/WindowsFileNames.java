@@ -112,7 +112,7 @@ final class WindowsFileNames implements FileNames {
       Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
     } catch (NoSuchFileException e) {
       throw e;
-    } catch (FileSystemException _) {
+    } catch (FileSystemException e) {
       if (Files.exists(target)) {
         replaceOpenFile(source, target);
       } else {

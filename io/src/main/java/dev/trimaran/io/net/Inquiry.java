@@ -96,7 +96,7 @@ public final class Inquiry {
       Optional<ByteBuffer> answer;
       try {
         answer = askInClearText(address, mayFallBack ? question : "", timeout);
-      } catch (TlsFailure _) {
+      } catch (TlsFailure e) {
         throw failure; // The node requires TLS, and the first failure names the cause.
       }
       if (mayFallBack) {

@@ -345,7 +345,7 @@ public final class TcpNetwork implements Network, Closeable {
 
   private Connection accepted(Channel channel) {
     pending.add(channel);
-    channel.closeFuture().addListener(_ -> pending.remove(channel));
+    channel.closeFuture().addListener(unused -> pending.remove(channel));
     if (pending.size() > MAX_PENDING_HANDSHAKES) {
       Channel oldest = pending.removeFirst();
       logRejection(
@@ -362,7 +362,7 @@ public final class TcpNetwork implements Network, Closeable {
     if (tls != null && !hasTls) {
       AtomicInteger clearText = clearTextConnections;
       clearText.incrementAndGet();
-      channel.closeFuture().addListener(_ -> clearText.decrementAndGet());
+      channel.closeFuture().addListener(unused -> clearText.decrementAndGet());
     }
   }
 
@@ -463,7 +463,7 @@ public final class TcpNetwork implements Network, Closeable {
   void execute(Runnable task) {
     try {
       loop.execute(task);
-    } catch (RejectedExecutionException _) {
+    } catch (RejectedExecutionException e) {
       // A closed network has no connections left to maintain.
     }
   }

@@ -79,7 +79,7 @@ final class TlsSession {
               network.warn("closing the connection with " + other + ": " + problem);
               channel.close();
             });
-    channel.closeFuture().addListener(_ -> registration.close());
+    channel.closeFuture().addListener(unused -> registration.close());
     return !isUntrusted;
   }
 

@@ -95,16 +95,16 @@ class FileDiskTest {
     new ThreadLoops("test")
         .start(
             "raft",
-            _ -> {
+            nowNanos -> {
               throw new IllegalStateException("a bug");
             },
-            _ -> {
+            cause -> {
               own.close();
               stopped.countDown();
             });
     stopped.await();
     var written = new CountDownLatch(1);
-    other.write(0, ByteBuffer.allocate(8), _ -> written.countDown());
+    other.write(0, ByteBuffer.allocate(8), failure -> written.countDown());
     written.await();
     disk.close();
   }
@@ -137,7 +137,7 @@ class FileDiskTest {
     DiskFile file = disk.open("full", IoQueue.LOG);
     file.write(
         0, ByteBuffer.allocate(10), failure -> failures.add(Objects.requireNonNull(failure)));
-    disk.syncDirectory("", IoQueue.LOG, _ -> {}); // the next write is a batch of its own
+    disk.syncDirectory("", IoQueue.LOG, failure -> {}); // the next write is a batch of its own
     file.writeZeros(0, 10, failure -> failures.add(Objects.requireNonNull(failure)));
     disk.close();
     assertThat(failures).hasSize(2).hasOnlyElementsOfType(DiskFullException.class);
@@ -183,7 +183,7 @@ class FileDiskTest {
     Path broken = Files.createFile(directory.resolve("broken"));
     FileChannel channel = FileChannel.open(broken, StandardOpenOption.WRITE);
     IoQueueThread queue = new IoQueueThread("lane");
-    OpenFile file = new OpenFile("broken", broken, queue, channel, _ -> {});
+    OpenFile file = new OpenFile("broken", broken, queue, channel, unused -> {});
     OpenFile sound =
         new OpenFile(
             "sound",
@@ -191,7 +191,7 @@ class FileDiskTest {
             queue,
             FileChannel.open(
                 directory.resolve("sound"), StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-            _ -> {});
+            unused -> {});
     channel.close();
     List<String> reasons = Collections.synchronizedList(new ArrayList<>());
     ArrayDeque<Operation> first = new ArrayDeque<>();

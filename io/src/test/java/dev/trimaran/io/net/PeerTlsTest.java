@@ -259,7 +259,7 @@ class PeerTlsTest {
           try (Socket accepted = proxy.accept()) {
             accepted.shutdownOutput();
             accepted.getInputStream().readAllBytes();
-          } catch (IOException _) {
+          } catch (IOException e) {
             // The caller may reset the connection.
           }
         }

@@ -138,7 +138,7 @@ public final class Agreement implements AutoCloseable {
 
   private String reasonToWait(Verdict verdict) throws IOException {
     return switch (verdict) {
-      case Verdict.Serve _ -> "";
+      case Verdict.Serve ignored -> "";
       case Verdict.Wait(String reason) -> reason;
       // A new member keeps running, so that 'trimaran member add' can show the reason.
       case Verdict.Stop(String reason)
@@ -196,7 +196,7 @@ public final class Agreement implements AutoCloseable {
               new Verdict.Stop(difference + ". " + setting.remedy()), false, true, true);
         }
         case Verdict.Wait wait -> verdict = wait;
-        case Verdict.Serve _ ->
+        case Verdict.Serve ignored ->
             check
                 .anyDifference()
                 .ifPresent(text -> warnOnce(text + "; give all members the same value"));
@@ -281,7 +281,7 @@ public final class Agreement implements AutoCloseable {
   private boolean pause(long millis) {
     try {
       return !closed.await(millis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
     }

@@ -86,7 +86,7 @@ record SharedSetting(Setting setting, Rule rule, String value) {
 
   private static String retention(ServerConfig config) {
     return switch (config.store().retention()) {
-      case HistoryRetention.All _ -> "0";
+      case HistoryRetention.All ignored -> "0";
       case HistoryRetention.Revisions(long count) -> count + " revisions";
       case HistoryRetention.Period(Duration period) -> period.toSeconds() + "s";
     };

@@ -239,7 +239,7 @@ public final class ConfigReader {
                 .formatted(settings.sourceName(Setting.CLUSTER_INITIAL), part));
       }
       members
-          .computeIfAbsent(part.substring(0, equals).strip(), _ -> new ArrayList<>())
+          .computeIfAbsent(part.substring(0, equals).strip(), unused -> new ArrayList<>())
           .add(
               HostPort.parse(
                   settings.sourceName(Setting.CLUSTER_INITIAL), part.substring(equals + 1)));

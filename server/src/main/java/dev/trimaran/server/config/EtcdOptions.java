@@ -114,7 +114,7 @@ final class EtcdOptions {
         .ifPresent(urls ->
             values.computeIfPresent(
                 Setting.CLIENT_LISTEN,
-                (_, listen) -> new Value(listen.text() + "," + urls.text(), listen.origin())));
+                (key, listen) -> new Value(listen.text() + "," + urls.text(), listen.origin())));
   }
 
   private void clientCertificates() {

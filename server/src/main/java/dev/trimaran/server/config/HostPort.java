@@ -82,7 +82,7 @@ public record HostPort(String host, int port, Scheme scheme) {
       if (port >= 0 && port <= 65_535) {
         return port;
       }
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException e) {
       // reported below with the whole address
     }
     throw new ConfigException(

@@ -142,10 +142,10 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
       switch (Objects.requireNonNull(dialect.flags().get(flag))) {
         case FlagKind.SettingFlag sets ->
             values.put(sets.setting(), new Value(text, new SettingSource.Environment(variable)));
-        case FlagKind.Translated _ ->
+        case FlagKind.Translated unused ->
             translated.put(flag, new Value(text, new SettingSource.Environment(variable)));
-        case FlagKind.ConfigFileFlag _ -> {}
-        case FlagKind.Ignored _ -> ignored.add(variable);
+        case FlagKind.ConfigFileFlag unused -> {}
+        case FlagKind.Ignored unused -> ignored.add(variable);
         case FlagKind.Unsupported unsupported -> CommandLine.reject(variable, unsupported, text);
       }
     });
@@ -172,8 +172,9 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
   String sourceName(Setting setting) {
     SettingSource origin = value(setting).origin();
     return switch (origin) {
-      case SettingSource.Default _ -> "--" + dialect.flagOf(setting);
-      case SettingSource.Flag _, SettingSource.Environment _ -> value(setting).sourceName();
+      case SettingSource.Default ignored -> "--" + dialect.flagOf(setting);
+      case SettingSource.Flag ignored -> value(setting).sourceName();
+      case SettingSource.Environment ignored -> value(setting).sourceName();
       case SettingSource.File file -> setting.key() + " in " + file.path();
     };
   }

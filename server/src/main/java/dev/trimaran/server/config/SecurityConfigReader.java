@@ -210,7 +210,7 @@ final class SecurityConfigReader {
     if (identity.isEmpty() && authorities.isPresent()) {
       throw incomplete(certificate, key);
     }
-    return identity.map(_ ->
+    return identity.map(unused ->
         new TlsConfig(
             identity,
             Optional.empty(),

@@ -96,7 +96,7 @@ final class SettingParser {
       if (number >= min && number <= max) {
         return number;
       }
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       // reported below with the range
     }
     String unit = isMillis ? "milliseconds" : "seconds";
@@ -183,7 +183,7 @@ final class SettingParser {
     String text = settings.text(setting);
     try {
       return DurationText.parse(text);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       throw new ConfigException(
           "%s is '%s'; expected a duration, such as 500ms, 10s or 1h30m"
               .formatted(settings.sourceName(setting), text));
@@ -208,7 +208,7 @@ final class SettingParser {
       if (number >= 0) {
         return Math.multiplyExact(number, factor);
       }
-    } catch (NumberFormatException | ArithmeticException _) {
+    } catch (NumberFormatException | ArithmeticException e) {
       // reported below with examples
     }
     throw new ConfigException(

@@ -54,19 +54,20 @@ public final class Usage {
           switch (meaning) {
             case FlagKind.SettingFlag(Setting setting) ->
                 sections
-                    .computeIfAbsent(heading(setting), _ -> new StringBuilder())
+                    .computeIfAbsent(heading(setting), unused -> new StringBuilder())
                     .append(entry(flag, describe(dialect, setting)));
             case FlagKind.Translated translated ->
                 sections
-                    .computeIfAbsent(heading(translated.topic()), _ -> new StringBuilder())
+                    .computeIfAbsent(heading(translated.topic()), unused -> new StringBuilder())
                     .append(entry(flag, translated.description()));
-            case FlagKind.ConfigFileFlag _ ->
+            case FlagKind.ConfigFileFlag ignored ->
                 general.append(
                     entry(
                         flag,
                         "Configuration file to read. The format is TOML, or JSON if the file name"
                             + " ends in .json."));
-            case FlagKind.Ignored _, FlagKind.Unsupported _ -> {}
+            case FlagKind.Ignored ignored -> {}
+            case FlagKind.Unsupported ignored -> {}
           }
         });
     general.append(

@@ -29,7 +29,8 @@ final class CacheClient {
   CacheClient(CacheServer cache, Optional<String> password) {
     this.cache = cache;
     this.password = password;
-    var unused = cache.stopped().whenComplete((_, _) -> idle.forEach(CacheConnection::close));
+    var unused =
+        cache.stopped().whenComplete((result, failure) -> idle.forEach(CacheConnection::close));
   }
 
   /**

@@ -113,7 +113,7 @@ final class CacheConnection implements AutoCloseable {
   public void close() {
     try {
       socket.close();
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The connection is unusable either way.
     }
   }

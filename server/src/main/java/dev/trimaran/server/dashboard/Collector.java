@@ -82,7 +82,7 @@ final class Collector {
         .forEach(source -> source.isRetired = !source.address.equals(addresses.get(source.name)));
     byName.values().removeIf(source -> source.isRetired);
     addresses.forEach(
-        (name, address) -> byName.computeIfAbsent(name, _ -> new Source(name, address)));
+        (name, address) -> byName.computeIfAbsent(name, unused -> new Source(name, address)));
     return List.copyOf(byName.values());
   }
 
@@ -248,7 +248,7 @@ final class Collector {
         if (isRetired) {
           recordHealth("removed", "");
         }
-      } catch (InterruptedException _) {
+      } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } finally {
         polling.unlock();
@@ -273,7 +273,7 @@ final class Collector {
           return;
         }
         failure = response.statusCode() == 503 ? "starting" : "refuses";
-      } catch (TimeoutException _) {
+      } catch (TimeoutException e) {
         failure = "silent";
       } catch (ExecutionException e) {
         failure = healthAfter(e);

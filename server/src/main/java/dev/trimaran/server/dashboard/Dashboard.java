@@ -98,7 +98,7 @@ public final class Dashboard implements AutoCloseable {
     Collector.LocalNode local = (out, cursor) -> writeNode(out, cursor, report, load);
     LocalReports reports = config.inspection().chaosCluster().map(LocalReports::new).orElse(null);
     var collector = new Collector(dialer, nodes, local, reports);
-    routes.put("GET /api/members", _ -> nodes.members());
+    routes.put("GET /api/members", request -> nodes.members());
     routes.put(
         "GET /api/node",
         request -> {
@@ -200,7 +200,7 @@ public final class Dashboard implements AutoCloseable {
    */
   private static void add(Map<String, Route> routes, boolean isOpen, Map<String, Route> more) {
     Route closed =
-        _ -> {
+        request -> {
           throw new RejectedRequestException(
               403,
               "this data requires authentication; protect the dashboard with"

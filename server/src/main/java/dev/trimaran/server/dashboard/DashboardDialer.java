@@ -83,7 +83,7 @@ final class DashboardDialer {
     if (since == null || System.nanoTime() - since >= CLEAR_TEXT_NANOS) {
       try {
         return send("https://" + node, target);
-      } catch (ExecutionException _) {
+      } catch (ExecutionException e) {
         since = System.nanoTime();
       }
     }

@@ -113,7 +113,7 @@ final class DashboardNodes {
         return Optional.of(new HostPort(peer.host(), listen.port()));
       }
       return listen.isLoopback() && !peer.isLoopback() ? Optional.empty() : Optional.of(listen);
-    } catch (ConfigException _) {
+    } catch (ConfigException e) {
       return Optional.empty(); // The member is unreachable or has no dashboard.
     }
   }

@@ -61,7 +61,7 @@ final class FaultyDisk implements Disk {
   public void syncDirectory(String directory, IoQueue queue, Completion completion) {
     boolean fails = fault.get() == Fault.FAILING;
     disk.syncDirectory(
-        directory, queue, fails ? _ -> completion.done(ioError(directory)) : completion);
+        directory, queue, fails ? failure -> completion.done(ioError(directory)) : completion);
   }
 
   @Override
@@ -161,7 +161,7 @@ final class FaultyDisk implements Disk {
       IOException injected = grow(size);
       if (injected != null) {
         // The failure passes through the queue, because operations complete in submission order.
-        file.writeZeros(0, 0, _ -> completion.done(injected));
+        file.writeZeros(0, 0, failure -> completion.done(injected));
       }
       return injected == null;
     }

@@ -141,7 +141,7 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
         long granted = lease.path("grantedTTL").asLong(0);
         leases.put(call.getKey(), Map.of("ttlMs", seconds * 1000, "grantedMs", granted * 1000));
       }
-    } catch (RejectedRequestException _) {
+    } catch (RejectedRequestException e) {
       // Only the leader knows the times. The keys are still worth showing during an election.
     }
     return leases;

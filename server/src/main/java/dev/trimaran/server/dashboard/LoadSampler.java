@@ -35,7 +35,7 @@ final class LoadSampler implements AutoCloseable {
         Map<String, RequestCounts> totals = totals();
         Map<String, RequestCounts> increases = new HashMap<>(totals);
         previous.forEach(
-            (name, earlier) -> increases.computeIfPresent(name, (_, now) -> now.since(earlier)));
+            (name, earlier) -> increases.computeIfPresent(name, (key, now) -> now.since(earlier)));
         history.add(new LoadHistory.Sample(second, increases));
         previous = totals;
         // Wake up in the middle of the next second, so that jitter cannot repeat a second.
@@ -43,7 +43,7 @@ final class LoadSampler implements AutoCloseable {
         TimeUnit.MICROSECONDS.sleep(
             Math.clamp(wakeMicros - Instruments.micros(), 1, 2 * MICROS_PER_SECOND));
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

@@ -24,7 +24,7 @@ record LocalReports(Path cluster) {
       try {
         reports.put(
             name, Request.JSON.readValue(Files.readString(cluster.resolve(file)), Object.class));
-      } catch (IOException | JacksonException _) {
+      } catch (IOException | JacksonException e) {
         // The report is omitted. A file does not exist until there is something to report.
       }
     });

@@ -81,7 +81,7 @@ final class NodeReport {
       addCache(next);
       addEvents(next);
       latest = new Sample(next, startNanos);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       gatheredNanos = System.nanoTime();

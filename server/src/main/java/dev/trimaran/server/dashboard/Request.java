@@ -75,7 +75,7 @@ final class Request {
       if (number >= 0) {
         return number;
       }
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException e) {
       // Rejected below, like a negative number.
     }
     throw new RejectedRequestException(
@@ -110,7 +110,7 @@ final class Request {
             throw new RejectedRequestException(
                 400, "the encoding is '" + text("encoding") + "'; expected text or hex");
       };
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       throw new RejectedRequestException(
           400, "the value is not hexadecimal; enter two digits for each byte, such as 00 ff 1a");
     }
@@ -164,7 +164,7 @@ final class Request {
     } catch (ExecutionException e) {
       throw new RejectedRequestException(
           503, String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
-    } catch (TimeoutException _) {
+    } catch (TimeoutException e) {
       throw new RejectedRequestException(
           504, "no response within 10 s; if this was a write, it may or may not have been applied");
     }

@@ -124,7 +124,7 @@ record StreamRoutes(EventServer.Parts store) {
   static String causeOf(RecordedEvent event) {
     try {
       return Request.JSON.readTree(event.event().metadata()).path("$causationId").asString("");
-    } catch (JacksonException _) {
+    } catch (JacksonException e) {
       return ""; // Metadata may be any bytes.
     }
   }
@@ -179,7 +179,7 @@ record StreamRoutes(EventServer.Parts store) {
   private static boolean isJson(byte[] data) {
     try {
       return !Request.JSON.readTree(data).isMissingNode();
-    } catch (JacksonException _) {
+    } catch (JacksonException e) {
       return false;
     }
   }
@@ -213,7 +213,7 @@ record StreamRoutes(EventServer.Parts store) {
                 "lag", Math.max(0, info.last() - info.statistics().settled()),
                 "parked", info.statistics().parked()));
       }
-    } catch (GroupException | RejectedRequestException _) {
+    } catch (GroupException | RejectedRequestException e) {
       return Optional.empty();
     }
     return Optional.of(all);

@@ -65,7 +65,7 @@ final class TraceFile implements AutoCloseable {
     isClosed = true;
     try {
       thread.join();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

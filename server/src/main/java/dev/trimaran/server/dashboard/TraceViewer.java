@@ -116,7 +116,7 @@ public final class TraceViewer {
     try {
       JsonNode fields = Request.JSON.readTree(line);
       return fields.path("t").isNumber() ? fields.path("v").asLong(0) : 0;
-    } catch (JacksonException _) {
+    } catch (JacksonException e) {
       return 0;
     }
   }

@@ -201,7 +201,7 @@ final class WebServer implements AutoCloseable {
     try {
       String[] login = new String(Base64.getDecoder().decode(words[1]), UTF_8).split(":", 2);
       return login.length < 2 ? new byte[0] : login[1].strip().getBytes(UTF_8);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       throw new RejectedRequestException(401, "the Authorization header is not valid base64");
     }
   }

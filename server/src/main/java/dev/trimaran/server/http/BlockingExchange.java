@@ -85,7 +85,7 @@ public final class BlockingExchange {
     SslHandler tls = channel.pipeline().get(SslHandler.class);
     try {
       return tls != null && tls.engine().getSession().getPeerCertificates().length > 0;
-    } catch (SSLPeerUnverifiedException _) {
+    } catch (SSLPeerUnverifiedException e) {
       return false;
     }
   }

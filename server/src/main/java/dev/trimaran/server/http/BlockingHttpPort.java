@@ -199,7 +199,7 @@ public final class BlockingHttpPort implements AutoCloseable {
     private void finished(ChannelHandlerContext ctx, boolean isReusable) {
       try {
         ctx.executor().execute(isReusable ? () -> handleNext(ctx) : ctx::close);
-      } catch (RejectedExecutionException _) {
+      } catch (RejectedExecutionException e) {
         // The port has been closed, and its connections with it.
       }
     }

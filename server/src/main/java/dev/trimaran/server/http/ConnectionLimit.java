@@ -79,7 +79,7 @@ final class ConnectionLimit {
       channel.close();
       return false;
     }
-    channel.closeFuture().addListener(_ -> release());
+    channel.closeFuture().addListener(unused -> release());
     return true;
   }
 

@@ -114,7 +114,7 @@ final class Http2Post implements HttpPostHandler.ResponseStream {
     connection
         .encoder()
         .writeData(ctx, stream, Unpooled.wrappedBuffer(part), 0, isLast, ctx.newPromise())
-        .addListener(_ -> sent(part.length));
+        .addListener(unused -> sent(part.length));
     connection.flush(ctx);
   }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 public interface HttpGuard {
 
   /** A guard that allows every request. */
-  HttpGuard OPEN = (_, _) -> CompletableFuture.completedFuture(true);
+  HttpGuard OPEN = (path, authorization) -> CompletableFuture.completedFuture(true);
 
   /**
    * Returns whether a request is allowed. This method must not block.

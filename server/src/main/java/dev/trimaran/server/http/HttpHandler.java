@@ -71,11 +71,11 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       return;
     }
     last =
-        last.thenCompose(_ -> answer(routes, method, uri, authorization))
+        last.thenCompose(unused -> answer(routes, method, uri, authorization))
             .thenCompose(reply -> {
               var written = new CompletableFuture<Void>();
               write(ctx, reply, head, keepAlive)
-                  .addListener(_ -> {
+                  .addListener(unused -> {
                     backpressure.requestFinished(ctx);
                     written.complete(null);
                   });
@@ -92,7 +92,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     var next = new HttpResponseStream(ctx, request, backpressure);
     last =
         last.thenCompose(
-                _ -> {
+                unused -> {
                   answer = next;
                   if (!ctx.channel().isActive()) {
                     return CompletableFuture.completedFuture(null); // The client is gone.
@@ -136,7 +136,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     return new ChannelOutboundHandlerAdapter() {
       @Override
       public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
-        last.whenComplete((_, _) -> ctx.close(promise));
+        last.whenComplete((result, failure) -> ctx.close(promise));
       }
     };
   }
@@ -177,9 +177,10 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   static HttpReply malformedRequestReply(Throwable cause) {
     return switch (cause) {
-      case TooLongHttpLineException _ -> HttpReply.text(414, "the request line is too long\n");
-      case TooLongHttpHeaderException _ -> HttpReply.text(431, "the headers are too long\n");
-      case TooLongFrameException _ -> TOO_LONG;
+      case TooLongHttpLineException ignored ->
+          HttpReply.text(414, "the request line is too long\n");
+      case TooLongHttpHeaderException ignored -> HttpReply.text(431, "the headers are too long\n");
+      case TooLongFrameException ignored -> TOO_LONG;
       default -> HttpReply.text(400, "malformed HTTP/1.1 request\n");
     };
   }
@@ -203,7 +204,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       return ctx.writeAndFlush(response);
     }
     response.headers().set(CONNECTION, HttpHeaderValues.CLOSE);
-    return ctx.writeAndFlush(response).addListener(_ -> ctx.close());
+    return ctx.writeAndFlush(response).addListener(unused -> ctx.close());
   }
 
   /**

@@ -101,12 +101,12 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
         .execute(() ->
             finish(
                 ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
-                    .addListener(_ -> ctx.close())));
+                    .addListener(unused -> ctx.close())));
   }
 
   private void finish(ChannelFuture written) {
     complete = true;
-    written.addListener(_ -> done.complete(null));
+    written.addListener(unused -> done.complete(null));
   }
 
   @Override
@@ -122,7 +122,7 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   @Override
   public void onDone(Runnable callback) {
     ChannelFuture end = ctx.channel().closeFuture();
-    ChannelFutureListener ended = _ -> done.complete(null);
+    ChannelFutureListener ended = unused -> done.complete(null);
     end.addListener(ended);
     var unused =
         done.thenRun(() -> {

@@ -89,7 +89,7 @@ public final class StartupPort implements AutoCloseable {
           socket.close();
         }
       }
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The listener has been closed.
     }
   }
@@ -104,14 +104,14 @@ public final class StartupPort implements AutoCloseable {
     var unused =
         finished
             .orTimeout(limits.firstBytes().toMillis(), TimeUnit.MILLISECONDS)
-            .whenComplete((_, _) -> closeQuietly(socket));
+            .whenComplete((result, failure) -> closeQuietly(socket));
     try {
       if (tls.listener().isEmpty()) {
         answer(socket, socket.getInputStream());
       } else {
         serveTlsPort(socket, tls.listener().get());
       }
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The client has closed the connection, or was too slow.
     } finally {
       finished.complete(null);
@@ -122,7 +122,7 @@ public final class StartupPort implements AutoCloseable {
   private static void closeQuietly(Socket socket) {
     try {
       socket.close();
-    } catch (IOException _) {
+    } catch (IOException e) {
       // Nothing more can be done for this connection.
     }
   }
@@ -162,7 +162,8 @@ public final class StartupPort implements AutoCloseable {
       finish(socket, socket.getInputStream());
       return;
     }
-    try (var _ = settings.tls().register(secure.getSession(), false, _ -> closeQuietly(socket))) {
+    try (var unused =
+        settings.tls().register(secure.getSession(), false, ignored -> closeQuietly(socket))) {
       answer(secure, secure.getInputStream());
     }
   }
@@ -244,9 +245,9 @@ public final class StartupPort implements AutoCloseable {
       listener.close();
       // The operating system keeps the address bound until the thread has returned from accept().
       acceptor.join();
-    } catch (IOException _) {
+    } catch (IOException e) {
       // Ignored. If the address is still in use, the next attempt to bind it will report the error.
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

@@ -128,7 +128,7 @@ public final class ClusterFile {
       bytes = ByteBuffer.wrap(Files.readAllBytes(copy));
     } catch (AccessDeniedException e) {
       throw e;
-    } catch (IOException _) {
+    } catch (IOException e) {
       return null; // The copy is missing or lies on an unreadable sector.
     }
     return isIntact(bytes) ? bytes : null;

@@ -52,7 +52,7 @@ public final class IdentityKeeper implements AutoCloseable {
             : known);
     try {
       writer.execute(this::trySave);
-    } catch (RejectedExecutionException _) {
+    } catch (RejectedExecutionException e) {
       // The server is stopping, and Raft will deliver the list again after the next start.
     }
   }

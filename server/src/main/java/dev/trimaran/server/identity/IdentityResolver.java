@@ -204,7 +204,7 @@ public final class IdentityResolver {
   private static void pause() throws InterruptedIOException {
     try {
       Thread.sleep(RETRY_INTERVAL);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting to join the cluster");
     }

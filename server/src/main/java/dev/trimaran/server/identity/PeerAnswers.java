@@ -110,11 +110,11 @@ public record PeerAnswers(
     } catch (Inquiry.TlsFailure e) {
       return new PeerAnswers(
           List.of(), List.of(), List.of(address + ": " + e.getMessage()), List.of(address));
-    } catch (UnknownHostException _) {
+    } catch (UnknownHostException e) {
       return failure(address, "unknown host");
-    } catch (SocketTimeoutException _) {
+    } catch (SocketTimeoutException e) {
       return failure(address, "no answer");
-    } catch (ProtocolException | EOFException _) {
+    } catch (ProtocolException | EOFException e) {
       return failure(address, "not the peer port of a Trimaran server");
     } catch (IOException e) {
       return failure(address, String.valueOf(e.getMessage()));

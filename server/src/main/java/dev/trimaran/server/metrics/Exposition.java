@@ -41,7 +41,7 @@ public final class Exposition {
 
   /** Returns the current values of all metrics. */
   public HttpReply scrape() {
-    return render(_ -> true);
+    return render(unused -> true);
   }
 
   /** Like {@link #scrape}, but omits the metrics that name streams, groups or projections. */

@@ -92,7 +92,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
             Objects.requireNonNull(method.getServiceName()),
             type(method.getType())
           };
-      Arrays.setAll(handled, _ -> new LongAdder());
+      Arrays.setAll(handled, unused -> new LongAdder());
     }
 
     RequestCounts completedCalls() {

@@ -36,7 +36,7 @@ final class ProcessFiles {
   static List<String> lines(String file) {
     try {
       return Files.readAllLines(Path.of("/proc", file));
-    } catch (IOException _) {
+    } catch (IOException e) {
       return List.of();
     }
   }

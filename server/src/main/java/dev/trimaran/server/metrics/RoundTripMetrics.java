@@ -63,7 +63,7 @@ public final class RoundTripMetrics implements AutoCloseable {
     times.keySet().retainAll(members);
     for (NodeId peer : members) {
       if (!peer.equals(view.self())) {
-        var histogram = times.computeIfAbsent(peer, _ -> DurationHistogram.doubling(100, 16));
+        var histogram = times.computeIfAbsent(peer, unused -> DurationHistogram.doubling(100, 16));
         long startNanos = clock.nanoTime();
         var unused =
             node.ask(peer, new byte[0], INTERVAL)

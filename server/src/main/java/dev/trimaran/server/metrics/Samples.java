@@ -31,14 +31,14 @@ public final class Samples {
 
   public void gauge(String name, String help, double value, String... labels) {
     gauges
-        .computeIfAbsent(name, _ -> GaugeSnapshot.builder().name(prefix + name).help(help))
+        .computeIfAbsent(name, unused -> GaugeSnapshot.builder().name(prefix + name).help(help))
         .dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of(labels)).value(value).build());
   }
 
   /** Adds a counter sample. The exported name gets the suffix {@code _total}. */
   public void counter(String name, String help, double value, String... labels) {
     counters
-        .computeIfAbsent(name, _ -> CounterSnapshot.builder().name(prefix + name).help(help))
+        .computeIfAbsent(name, unused -> CounterSnapshot.builder().name(prefix + name).help(help))
         .dataPoint(
             CounterDataPointSnapshot.builder().labels(Labels.of(labels)).value(value).build());
   }
@@ -52,7 +52,7 @@ public final class Samples {
           i < bounds.length ? bounds[i] / 1e6 : Double.POSITIVE_INFINITY, buckets.counts()[i]);
     }
     histograms
-        .computeIfAbsent(name, _ -> HistogramSnapshot.builder().name(prefix + name).help(help))
+        .computeIfAbsent(name, unused -> HistogramSnapshot.builder().name(prefix + name).help(help))
         .dataPoint(
             HistogramDataPointSnapshot.builder()
                 .labels(Labels.of(labels))

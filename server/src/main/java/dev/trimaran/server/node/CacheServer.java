@@ -85,12 +85,13 @@ public final class CacheServer implements AutoCloseable {
     this.tls = tls;
     this.node = node;
     this.table = table;
-    var unusedNode = node.stopped().whenComplete((_, fault) -> onNodeStopped(fault, isOnlyRole));
+    var unusedNode =
+        node.stopped().whenComplete((result, fault) -> onNodeStopped(fault, isOnlyRole));
     if (table != null) {
       var unusedTable =
           table
               .stopped()
-              .whenComplete((_, fault) -> {
+              .whenComplete((result, fault) -> {
                 if (fault != null) {
                   stopped.completeExceptionally(fault);
                 }
@@ -229,9 +230,9 @@ public final class CacheServer implements AutoCloseable {
     HttpRoutes routes =
         new HttpRoutes(
             Map.of(
-                "/livez", _ -> CompletableFuture.completedFuture(liveness()),
-                "/readyz", _ -> CompletableFuture.completedFuture(readiness()),
-                "/metrics", _ -> CompletableFuture.completedFuture(metrics.scrape())));
+                "/livez", query -> CompletableFuture.completedFuture(liveness()),
+                "/readyz", query -> CompletableFuture.completedFuture(readiness()),
+                "/metrics", query -> CompletableFuture.completedFuture(metrics.scrape())));
     var port = new Ports.Address(address, new PortTls(tls.metrics(address)));
     Ports.openMetrics(loop, NioServerSocketChannel.class, port, routes);
   }

@@ -52,7 +52,7 @@ final class EventPages {
   static Map<String, HttpRoute> waitRoutes(EventProbes probes, CompletableFuture<Void> started) {
     HttpRoute live = query -> started.isDone() ? probes.live(query) : probes.ready(query);
     HttpRoute ping =
-        _ -> live.handle("").thenApply(reply -> reply.status() / 100 == 2 ? PONG : reply);
+        query -> live.handle("").thenApply(reply -> reply.status() / 100 == 2 ? PONG : reply);
     return Map.of("/health/live", live, "/ping", ping, "/", ping, "/web/index.html", ping);
   }
 

@@ -57,7 +57,7 @@ final class EventProbes {
     return node.raft()
         .readIndex()
         .orTimeout(READ_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-        .handle((_, failure) ->
+        .handle((result, failure) ->
             failure == null
                 ? success(query)
                 : HttpReply.text(FAILURE_STATUS, "cannot reach a majority of the nodes\n"));

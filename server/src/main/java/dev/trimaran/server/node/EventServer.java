@@ -368,10 +368,10 @@ public final class EventServer implements AutoCloseable {
     routes.put("/health/ready", probes::ready);
     routes.put("/livez", probes::live);
     routes.put("/readyz", probes::allReady);
-    routes.put("/gossip", _ -> completed(pages.gossip()));
-    routes.put("/info", _ -> completed(pages.info()));
-    routes.put("/stats", _ -> completed(pages.stats()));
-    routes.put("/metrics", _ -> completed(exposition.scrape()));
+    routes.put("/gossip", query -> completed(pages.gossip()));
+    routes.put("/info", query -> completed(pages.info()));
+    routes.put("/stats", query -> completed(pages.stats()));
+    routes.put("/metrics", query -> completed(exposition.scrape()));
     return new HttpRoutes(routes, guard(access));
   }
 
@@ -417,13 +417,13 @@ public final class EventServer implements AutoCloseable {
   public CompletableFuture<Void> ready() {
     return node.raft()
         .readIndex()
-        .<CompletableFuture<Void>>handle((_, failure) ->
+        .<CompletableFuture<Void>>handle((result, failure) ->
             (failure == null && !awaitsKeyCheck()) || node.raft().stopped().isDone()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.runAsync(
                         () -> {},
                         CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS))
-                    .thenCompose(_ -> ready()))
+                    .thenCompose(unused -> ready()))
         .thenCompose(next -> next);
   }
 
@@ -435,7 +435,7 @@ public final class EventServer implements AutoCloseable {
     CompletableFuture<Void> events = node.raft().stopped();
     return vault == null
         ? events
-        : CompletableFuture.anyOf(events, vault.stopped()).thenCompose(_ -> events);
+        : CompletableFuture.anyOf(events, vault.stopped()).thenCompose(unused -> events);
   }
 
   /**

@@ -101,7 +101,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     var unused =
         ended
             .orTimeout(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)
-            .exceptionally(_ -> {
+            .exceptionally(failure -> {
               abort(Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded"));
               return null;
             });

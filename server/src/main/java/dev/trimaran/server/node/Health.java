@@ -200,6 +200,6 @@ final class Health {
     CompletableFuture<Long> read = node.readIndex();
     boolean mayBeBehind = node.isDiskFull() || !catchingUp.get().equals(OK);
     return (mayBeBehind ? read.orTimeout(BRIEF_READ_MS, TimeUnit.MILLISECONDS) : read)
-        .handle((_, failure) -> failure == null ? OK : "etcdserver: request timed out");
+        .handle((result, failure) -> failure == null ? OK : "etcdserver: request timed out");
   }
 }

@@ -69,14 +69,14 @@ final class HostedGroups {
     }
     if (config.roles().contains(Role.EVENTS)) {
       ids.add(EVENTS);
-      config.events().masterKeys().ifPresent(_ -> ids.add(SUBJECT_KEYS));
+      config.events().masterKeys().ifPresent(unused -> ids.add(SUBJECT_KEYS));
     }
     if (config.cache().ring().filter(ring -> ring.node().facts().voter()).isPresent()) {
       ids.add(CACHE_TABLE);
     }
     Set<Long> admitted = new TreeSet<>();
     for (long group : NAMES.keySet()) {
-      StoredGroups.owner(disk, group).ifPresent(_ -> withFiles.add(group));
+      StoredGroups.owner(disk, group).ifPresent(unused -> withFiles.add(group));
       var files = new StorageIdentity(identity.clusterId(), group, identity.self());
       if (StoredGroups.participates(disk, files)) {
         admitted.add(group);
@@ -175,7 +175,7 @@ final class HostedGroups {
       return configured.get();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for the member list");
     }
@@ -185,7 +185,7 @@ final class HostedGroups {
       throws ExecutionException, InterruptedException {
     try {
       outcome.get(QUIET_WAIT_SECONDS, TimeUnit.SECONDS);
-    } catch (TimeoutException _) {
+    } catch (TimeoutException e) {
       String reason =
           ("the Raft group '%s' is new to this node, and cannot start until a majority of the members"
                   + " run this release and can be reached")

@@ -152,8 +152,9 @@ public final class KvServer implements AutoCloseable {
   private Map<String, HttpRoute> routes(String version, Supplier<HttpReply> metrics) {
     Map<String, HttpRoute> routes = new HashMap<>(health.routes());
     String versions = new EtcdVersion(version).json();
-    routes.put("/version", _ -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
-    routes.put("/metrics", _ -> CompletableFuture.completedFuture(metrics.get()));
+    routes.put(
+        "/version", query -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
+    routes.put("/metrics", query -> CompletableFuture.completedFuture(metrics.get()));
     return routes;
   }
 
@@ -306,7 +307,7 @@ public final class KvServer implements AutoCloseable {
                 .addAllPeerURLs(topology.selfSpec().peerUrls())
                 .addAllClientURLs(config.client().advertisedUrls())
                 .build())
-        .thenCompose(_ -> api.auth().ready().applyToEither(node.stopped(), done -> done));
+        .thenCompose(unused -> api.auth().ready().applyToEither(node.stopped(), done -> done));
   }
 
   /** Returns this node's member ID, as shown in response headers and the member list. */

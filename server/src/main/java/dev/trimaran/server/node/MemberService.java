@@ -80,7 +80,9 @@ final class MemberService extends MembersGrpc.MembersImplBase {
   public void list(ListMembersRequest request, StreamObserver<MemberListing> observer) {
     CompletableFuture<?> current =
         request.getLinearizable() ? ListReads.current(membership) : completedFuture(null);
-    reply(observer, current.thenCompose(_ -> listings.withProgress(request.getIncludeRemoved())));
+    reply(
+        observer,
+        current.thenCompose(unused -> listings.withProgress(request.getIncludeRemoved())));
   }
 
   @Override
@@ -119,7 +121,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
           // For any other state, the member list must reject the request.
           boolean isLearner = member.state() == State.LEARNER;
           return recorded(membership.promote(id), next -> isLearner && next.voters().contains(id))
-              .thenApply(_ -> id);
+              .thenApply(unused -> id);
         });
   }
 
@@ -139,7 +141,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
               request.getLost() ? cacheOwners(list, members) : List.of(),
               () ->
                   recorded(membership.remove(ids), areLeaving)
-                      .thenApply(_ -> members.getFirst().id()));
+                      .thenApply(unused -> members.getFirst().id()));
         });
   }
 
@@ -151,7 +153,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
           NodeId id = find(list, request.getMember()).id();
           return membership
               .update(id, listings.addresses(list, request.getPeerAddressesList()))
-              .thenApply(_ -> id);
+              .thenApply(unused -> id);
         });
   }
 
@@ -225,7 +227,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
       CompletableFuture<MemberList> change, Predicate<MemberList> isRecorded) {
     CompletableFuture<MemberList> listed = membership.await(isRecorded);
     return CompletableFuture.anyOf(change, listed)
-        .whenComplete((_, _) -> {
+        .whenComplete((result, failure) -> {
           change.cancel(false);
           listed.cancel(false);
         });
@@ -256,7 +258,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
           }
           return change.get();
         })
-        .thenCompose(id -> declareLost(lost).thenApply(_ -> id));
+        .thenCompose(id -> declareLost(lost).thenApply(unused -> id));
   }
 
   private CompletableFuture<Void> declareLost(List<ClusterMember> lost) {
@@ -284,7 +286,7 @@ final class MemberService extends MembersGrpc.MembersImplBase {
     reply(
         observer,
         ListReads.beforeChange(membership)
-            .thenComposeAsync(list -> MemberAccess.confirm().thenApply(_ -> list), asCaller)
+            .thenComposeAsync(list -> MemberAccess.confirm().thenApply(unused -> list), asCaller)
             .thenCompose(request)
             .thenApply(listings::afterChange));
   }

@@ -37,7 +37,7 @@ public final class MemberStatuses {
           }
           var pending = statuses.stream().map(MemberStatuses::probe).toList();
           return CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new))
-              .thenApply(_ -> pending.stream().map(CompletableFuture::join).toList());
+              .thenApply(unused -> pending.stream().map(CompletableFuture::join).toList());
         });
   }
 
@@ -65,7 +65,7 @@ public final class MemberStatuses {
     try {
       return Inquiry.ask(HostPort.parse("the member list", address).resolve(), "", TIMEOUT)
           .isEmpty();
-    } catch (IOException | ConfigException _) {
+    } catch (IOException | ConfigException e) {
       return false;
     }
   }

@@ -71,9 +71,9 @@ final class RaftTable implements TableGroup, AutoCloseable {
             .withSnapshots(SNAPSHOTS);
     members = host.members();
     raft = host.groups().start(config, new TableMachine(this::onTableApplied));
-    raft.onRoleChange(_ -> roleChanged());
+    raft.onRoleChange(view -> roleChanged());
     roleChanged();
-    members.onChange(_ -> proposeDeparture());
+    members.onChange(unused -> proposeDeparture());
   }
 
   /**
@@ -120,7 +120,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
             .read()
             .thenCompose(list -> commit(RingMembership.next(list, seen)))
             .whenCompleteAsync(
-                (_, _) -> {
+                (result, failure) -> {
                   isProposingDeparture.set(false);
                   proposeDeparture();
                 },
@@ -139,7 +139,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
    */
   CompletableFuture<Void> declareLost(String name) {
     return raft.readIndex()
-        .thenCompose(_ -> {
+        .thenCompose(unused -> {
           RingNode node = table.nodes().get(name);
           return commit(
               node == null ? null : new TableCommand.SetState(node.member(), RingNode.State.LOST));
@@ -166,7 +166,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
       if (listener != null) {
         notification.accept(listener);
       }
-    } catch (RejectedExecutionException _) {
+    } catch (RejectedExecutionException e) {
       listener = null; // The cache's event loop has stopped, which is not an error here.
     }
   }

@@ -57,7 +57,7 @@ public final class StartupProbes implements AutoCloseable {
     var probes = new StartupProbes(config);
     try {
       probes.listenOnAll(config, ServerTls.of(config));
-    } catch (IOException _) {
+    } catch (IOException e) {
       // A certificate is unusable. The roles will fail for the same reason, and report it.
     }
     return probes;
@@ -102,7 +102,7 @@ public final class StartupProbes implements AutoCloseable {
       StartupPort port = StartupPort.open(address.resolve(), new PortTls(tls), limits, responder);
       openedPorts.put(address, port);
       OPEN_PORTS.put(address, port);
-    } catch (IOException _) {
+    } catch (IOException e) {
       // Ignored. The role will fail for the same reason, and its error message names the setting to
       // change.
     }

@@ -83,7 +83,7 @@ final class UnreadCacheFiles {
       return RdbVersion.ofHeader(
               Arrays.copyOf(in.readNBytes(RdbVersion.HEADER_BYTES), RdbVersion.HEADER_BYTES))
           >= 0;
-    } catch (IOException _) {
+    } catch (IOException e) {
       return false; // An unreadable file of another program must not stop the server.
     }
   }
@@ -95,7 +95,7 @@ final class UnreadCacheFiles {
   private static List<Path> list(Path directory) {
     try (Stream<Path> entries = Files.list(directory)) {
       return entries.toList();
-    } catch (IOException | UncheckedIOException _) {
+    } catch (IOException | UncheckedIOException e) {
       return List.of(); // The directory does not exist yet, or is unreadable like lost+found.
     }
   }

@@ -198,7 +198,7 @@ public final class ClusterRecovery {
   private static boolean hasFiles(Path root) {
     try (Stream<Path> files = Files.walk(root)) {
       return files.anyMatch(Files::isRegularFile);
-    } catch (IOException _) {
+    } catch (IOException e) {
       return true;
     }
   }

@@ -88,7 +88,7 @@ final class CertificateLoader {
         builder(settings, Optional.empty()),
         Optional.empty(),
         tls -> tls.checkAsServer(List.of()),
-        _ -> false);
+        unused -> false);
   }
 
   /** Loads the {@code peer.tls-*} settings. */
@@ -143,7 +143,7 @@ final class CertificateLoader {
         builder,
         Optional.empty(),
         tls -> isPresented ? tls.checkAsClient() : List.of(),
-        _ -> false);
+        unused -> false);
   }
 
   /**
@@ -174,7 +174,7 @@ final class CertificateLoader {
     try {
       certificate.verify(issuer.getPublicKey());
       return true;
-    } catch (GeneralSecurityException _) {
+    } catch (GeneralSecurityException e) {
       return false;
     }
   }

@@ -73,7 +73,7 @@ final class Expiry {
     try {
       certificate.verify(issuer.getPublicKey());
       return true;
-    } catch (GeneralSecurityException _) {
+    } catch (GeneralSecurityException e) {
       return false;
     }
   }

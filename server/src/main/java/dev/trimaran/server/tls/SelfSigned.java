@@ -53,7 +53,7 @@ record SelfSigned(Path directory, String name, List<String> hosts, int years) {
       return old.getNotBefore().toInstant().isBefore(now)
           && old.getNotAfter().toInstant().isAfter(now.plus(RENEWAL_MARGIN))
           && hosts.stream().allMatch(host -> CertificateNames.matchesHost(old, host));
-    } catch (IOException _) {
+    } catch (IOException e) {
       return false; // The files do not exist yet, or a crash left a key without its certificate.
     }
   }

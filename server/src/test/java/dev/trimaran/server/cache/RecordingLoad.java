@@ -77,7 +77,7 @@ final class RecordingLoad implements AutoCloseable {
         writes.incrementAndGet();
         Await.pause(PAUSE);
       }
-    } catch (JedisConnectionException _) {
+    } catch (JedisConnectionException e) {
       // The node is restarting. The write in flight was not acknowledged.
     } catch (JedisDataException e) {
       String error = String.valueOf(e.getMessage());

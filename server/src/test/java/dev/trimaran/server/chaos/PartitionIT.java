@@ -57,7 +57,7 @@ class PartitionIT {
   private static boolean tryWrite(Node node) {
     try (var client = node.connectToCache()) {
       return client.call("SET", "key", "value").equals("OK");
-    } catch (IOException _) {
+    } catch (IOException e) {
       return false;
     }
   }

@@ -157,7 +157,7 @@ final class Comparison implements AutoCloseable {
               return enough.getAsBoolean() && first.log().told().equals(second.log().told());
             }
           });
-    } catch (ConditionTimeoutException _) {
+    } catch (ConditionTimeoutException e) {
       synchronized (lock) {
         throw watchDifference();
       }

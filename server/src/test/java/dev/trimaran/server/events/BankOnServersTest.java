@@ -85,8 +85,8 @@ class BankOnServersTest {
   }
 
   private static boolean isSettled(EventStore store) {
-    return store.state("account-a", Account.DECIDER) instanceof Active(_, long here)
-        && store.state("account-b", Account.DECIDER) instanceof Active(_, long there)
+    return store.state("account-a", Account.DECIDER) instanceof Active(var owner, long here)
+        && store.state("account-b", Account.DECIDER) instanceof Active(var unused, long there)
         && here + there == 100
         && there == TRANSFERS * 2 / 3;
   }

@@ -64,11 +64,11 @@ class Http2RequestsTest {
                 "/hello",
                 query -> CompletableFuture.completedFuture(HttpReply.text(200, "hi " + query)),
                 "/secret",
-                _ -> CompletableFuture.completedFuture(HttpReply.text(200, "told")),
+                query -> CompletableFuture.completedFuture(HttpReply.text(200, "told")),
                 "/late",
-                _ -> late,
+                query -> late,
                 "/broken",
-                _ -> CompletableFuture.failedFuture(new IllegalStateException("planted"))),
+                query -> CompletableFuture.failedFuture(new IllegalStateException("planted"))),
             GUARD);
     server =
         NettyServerBuilder.forAddress(

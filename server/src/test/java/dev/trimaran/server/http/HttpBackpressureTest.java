@@ -27,7 +27,7 @@ class HttpBackpressureTest {
         new HttpRoutes(
             Map.of(
                 "/slow",
-                _ -> {
+                query -> {
                   CompletableFuture<HttpReply> answer = new CompletableFuture<>();
                   asked.add(answer);
                   return answer;

@@ -43,7 +43,7 @@ class SharedPortTest {
                 "/hello",
                 query -> CompletableFuture.completedFuture(HttpReply.text(200, "hi " + query)),
                 "/broken",
-                _ -> CompletableFuture.failedFuture(new IllegalStateException("planted"))));
+                query -> CompletableFuture.failedFuture(new IllegalStateException("planted"))));
     server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress("127.0.0.1", 0), new SharedPort(routes, limits).plaintext())

@@ -127,9 +127,9 @@ class MemberChangesIT {
           client.getKVClient().put(bytes("w/" + i), bytes("v")).get(3, TimeUnit.SECONDS);
           acknowledged.add("w/" + i);
           Await.pause(Duration.ofMillis(5));
-        } catch (ExecutionException | TimeoutException _) {
+        } catch (ExecutionException | TimeoutException e) {
           // A write to the node that is exiting may fail. The test checks that writes resume.
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
           return;
         }
       }

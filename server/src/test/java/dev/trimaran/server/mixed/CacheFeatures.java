@@ -222,6 +222,6 @@ final class CacheFeatures {
       assertThat(SafeEncoder.encodeObject(subscriber.getConnection().getOne()))
           .isEqualTo(List.of("message", name, "hello"));
     }
-    return _ -> {};
+    return unused -> {};
   }
 }

@@ -178,8 +178,8 @@ final class EventFeatures {
     node.kurrent().setStreamMetadata(name, metadata).get();
     var exists = AppendToStreamOptions.get().streamState(StreamState.streamExists());
     var absent = DeleteStreamOptions.get().streamState(StreamState.noStream());
-    node.kurrent().deleteStream(name, absent).handle((_, _) -> true).get();
-    node.kurrent().appendToStream(name, exists, event(1)).handle((_, _) -> true).get();
+    node.kurrent().deleteStream(name, absent).handle((result, failure) -> true).get();
+    node.kurrent().appendToStream(name, exists, event(1)).handle((result, failure) -> true).get();
     node.kurrent().appendToStream(name, event(2)).get();
     List<String> stored = lines(node, name);
     return old -> assertThat(lines(old, name)).isEqualTo(stored);
@@ -189,7 +189,7 @@ final class EventFeatures {
   private static Check malformedMetadata(Clients node, String name) throws Exception {
     byte[] json = "{\"$maxCount\":1,\"$tb\":null}".getBytes(UTF_8);
     var metadata = EventData.builderAsJson("$metadata", json).build();
-    node.kurrent().appendToStream("$$" + name, metadata).handle((_, _) -> true).get();
+    node.kurrent().appendToStream("$$" + name, metadata).handle((result, failure) -> true).get();
     node.kurrent().appendToStream(name, event(1), event(2)).get();
     List<String> stored = lines(node, name);
     return old -> assertThat(lines(old, name)).isEqualTo(stored);

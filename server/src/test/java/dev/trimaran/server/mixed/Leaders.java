@@ -77,7 +77,7 @@ final class Leaders {
   private static void attempt(Runnable transfer) {
     try {
       transfer.run();
-    } catch (StatusRuntimeException _) {
+    } catch (StatusRuntimeException e) {
       // That node does not lead, or a transfer is under way. The caller polls.
     }
   }

@@ -156,7 +156,8 @@ class MixedReleaseIT {
       for (Feature feature : features) {
         String name = round + features.indexOf(feature);
         String title = feature.title() + " (" + name + ")";
-        step("using " + title, node, _ -> checks.put(title, feature.use().through(node, name)));
+        step(
+            "using " + title, node, unused -> checks.put(title, feature.use().through(node, name)));
       }
     }
   }
@@ -181,7 +182,7 @@ class MixedReleaseIT {
       task.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       failures.add(new AssertionError(title + ": " + e.getCause(), e));
-    } catch (TimeoutException _) {
+    } catch (TimeoutException e) {
       throw new TimeoutException(title + " timed out; the logs are in " + directory);
     } finally {
       task.cancel(true);

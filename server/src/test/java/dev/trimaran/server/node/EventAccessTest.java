@@ -414,7 +414,7 @@ class EventAccessTest {
     assertThat(subscription.next().hasConfirmation()).isTrue();
 
     append(ADMIN, "$$s", "$metadata", "{\"$acl\":{\"$r\":\"ann\"}}");
-    assertThat(kind(refusal(() -> subscription.forEachRemaining(_ -> {}))))
+    assertThat(kind(refusal(() -> subscription.forEachRemaining(unused -> {}))))
         .isEqualTo("access-denied");
     appends.write(batch("open"));
     assertThat(appends.read(20, TimeUnit.SECONDS)).isNotNull();

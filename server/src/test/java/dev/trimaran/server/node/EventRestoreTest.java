@@ -59,7 +59,7 @@ class EventRestoreTest {
       BackupTransfer transfer =
           new BackupTransfer(
               writer,
-              (_, _) -> {
+              (lastIndex, goalIndex) -> {
                 if (pages.incrementAndGet() == 2) {
                   cluster.stop(leader);
                 }

@@ -135,7 +135,7 @@ class EventServerTest {
   private static void backUp(ManagedChannel channel, String credentials, Path to) {
     try (BackupWriter writer = Backup.open(to).write(1 << 20)) {
       long next =
-          new BackupTransfer(writer, (_, _) -> {})
+          new BackupTransfer(writer, (lastIndex, goalIndex) -> {})
               .run(as(credentials, BackupGrpc.newBlockingStub(channel))::read);
       assertThat(next).isPositive();
     } catch (IOException e) {
@@ -150,7 +150,7 @@ class EventServerTest {
     ServerConfig config = config("--events-authentication=on");
     serve(
         config,
-        (_, channel) -> {
+        (server, channel) -> {
           var users = as("admin:changeit", UsersGrpc.newBlockingStub(channel));
           var ann = CreateReq.Options.newBuilder().setLoginName("ann").setPassword("secret");
           assertThat(
@@ -170,7 +170,7 @@ class EventServerTest {
     assertThat(EventRestore.run(config, backup)).isPositive();
     serve(
         config,
-        (_, channel) -> {
+        (server, channel) -> {
           assertThat(name(channel, "ann", "secret")).isEqualTo("Ann");
           assertThat(name(channel, "admin", "better")).isNotEmpty();
           assertThatThrownBy(() -> name(channel, "admin", "changeit"))

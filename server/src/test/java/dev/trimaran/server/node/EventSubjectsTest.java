@@ -99,7 +99,7 @@ class EventSubjectsTest {
   private static void backUp(InProcessCluster store, Path to) throws IOException {
     try (BackupWriter writer = Backup.open(to).write(1 << 20)) {
       long position =
-          new BackupTransfer(writer, (_, _) -> {})
+          new BackupTransfer(writer, (lastIndex, goalIndex) -> {})
               .run(BackupGrpc.newBlockingStub(store.channel(1, Port.EVENTS))::read);
       assertThat(position).isEqualTo(2);
     }

@@ -63,7 +63,7 @@ class MemberAccessTest {
             Proxy.newProxyInstance(
                 SSLSession.class.getClassLoader(),
                 new Class<?>[] {SSLSession.class},
-                (_, _, _) -> {
+                (proxy, method, arguments) -> {
                   if (!hasCertificate) {
                     throw new SSLPeerUnverifiedException("no certificate");
                   }

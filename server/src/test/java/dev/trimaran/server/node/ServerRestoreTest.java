@@ -133,7 +133,7 @@ class ServerRestoreTest {
       }
       var contents =
           new BackupManifest.Contents(Optional.of(0L), Optional.empty(), Optional.of(0L));
-      writer.finish(Instant.EPOCH, contents, _ -> {});
+      writer.finish(Instant.EPOCH, contents, unused -> {});
     }
   }
 

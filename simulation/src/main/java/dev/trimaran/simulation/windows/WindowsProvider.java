@@ -125,7 +125,7 @@ final class WindowsProvider extends FileSystemProvider {
     requireNotHeld(to);
     denyIf(openFiles().contains(to), to);
     Files.move(from, to, options);
-    channels.replaceAll((_, file) -> file.equals(from) ? to : file);
+    channels.replaceAll((key, file) -> file.equals(from) ? to : file);
   }
 
   @Override

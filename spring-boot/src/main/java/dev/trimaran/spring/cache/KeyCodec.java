@@ -138,6 +138,6 @@ final class KeyCodec implements Codec<Object> {
   }
 
   private synchronized long number(Object key) {
-    return keyNumbers.computeIfAbsent(key, _ -> ++lastNumber);
+    return keyNumbers.computeIfAbsent(key, unused -> ++lastNumber);
   }
 }

@@ -91,7 +91,7 @@ public final class TrimaranCache extends AbstractValueAdaptingCache {
   public <T> @Nullable T get(Object key, Callable<T> loader) {
     AtomicBoolean loaderCalled = new AtomicBoolean();
     Function<Object, Object> load =
-        _ -> {
+        unused -> {
           loaderCalled.set(true);
           try {
             return toStoreValue(loader.call());

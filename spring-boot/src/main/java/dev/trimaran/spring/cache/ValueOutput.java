@@ -41,7 +41,7 @@ final class ValueOutput extends ObjectOutputStream {
   @Override
   protected Object replaceObject(Object value) {
     return switch (value) {
-      case Serializable _ -> value;
+      case Serializable ignored -> value;
       case Record record -> new RecordParts(record.getClass(), KeyCodec.components(record));
       case Optional<?> optional -> optional(optional.orElse(null));
       case OptionalInt optional -> {

@@ -93,10 +93,10 @@ class EventMetricsTest {
     Decider<Input<Deposited>, Integer, Action> broken =
         Decider.of(
             0,
-            (_, _) -> {
+            (input, unused) -> {
               throw new NullPointerException("street");
             },
-            (steps, _) -> steps);
+            (steps, action) -> steps);
     var thanks =
         ProcessDefinition.<Integer, Deposited>of("thanks", broken)
             .follows(Deposited.class, Deposited::account);

@@ -43,14 +43,18 @@ class RunningBeansTest {
               (event, db) -> db.update("INSERT INTO {shipments} VALUES (?)", event.order()));
 
   private static final Decider<Input<Ordered>, Integer, Action> SHIP =
-      Decider.of(0, (_, _) -> List.of(new Action.Send("parcels", new Shipped("7"))), (n, _) -> n);
+      Decider.of(
+          0,
+          (input, unused) -> List.of(new Action.Send("parcels", new Shipped("7"))),
+          (n, action) -> n);
 
   private static final ProcessDefinition<Integer, Ordered> SHIPPING =
       ProcessDefinition.of("shipping", SHIP)
           .follows(Ordered.class, Ordered::order)
           .commands(
               Shipped.class,
-              Decider.<Shipped, Integer, Shipped>of(0, (it, _) -> List.of(it), (n, _) -> n));
+              Decider.<Shipped, Integer, Shipped>of(
+                  0, (it, unused) -> List.of(it), (n, shipped) -> n));
 
   static class Definitions {
     @Bean
@@ -67,7 +71,7 @@ class RunningBeansTest {
   static class OwnRuns {
     @Bean
     RunningProjection inline(Projector projector) {
-      return projector.onQuarantine((_, _) -> {}).inline(SHIPMENTS);
+      return projector.onQuarantine((unused, quarantined) -> {}).inline(SHIPMENTS);
     }
 
     @Bean
@@ -142,7 +146,7 @@ class RunningBeansTest {
     Projection wrong =
         Projection.named("wrong")
             .schema("CREATE TABLE {wrong} (id NO_TYPE)")
-            .on(Shipped.class, (_, _) -> {});
+            .on(Shipped.class, (event, db) -> {});
     runner
         .withBean("wrong", Projection.class, () -> wrong)
         .run(context ->

@@ -41,7 +41,7 @@ final class CacheServers extends ServerSet {
     Optional<Server> target;
     try {
       target = findPrimary("");
-    } catch (IOException _) {
+    } catch (IOException e) {
       target = Optional.empty();
     }
     target

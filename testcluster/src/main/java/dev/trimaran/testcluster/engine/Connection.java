@@ -28,7 +28,7 @@ class Connection {
       client.setTcpNoDelay(true);
       Thread.startVirtualThread(this::runRequests);
       forwardReplies();
-    } catch (IOException _) {
+    } catch (IOException e) {
       // One side has disconnected, which the other side learns below.
     } finally {
       gate.pass();
@@ -41,7 +41,7 @@ class Connection {
       forwardRequests();
       gate.pass();
       server.shutdownOutput();
-    } catch (IOException _) {
+    } catch (IOException e) {
       close();
     }
   }

@@ -24,7 +24,7 @@ final class Gate {
         while (isClosed) {
           wait();
         }
-      } catch (InterruptedException _) {
+      } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     }

@@ -47,7 +47,7 @@ final class Relay implements AutoCloseable {
     Connection.close(listener);
     try {
       acceptor.join();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

@@ -76,7 +76,7 @@ record Resp(byte[] bytes, List<String> words) {
   private static int length(String line) throws ProtocolException {
     try {
       return Math.max(0, Integer.parseInt(line.substring(1)));
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException e) {
       throw new ProtocolException("invalid length: " + line);
     }
   }

@@ -65,7 +65,7 @@ abstract class ServerSet {
     CompletableFuture<Void> all =
         CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new));
     futures.forEach(future ->
-        future.whenComplete((_, failure) -> {
+        future.whenComplete((result, failure) -> {
           if (failure != null) {
             all.completeExceptionally(failure);
           }

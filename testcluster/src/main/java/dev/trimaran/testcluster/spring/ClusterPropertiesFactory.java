@@ -49,7 +49,7 @@ final class ClusterPropertiesFactory implements ContextCustomizerFactory {
         cluster
             .properties()
             .forEach((name, value) -> {
-              if (!value.equals(properties.computeIfAbsent(name, _ -> value))) {
+              if (!value.equals(properties.computeIfAbsent(name, unused -> value))) {
                 throw new IllegalStateException(
                     "two clusters of the test set "
                         + name

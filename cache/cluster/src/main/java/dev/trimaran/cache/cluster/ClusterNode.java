@@ -190,15 +190,15 @@ public final class ClusterNode {
   public List<Effect> step(Input input) {
     switch (input) {
       case Input.Started(long clusterId) -> membership.started(clusterId);
-      case Input.Loaded _ -> loaded();
+      case Input.Loaded ignored -> loaded();
       case Input.Received(String address, byte[] frame) -> received(address, frame);
       case Input.Unreachable(String address) -> unreachable(address);
       case Input.TableChanged(OwnershipTable table) -> table(table);
       case Input.LeadershipChanged(boolean isLeader) -> controller.leads(isLeader);
       case Input.ProposalRejected(byte[] command) -> membership.relay(command);
-      case Input.Tick _ -> tick();
-      case Input.Stopping _ -> membership.leave();
-      case Input.Flush _ -> flush();
+      case Input.Tick ignored -> tick();
+      case Input.Stopping ignored -> membership.leave();
+      case Input.Flush ignored -> flush();
     }
     return effects.drain();
   }
@@ -247,14 +247,19 @@ public final class ClusterNode {
       case Message.FailoverWaits(List<String> reasons) -> waits.received(reasons);
       case Message.ReplicaRequests requests -> primaries.redundancy().requested(from, requests);
       case Message.ReplicaDecisions decisions -> primaries.decided(from, decisions);
-      case Message.LimitRaised _ -> primaries.limitRaised(from);
+      case Message.LimitRaised ignored -> primaries.limitRaised(from);
       case Message.Unused(int vnode) -> primaries.offered(from, vnode);
       case Message.Query query -> router.queries().received(from, query);
       case Message.Answer answer -> router.queries().received(from, answer);
       case Message.Busy report -> router.queries().received(from, report);
       case Message.Gossip(byte[] payload) -> receivedGossip(from, payload);
-      case Message.Ping _, Message.Pong _, Message.Alive _, Message.Segment _ -> {}
-      case Message.Hello _, Message.Table _, Message.Proposal _ -> {}
+      case Message.Ping ignored -> {}
+      case Message.Pong ignored -> {}
+      case Message.Alive ignored -> {}
+      case Message.Segment ignored -> {}
+      case Message.Hello ignored -> {}
+      case Message.Table ignored -> {}
+      case Message.Proposal ignored -> {}
     }
   }
 

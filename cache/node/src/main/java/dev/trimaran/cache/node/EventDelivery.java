@@ -137,7 +137,7 @@ final class EventDelivery<K, V> implements KeyListener {
       while (queue.isEmpty() && !closed) {
         try {
           lock.wait();
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
           // A listener interrupted this thread. Only close() stops the delivery.
         }
       }

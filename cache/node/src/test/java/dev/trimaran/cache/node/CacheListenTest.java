@@ -54,7 +54,8 @@ final class CacheListenTest {
         throw new IllegalArgumentException("a listener that fails, as it should in this test");
       });
       cache.listen(event -> {
-        if (event instanceof CacheEvent.Created<String, String>(String key, Optional<String> _)
+        if (event
+                instanceof CacheEvent.Created<String, String>(String key, Optional<String> ignored)
             && !key.startsWith("copy of ")) {
           cache.put("copy of " + key, Thread.currentThread().getName());
         }

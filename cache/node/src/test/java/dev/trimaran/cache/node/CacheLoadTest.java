@@ -76,10 +76,10 @@ final class CacheLoadTest {
             threads.submit(() ->
                 cache.getOrLoad(
                     mine,
-                    _ -> {
+                    unused -> {
                       begun.countDown();
                       Await.until("all loads have started", () -> begun.getCount() == 0);
-                      return cache.getOrLoad((mine + 1) % keys, _ -> "late");
+                      return cache.getOrLoad((mine + 1) % keys, ignored -> "late");
                     })));
       }
       for (Future<String> answer : answers) {
@@ -88,7 +88,7 @@ final class CacheLoadTest {
             .isInstanceOf(IllegalStateException.class)
             .hasMessageContaining("deadlock while loading the key");
       }
-      assertThat(cache.getOrLoad(0L, _ -> "sound")).isEqualTo("sound");
+      assertThat(cache.getOrLoad(0L, unused -> "sound")).isEqualTo("sound");
     }
   }
 
@@ -99,7 +99,7 @@ final class CacheLoadTest {
       Duration second = Duration.ofSeconds(1);
       assertThatThrownBy(() ->
               cache.getOrRefresh(
-                  1L, second, second.multipliedBy(9), key -> cache.getOrLoad(key, _ -> "x")))
+                  1L, second, second.multipliedBy(9), key -> cache.getOrLoad(key, unused -> "x")))
           .hasMessageContaining("deadlock while loading the key '1'");
     }
   }
@@ -279,7 +279,7 @@ final class CacheLoadTest {
       String loaded =
           fixture.cache.getOrLoad(
               "k",
-              _ -> {
+              unused -> {
                 fixture.nowMs = lateMs;
                 return "late";
               });

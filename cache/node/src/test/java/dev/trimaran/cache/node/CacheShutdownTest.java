@@ -50,8 +50,8 @@ final class CacheShutdownTest {
 
   @Test
   void aStopLosesNothingThatIsToBeSaved() throws IOException {
-    live(SAVED, (client, _) -> client.ask("SET key value"));
-    live(SAVED, (client, _) -> assertThat(client.text("GET key")).isEqualTo("value"));
+    live(SAVED, (client, cache) -> client.ask("SET key value"));
+    live(SAVED, (client, cache) -> assertThat(client.text("GET key")).isEqualTo("value"));
   }
 
   @Test
@@ -72,7 +72,7 @@ final class CacheShutdownTest {
           assertThat(client.line()).isEqualTo("+OK");
           ends(client, cache, "SHUTDOWN");
         });
-    live(SAVED, (client, _) -> assertThat(client.text("GET key:0")).isEqualTo("later"));
+    live(SAVED, (client, cache) -> assertThat(client.text("GET key:0")).isEqualTo("later"));
   }
 
   @Test
@@ -90,7 +90,7 @@ final class CacheShutdownTest {
           client.ask("SET key later");
           ends(client, cache, "SHUTDOWN");
         });
-    live(Durability.NONE, (client, _) -> assertThat(client.text("GET key")).isEqualTo("value"));
+    live(Durability.NONE, (client, cache) -> assertThat(client.text("GET key")).isEqualTo("value"));
   }
 
   @Test
@@ -101,7 +101,7 @@ final class CacheShutdownTest {
           client.ask("SET key value");
           ends(client, cache, "SHUTDOWN NOSAVE");
         });
-    live(SAVED, (client, _) -> assertThat(client.ask("GET key")).isEqualTo("$-1"));
+    live(SAVED, (client, cache) -> assertThat(client.ask("GET key")).isEqualTo("$-1"));
   }
 
   @Test
@@ -124,7 +124,7 @@ final class CacheShutdownTest {
   void whatCannotBeMeantIsRefused() throws IOException {
     live(
         SAVED,
-        (client, _) -> {
+        (client, cache) -> {
           assertThat(client.ask("SHUTDOWN SAVE NOSAVE")).isEqualTo("-ERR syntax error");
           assertThat(client.ask("SHUTDOWN ABORT NOW")).isEqualTo("-ERR syntax error");
           assertThat(client.ask("SHUTDOWN NEVER")).isEqualTo("-ERR syntax error");

@@ -78,8 +78,8 @@ final class DirectReadsTest {
     assertThat(cache.get("k")).contains("v");
     assertThat(cache.get(longKey)).contains(longValue);
     assertThat(cache.getAll(List.of("k", ""))).isEqualTo(Map.of("k", "v", "", ""));
-    assertThat(cache.getOrLoad("k", _ -> fail("loaded"))).isEqualTo("v");
-    assertThat(cache.getOrRefresh("k", SECOND, HOUR, _ -> fail("loaded"))).isEqualTo("v");
+    assertThat(cache.getOrLoad("k", unused -> fail("loaded"))).isEqualTo("v");
+    assertThat(cache.getOrRefresh("k", SECOND, HOUR, unused -> fail("loaded"))).isEqualTo("v");
     assertThat(cache.contains("set")).isTrue();
     assertThat(cache.timeToLive("ttl")).contains(Duration.ofMillis(500));
     assertThat(cache.timeToLive("k")).isEmpty();
@@ -104,7 +104,7 @@ final class DirectReadsTest {
 
   @Test
   void aStaleValueStartsARefresh() {
-    cache.getOrRefresh("k", SECOND, HOUR, _ -> "old");
+    cache.getOrRefresh("k", SECOND, HOUR, unused -> "old");
     fixture.nowMs += SECOND.toMillis();
     CompletableFuture<String> loading = new CompletableFuture<>();
     assertThat(cache.getOrRefresh("k", SECOND, HOUR, key -> "" + loading.complete(key)))
@@ -176,7 +176,7 @@ final class DirectReadsTest {
             Await.until("the write is in its intermediate state", halfway::isDone);
           }
         };
-    fixture.node.listen((_, _, _, _) -> {
+    fixture.node.listen((database, change, key, value) -> {
       if (halfway.complete(null)) {
         read.awaitParkedOrDone();
       }
@@ -250,7 +250,7 @@ final class DirectReadsTest {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               var receiver = method.getName().equals("sync") ? held.getAndSet(null) : null;
               if (receiver != null) {
                 receiver.complete(new FutureTask<>(() -> method.invoke(target, arguments)));

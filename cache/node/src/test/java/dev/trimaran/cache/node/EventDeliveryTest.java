@@ -98,7 +98,7 @@ final class EventDeliveryTest {
 
   @Test
   void anErrorOrAnInterruptInAListenerDoesNotEndTheDelivery() throws InterruptedException {
-    delivery.add(_ -> {
+    delivery.add(unused -> {
       Thread.currentThread().interrupt();
       throw new AssertionError("a failure in a listener");
     });

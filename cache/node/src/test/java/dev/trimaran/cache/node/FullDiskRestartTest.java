@@ -35,7 +35,7 @@ final class FullDiskRestartTest {
         Proxy.newProxyInstance(
             Disk.class.getClassLoader(),
             new Class<?>[] {Disk.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               if (isFull.get()
                   && method.getName().equals("open")
                   && !disk.exists((String) arguments[0])) {

@@ -70,7 +70,7 @@ final class ImportFilesTest {
   }
 
   private void assertRejected(String... parts) {
-    assertThatThrownBy(() -> start(false, _ -> {})).hasMessageContainingAll(parts);
+    assertThatThrownBy(() -> start(false, client -> {})).hasMessageContainingAll(parts);
   }
 
   private static void checkCommonKeys(PlainClient client) throws IOException {
@@ -152,7 +152,7 @@ final class ImportFilesTest {
     copy("valkey-9.1", DUMP, directory);
     String intact = Files.readString(directory.resolve(DUMP), ISO_8859_1);
     Files.writeString(directory.resolve(DUMP), intact.replace("before", "BEFORE"), ISO_8859_1);
-    assertThatThrownBy(() -> start(true, _ -> {}))
+    assertThatThrownBy(() -> start(true, client -> {}))
         .hasMessageContainingAll("offset " + intact.length(), "checksum");
     Files.writeString(directory.resolve(DUMP), intact, ISO_8859_1);
     start(true, client -> assertThat(client.text("GET text")).isEqualTo("before"));

@@ -104,7 +104,7 @@ final class RestartTest {
           assertThat(client.ask("ACL LOAD")).startsWith("-ERR users.acl:2: +nope: ");
           assertThat(client.ask("AUTH one a")).isEqualTo("+OK");
         });
-    assertThatThrownBy(() -> start(false, _ -> {}))
+    assertThatThrownBy(() -> start(false, client -> {}))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("users.acl:2")
         .hasMessageContaining("correct the line");
@@ -279,7 +279,7 @@ final class RestartTest {
     for (byte[] damaged :
         List.of(flipped, Arrays.copyOf(whole, 20), Arrays.copyOf(whole, whole.length - 9))) {
       Files.write(directory.resolve("dump.rdb"), damaged);
-      assertThatThrownBy(() -> start(false, _ -> {}))
+      assertThatThrownBy(() -> start(false, client -> {}))
           .as("%d bytes", damaged.length)
           .hasMessageContaining("dump.rdb cannot be read at offset ");
     }

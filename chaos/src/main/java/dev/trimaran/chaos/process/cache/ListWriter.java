@@ -66,7 +66,7 @@ final class ListWriter {
     RespClient connection;
     try {
       connection = connection();
-    } catch (IOException _) {
+    } catch (IOException e) {
       handleConnectionFailure();
       return;
     }

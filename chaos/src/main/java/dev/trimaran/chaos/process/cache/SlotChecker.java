@@ -30,7 +30,7 @@ final class SlotChecker {
       check(node.name(), (List<?>) client.nestedReply());
     } catch (ErrorReply e) {
       errors.recordFailure(e, true);
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The node is down, so there is no reply to check.
     }
   }

@@ -82,7 +82,7 @@ public final class CacheProbe {
   private static Map<String, String> info(Node node) {
     try (var client = node.connectToCache()) {
       return client.fields("INFO", "ring");
-    } catch (IOException _) {
+    } catch (IOException e) {
       return Map.of();
     }
   }

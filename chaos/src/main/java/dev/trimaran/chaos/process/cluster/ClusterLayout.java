@@ -56,7 +56,7 @@ public final class ClusterLayout {
   }
 
   public int port(int node, Port port) {
-    return ports.computeIfAbsent(node, _ -> pickPorts()).get(port.ordinal());
+    return ports.computeIfAbsent(node, unused -> pickPorts()).get(port.ordinal());
   }
 
   /** Returns the {@code host:port} on which a node listens. */

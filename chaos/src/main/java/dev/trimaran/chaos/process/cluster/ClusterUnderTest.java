@@ -43,7 +43,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
   private volatile Connector connector = Connector.CLEAR_TEXT;
-  private Function<Node, List<String>> extraFlags = _ -> List.of();
+  private Function<Node, List<String>> extraFlags = unused -> List.of();
 
   private ClusterUnderTest(ClusterSpec spec, ServerGroup group) {
     this.spec = spec;
@@ -401,7 +401,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     await(
         limit,
         List.of(),
-        () -> found.updateAndGet(_ -> leader(role)).isEmpty() ? "there is no leader" : "");
+        () -> found.updateAndGet(unused -> leader(role)).isEmpty() ? "there is no leader" : "");
     return found.get().orElseThrow();
   }
 

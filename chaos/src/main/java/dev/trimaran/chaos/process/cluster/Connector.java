@@ -83,7 +83,7 @@ public final class Connector {
       } finally {
         connection.disconnect();
       }
-    } catch (IOException _) {
+    } catch (IOException e) {
       return 0;
     }
   }

@@ -33,7 +33,7 @@ public final class EventProbe {
           .map(MemberInfo::getHttpEndPoint)
           .map(address -> address.getAddress() + ":" + address.getPort())
           .toList();
-    } catch (StatusRuntimeException _) {
+    } catch (StatusRuntimeException e) {
       return List.of();
     } finally {
       channel.shutdownNow();

@@ -36,7 +36,7 @@ public final class NodeProbe implements AutoCloseable {
           MaintenanceGrpc.newBlockingStub(channel)
               .withDeadlineAfter(STATUS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
               .status(StatusRequest.getDefaultInstance()));
-    } catch (StatusRuntimeException _) {
+    } catch (StatusRuntimeException e) {
       return Optional.empty();
     }
   }

@@ -74,7 +74,7 @@ final class Appender implements Runnable {
         }
         Thread.sleep(pause);
       } while (!stopped);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

@@ -31,7 +31,7 @@ final class CompetingConsumer implements Runnable {
       requests.onNext(ConsumerGroup.connectRequest());
       try {
         call.ended.await();
-      } catch (InterruptedException _) {
+      } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     });

@@ -119,7 +119,7 @@ public final class MixedRun {
         Schedule one = nemesis -> stepRunner.run(nemesis, steps.next());
         yield one.repeatedFor(duration, plan.every());
       }
-      case Script.ReplaceEveryMachine _ ->
+      case Script.ReplaceEveryMachine ignored ->
           new Steps(plan.seed(), plan.faults(), true)
               .replaceEveryMachine().stream()
                   .<Schedule>map(step -> nemesis -> stepRunner.run(nemesis, step))

@@ -115,7 +115,7 @@ public final class KeyValueWorkload implements Workload {
     Verdict verdict =
         new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT).check(history);
     switch (verdict) {
-      case Verdict.Legal _ -> {}
+      case Verdict.Legal ignored -> {}
       case Verdict.Illegal illegal -> violations.add(illegal.explanation());
       case Verdict.Unknown unknown ->
           unchecked.add("linearizability could not be determined: " + unknown.reason());

@@ -137,7 +137,8 @@ public final class Load implements AutoCloseable {
     RecordingClient one =
         direct.computeIfAbsent(
             endpoint,
-            _ -> new RecordingClient(connect(List.of(endpoint), 0, LONG_TIMEOUT), recorder, meter));
+            unused ->
+                new RecordingClient(connect(List.of(endpoint), 0, LONG_TIMEOUT), recorder, meter));
     List<CompletableFuture<?>> reads = new ArrayList<>();
     for (String key : SharedKeysClient.KEYS) {
       reads.add(one.call(nextDirect++, new Command.Get(key)));

@@ -28,7 +28,7 @@ class RunnerTest {
     var cluster = ClusterUnderTest.start(program, 1, directory.resolve("does/not/exist"));
 
     RunResult result =
-        Runner.run(cluster, List.of(), _ -> {}, RunSettings.of(1, Duration.ZERO, false));
+        Runner.run(cluster, List.of(), nemesis -> {}, RunSettings.of(1, Duration.ZERO, false));
 
     assertThat(result.findings().verdict().exitCode()).isEqualTo(3);
     assertThat(new ReportLines(12, List.of()).addVerdict(result.findings(), null, "").lines())
@@ -46,7 +46,7 @@ class RunnerTest {
   @Test
   void slowRecoveriesDoNotReduceARunToOneFault(@TempDir Path directory) throws Exception {
     var faults = new AtomicInteger();
-    Schedule fault = _ -> faults.incrementAndGet();
+    Schedule fault = nemesis -> faults.incrementAndGet();
     var program = new Program("unused", List.of("unused"), Map.of(), Program.Flags.ETCD);
     try (var cluster = ClusterUnderTest.prepare(ClusterSpec.of(program, 1), directory)) {
       // One repetition takes longer than the whole duration.

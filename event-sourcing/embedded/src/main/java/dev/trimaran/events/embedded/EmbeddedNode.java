@@ -63,7 +63,7 @@ final class EmbeddedNode implements AutoCloseable {
     while (starter.isAlive()) {
       try {
         starter.join();
-      } catch (InterruptedException _) {
+      } catch (InterruptedException e) {
         interrupted = true; // keep waiting, because no other code could close a half-started node
       }
     }

@@ -93,7 +93,7 @@ public final class EventNode implements AutoCloseable {
       throw e;
     }
     raft.stopped()
-        .whenComplete((_, _) -> {
+        .whenComplete((result, failure) -> {
           machine.onStopped();
           index.close();
         });
@@ -126,7 +126,7 @@ public final class EventNode implements AutoCloseable {
     }
     machine.onScavenge(scavenger::wake);
     raft.stopped()
-        .whenComplete((_, _) -> {
+        .whenComplete((result, failure) -> {
           machine.onStopped(); // unblocks the scavenger if it is waiting for the state machine
           scavenger.stop();
         });
@@ -171,7 +171,7 @@ public final class EventNode implements AutoCloseable {
             () -> new EventState(hash, config.limits().deduplicationEvents(), Set.of()), index);
     try {
       RaftGroups.importLog(world, config.raft(), machine, source)
-          .whenComplete((_, failure) -> {
+          .whenComplete((result, failure) -> {
             if (failure == null) {
               done.complete(index.view().next());
             } else {
@@ -182,7 +182,7 @@ public final class EventNode implements AutoCloseable {
       index.close();
       throw e;
     }
-    return done.whenComplete((_, _) -> index.close());
+    return done.whenComplete((result, failure) -> index.close());
   }
 
   /** Returns the writer, which is thread-safe. */

@@ -182,7 +182,7 @@ public final class GoldenEvents {
         if (matches(golden, mapper.readTree(oldMapper.writeValueAsBytes(saved)), current)) {
           return true;
         }
-      } catch (RuntimeException _) {
+      } catch (RuntimeException e) {
         // That release could not convert this value, so it cannot have written the file.
       }
     }

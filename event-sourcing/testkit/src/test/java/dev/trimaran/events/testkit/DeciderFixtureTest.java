@@ -41,7 +41,7 @@ class DeciderFixtureTest {
           (balance, event) ->
               switch (event) {
                 case Happened.Deposited(int amount) -> balance + amount;
-                case Happened.Withdrawn(int amount, _) -> balance - amount;
+                case Happened.Withdrawn(int amount, var by) -> balance - amount;
               });
 
   private final DeciderFixture<Integer, Integer, Happened> rich =

@@ -43,7 +43,10 @@ class BrokenDecidersTest {
   record Refund(String order) {}
 
   private static final Decider<Integer, Integer, Shared> CAKE =
-      Decider.of(0, (people, _) -> List.of(new Shared(people)), (_, event) -> 12 / event.people());
+      Decider.of(
+          0,
+          (people, unused) -> List.of(new Shared(people)),
+          (unused, event) -> 12 / event.people());
 
   private final EventStore store =
       EventStore.over(
@@ -71,29 +74,29 @@ class BrokenDecidersTest {
     Decider<Input<Paid>, Integer, Action> shipping =
         Decider.of(
             0,
-            (input, _) ->
+            (input, unused) ->
                 switch (input) {
                   case Happened(Paid(String order)) -> List.of(new Send("order", new Ship(order)));
-                  case Refused(Ship(String order), _) ->
+                  case Refused(Ship(String order), var reason) ->
                       List.of(new Send("order", new Refund(order)));
                   default -> List.of();
                 },
-            (actions, _) -> actions + 1);
+            (actions, action) -> actions + 1);
     return ProcessDefinition.<Integer, Paid>of("shipping", shipping)
         .follows(Paid.class, Paid::order)
         .commands(
             Ship.class,
             Decider.<Ship, Integer, Object>of(
                 0,
-                (ship, _) -> {
-                  var _ = step.get();
+                (ship, unused) -> {
+                  var ignored = step.get();
                   return List.of(new Shipped(ship.order()));
                 },
-                (count, _) -> count))
+                (count, unused) -> count))
         .commands(
             Refund.class,
             Decider.<Refund, Integer, Object>of(
-                0, (refund, _) -> List.of(new Refunded(refund.order())), (n, _) -> n));
+                0, (refund, unused) -> List.of(new Refunded(refund.order())), (n, unused) -> n));
   }
 
   private static void run(ProcessWorker<?, ?> worker) throws InterruptedException {
@@ -161,11 +164,11 @@ class BrokenDecidersTest {
       Decider<Input<Paid>, Integer, Action> counting =
           Decider.of(
               0,
-              (input, _) ->
+              (input, unused) ->
                   input instanceof Happened<Paid>(Paid paid)
                       ? List.of(new Remember(paid))
                       : List.of(),
-              (actions, _) -> (actions + 1) / divisor);
+              (actions, action) -> (actions + 1) / divisor);
       var definition =
           ProcessDefinition.<Integer, Paid>of("counting", counting)
               .follows(Paid.class, Paid::order)

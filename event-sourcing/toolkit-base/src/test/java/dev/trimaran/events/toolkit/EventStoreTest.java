@@ -46,7 +46,7 @@ class EventStoreTest {
           0,
           (book, taken) ->
               taken < 5 ? List.of(new Seating.Booked(book.show(), book.seat())) : List.of(),
-          (taken, _) -> taken + 1);
+          (taken, seating) -> taken + 1);
 
   private final EventStore store =
       EventStore.over(
@@ -111,12 +111,12 @@ class EventStoreTest {
     var rival =
         Decider.<Book, Integer, Seating>of(
             0,
-            (book, _) -> {
+            (book, unused) -> {
               var faster = new Seating.Booked(book.show(), 0);
               store.append("show-1", ExpectedRevision.ANY, List.of(faster));
               return List.of(new Seating.Booked(book.show(), book.seat()));
             },
-            (taken, _) -> taken + 1);
+            (taken, seating) -> taken + 1);
 
     assertThatThrownBy(
             () -> store.retrying(RetryPolicy.NONE).handle("show-1", rival, new Book("1", 7)))
@@ -162,7 +162,8 @@ class EventStoreTest {
       log.append(Append.to("door", ExpectedRevision.ANY, List.of(passed)));
     }
     var entries =
-        Decider.<String, Integer, Door>of(0, (_, _) -> List.of(), (entered, _) -> entered + 1);
+        Decider.<String, Integer, Door>of(
+            0, (unused, ignored) -> List.of(), (entered, door) -> entered + 1);
 
     Query entered = Query.types(Door.Entered.class);
     assertThat(EventStore.over(log, events).decide(entered, entries, "count").state()).isEqualTo(1);
@@ -175,11 +176,11 @@ class EventStoreTest {
     var pair =
         Decider.<Book, Integer, Seating>of(
             0,
-            (book, _) ->
+            (book, unused) ->
                 List.of(
                     new Seating.Booked(book.show(), book.seat()),
                     new Seating.Booked(book.show(), book.seat() + 1)),
-            (taken, _) -> taken + 1);
+            (taken, seating) -> taken + 1);
     store.handle("show-1", pair, new Book("1", 7));
     List<RecordedEvent> both = store.log().read(Read.stream("show-1")).events();
     assertThat(both)

@@ -58,9 +58,9 @@ class ExtremeDurationsTest {
             database,
             Options.DEFAULT.withLease(FOREVER),
             InstantSource.system());
-    try (var async = projector.async(Projection.named("a").on(Rung.class, (_, _) -> {}));
-        var inline = projector.inline(Projection.named("b").on(Rung.class, (_, _) -> {}));
-        var live = projector.live(Projection.named("c").on(Rung.class, (_, _) -> {}))) {
+    try (var async = projector.async(Projection.named("a").on(Rung.class, (event, db) -> {}));
+        var inline = projector.inline(Projection.named("b").on(Rung.class, (event, db) -> {}));
+        var live = projector.live(Projection.named("c").on(Rung.class, (event, db) -> {}))) {
       ring();
       for (var running : List.of(async, inline, live)) {
         assertThat(running.await(0, FOREVER)).isTrue();
@@ -76,15 +76,15 @@ class ExtremeDurationsTest {
     Decider<Input<Rung>, Integer, Action> waiting =
         Decider.of(
             0,
-            (input, _) -> {
-              if (input instanceof Input.Expired<Rung>(_, String deadline)) {
+            (input, unused) -> {
+              if (input instanceof Input.Expired<Rung>(var process, String deadline)) {
                 expired.add(deadline);
                 return List.of();
               }
               return List.of(
                   new Action.Remind("never", FOREVER), new Action.Remind("now", LONG_AGO));
             },
-            (state, _) -> state);
+            (state, action) -> state);
     var definition =
         ProcessDefinition.of("waiting", waiting).follows(Rung.class, Rung::bell).lease(FOREVER);
     for (int start = 0; start < 2; start++) { // the second worker reads the deadlines from the log

@@ -48,7 +48,7 @@ final class OrderProcess {
   static final Decider<Order, Integer, OrderEvent> ORDER =
       Decider.of(
           0,
-          (command, _) ->
+          (command, unused) ->
               switch (command) {
                 case Order.Place(String order) -> List.of(new Placed(order));
                 case Order.Pay(String order) -> List.of(new Paid(order));
@@ -60,7 +60,7 @@ final class OrderProcess {
                 }
                 case Order.Cancel(String order) -> List.of(new Cancelled(order));
               },
-          (events, _) -> events + 1);
+          (events, event) -> events + 1);
 
   static final ProcessDefinition<Integer, OrderEvent> PAYMENT = payment("payment", "");
 
@@ -74,7 +74,9 @@ final class OrderProcess {
   static final ProcessDefinition<Integer, OrderEvent> STUBBORN =
       definition(
           Decider.of(
-              0, (_, _) -> List.of(new Send("order-1", new Order.Ship(TOO_HEAVY))), (s, _) -> s));
+              0,
+              (input, unused) -> List.of(new Send("order-1", new Order.Ship(TOO_HEAVY))),
+              (s, action) -> s));
 
   /** Ships an order as soon as it is placed, though what is not paid leaves no house. */
   static final ProcessDefinition<Integer, OrderEvent> HASTY =
@@ -82,11 +84,11 @@ final class OrderProcess {
               "payment",
               Decider.of(
                   0,
-                  (input, _) ->
+                  (input, unused) ->
                       input instanceof Happened<OrderEvent>(Placed(String order))
                           ? List.of(new Send("order-" + order, new Order.Ship(order)))
                           : List.of(),
-                  (actions, _) -> actions + 1))
+                  (actions, action) -> actions + 1))
           .follows(Placed.class, Placed::order)
           .commands(
               Order.class,
@@ -106,13 +108,13 @@ final class OrderProcess {
     return definition(
         Decider.of(
             0,
-            (input, _) -> {
+            (input, unused) -> {
               if (input.equals(new Happened<OrderEvent>(new Placed(broken)))) {
                 throw new IllegalStateException("cannot do that");
               }
               return react(input, deadline);
             },
-            (actions, _) -> actions + 1));
+            (actions, action) -> actions + 1));
   }
 
   private static ProcessDefinition<Integer, OrderEvent> definition(
@@ -124,14 +126,16 @@ final class OrderProcess {
 
   private static List<Action> react(Input<OrderEvent> input, String deadline) {
     return switch (input) {
-      case Happened(Placed _) -> List.of(new Remind(deadline, Duration.ofDays(1)));
+      case Happened(Placed ignored) -> List.of(new Remind(deadline, Duration.ofDays(1)));
       case Happened(Paid(String order)) ->
           List.of(new Send("order-" + order, new Order.Ship(order)));
-      case Happened(Shipped _), Happened(Cancelled _) -> List.of(new End());
+      case Happened(Shipped ignored) -> List.of(new End());
+      case Happened(Cancelled ignored) -> List.of(new End());
       case Expired(String order, String name) when name.equals(deadline) ->
           List.of(new Send("order-" + order, new Order.Cancel(order)), new End());
-      case Expired(_, String name) -> throw new IllegalStateException("nobody knows " + name);
-      case Refused(Order.Ship(String order), _) ->
+      case Expired(var process, String name) ->
+          throw new IllegalStateException("nobody knows " + name);
+      case Refused(Order.Ship(String order), var reason) ->
           List.of(new Send("order-" + order, new Order.Cancel(order)), new End());
       case Refused(Object command, String reason) ->
           throw new IllegalStateException(command + ": " + reason);

@@ -35,11 +35,11 @@ class ProcessLimitsTest {
               "third",
               Decider.of(
                   0,
-                  (Input<OrderEvent> _, Integer paid) ->
+                  (Input<OrderEvent> input, Integer paid) ->
                       paid % 3 == 2
                           ? List.of(new Action.Send("order-1", new Order.Ship("1")))
                           : List.of(new Action.Remind("after " + paid, Duration.ofDays(1))),
-                  (paid, _) -> paid + 1))
+                  (paid, action) -> paid + 1))
           .follows(Paid.class, Paid::order)
           .commands(Order.class, OrderProcess.ORDER);
 

@@ -52,14 +52,14 @@ class ProcessListenerTest {
               "shipping",
               Decider.<Input<Paid>, Integer, Action>of(
                   0,
-                  (input, _) -> {
+                  (input, unused) -> {
                     if (input instanceof Input.Happened<Paid>(Paid(String order))
                         && order.equals("bad")) {
                       throw new NullPointerException("street");
                     }
                     return List.of();
                   },
-                  (steps, _) -> steps + 1))
+                  (steps, action) -> steps + 1))
           .follows(Paid.class, Paid::order);
 
   @Test
@@ -78,7 +78,7 @@ class ProcessListenerTest {
   @Test
   void aWorkerThatCannotReadReportsIt() throws Exception {
     log.answersNoQuery = true;
-    try (var _ = store.worker(SHIPPING).start()) {
+    try (var unused = store.worker(SHIPPING).start()) {
       assertThat(heard.take()).isEqualTo("shipping failed: no leader");
     }
   }

@@ -162,7 +162,10 @@ class ProcessRecoveryTest {
   private static ProcessDefinition<Integer, OrderEvent> answering(String name, Order command) {
     return ProcessDefinition.<Integer, OrderEvent>of(
             name,
-            Decider.of(0, (_, _) -> List.of(new Action.Send("order-1", command)), (n, _) -> n))
+            Decider.of(
+                0,
+                (input, unused) -> List.of(new Action.Send("order-1", command)),
+                (n, action) -> n))
         .follows(Placed.class, Placed::order)
         .commands(Order.class, OrderProcess.ORDER);
   }
@@ -218,7 +221,7 @@ class ProcessRecoveryTest {
     log.failing = "$$process:payment";
     try {
       settle();
-    } catch (EventLogException _) {
+    } catch (EventLogException e) {
       // The next turn goes on.
     }
     log.failing = "none";
@@ -231,17 +234,18 @@ class ProcessRecoveryTest {
     Decider<Input<OrderEvent>, Integer, Action> canceling =
         Decider.of(
             0,
-            (input, _) ->
+            (input, unused) ->
                 switch (input) {
-                  case Input.Happened(Placed _) ->
+                  case Input.Happened(Placed ignored) ->
                       List.of(new Action.Remind("payment", Duration.ofDays(1)));
-                  case Input.Happened(Paid _) ->
+                  case Input.Happened(Paid ignored) ->
                       List.of(new Action.Cancel("payment"), new Action.Cancel("never set"));
-                  case Input.Expired(String order, _) ->
+                  case Input.Expired(String order, var deadline) ->
                       List.of(new Action.Send("order-" + order, new Order.Cancel(order)));
-                  case Input.Happened(_), Input.Refused(_, _) -> List.of();
+                  case Input.Happened(var event) -> List.of();
+                  case Input.Refused(var command, var reason) -> List.of();
                 },
-            (actions, _) -> actions + 1);
+            (actions, action) -> actions + 1);
     var definition =
         ProcessDefinition.of("payment", canceling)
             .follows(OrderEvent.class, OrderEvent::order)
@@ -269,10 +273,10 @@ class ProcessRecoveryTest {
     Decider<Input<OrderEvent>, Integer, Action> endless =
         Decider.of(
             0,
-            (_, _) -> {
+            (input, unused) -> {
               throw new StackOverflowError("round and round");
             },
-            (n, _) -> n);
+            (n, action) -> n);
     var definition =
         ProcessDefinition.<Integer, OrderEvent>of("payment", endless)
             .follows(OrderEvent.class, OrderEvent::order);

@@ -30,8 +30,8 @@ class SnapshotsOfPeopleTest {
   private static final Decider<String, Address, Moved> HOME =
       Decider.of(
           new Address("unknown"),
-          (to, _) -> List.of(new Moved(to)),
-          (_, event) -> new Address(event.to()));
+          (to, address) -> List.of(new Moved(to)),
+          (address, event) -> new Address(event.to()));
 
   private final EventLog log = new MemoryEventLog();
 
@@ -64,7 +64,7 @@ class SnapshotsOfPeopleTest {
         Proxy.newProxyInstance(
             EventLog.class.getClassLoader(),
             new Class<?>[] {EventLog.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               Object answer = method.invoke(log, arguments);
               return answer instanceof Page page
                   ? new Page(

@@ -51,7 +51,7 @@ class SnapshotsTest {
   private static final Decider<Integer, Account, Deposited> ACCOUNT =
       Decider.of(
           new Account.Empty(),
-          (amount, _) -> List.of(new Deposited(amount)),
+          (amount, account) -> List.of(new Deposited(amount)),
           (account, event) ->
               switch (account) {
                 case Account.Empty() -> new Account.Used(event.amount(), 1);
@@ -62,7 +62,7 @@ class SnapshotsTest {
   private static final Decider<Integer, Other.Account, Deposited> OTHER =
       Decider.of(
           new Other.Account(0),
-          (amount, _) -> List.of(new Deposited(amount)),
+          (amount, account) -> List.of(new Deposited(amount)),
           (account, event) -> new Other.Account(account.total() + event.amount()));
 
   /** Counts the events of accounts that are read. */
@@ -232,7 +232,7 @@ class SnapshotsTest {
     Decider<Integer, Loose, Deposited> loose =
         Decider.of(
             new Loose(0L),
-            (amount, _) -> List.of(new Deposited(amount)),
+            (amount, unused) -> List.of(new Deposited(amount)),
             (state, event) -> new Loose((Long) state.total() + event.amount()));
     EventStore keeping = plain.keeping(Snapshots.of(Loose.class, SnapshotPolicy.everyEvents(1)));
     for (int i = 1; i < 4; i++) {

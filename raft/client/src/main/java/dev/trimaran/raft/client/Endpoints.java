@@ -143,7 +143,7 @@ final class Endpoints implements AutoCloseable {
     for (ManagedChannel channel : channels) {
       try {
         channel.awaitTermination(1, TimeUnit.SECONDS);
-      } catch (InterruptedException _) {
+      } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;
       }

@@ -122,7 +122,7 @@ final class UnaryCall<Q, R> {
             .logIn(endpoint)
             .copy() // Other calls share the login, and their deadlines differ.
             .orTimeout(remainingNanos, TimeUnit.NANOSECONDS)
-            .whenComplete((_, thrown) -> {
+            .whenComplete((result, thrown) -> {
               if (thrown == null) {
                 attempt();
               } else if (thrown.getCause() instanceof KvException failure) {

@@ -61,7 +61,7 @@ public final class Watch implements AutoCloseable {
     }
     String token = tokens.current();
     if (token == null) {
-      var unused = tokens.logIn(endpoint).whenCompleteAsync((_, thrown) -> onLogin(thrown));
+      var unused = tokens.logIn(endpoint).whenCompleteAsync((result, thrown) -> onLogin(thrown));
       return;
     }
     Stream opened = new Stream(token);

@@ -42,16 +42,16 @@ final class RunningMembership implements Membership {
     var listGroup = new ListGroup(groups);
     var runtime = new MemberRuntime(world, settings, config.known(), state, listGroup);
     RaftNode node = listGroup.start(config.raft(), runtime.list(), state, runtime::applied);
-    node.onAsk((_, probe) -> runtime.answer(probe));
+    node.onAsk((from, probe) -> runtime.answer(probe));
     Network notices = groups.worldOf(NO_GROUP).network();
     notices.open(new RemovalNotices(runtime));
     runtime.start();
     var unused =
-        node.stopped().whenComplete((_, failure) -> runtime.stop(ListGroup.cause(failure)));
+        node.stopped().whenComplete((result, failure) -> runtime.stop(ListGroup.cause(failure)));
     var unusedFailure =
         runtime
             .stopped()
-            .whenComplete((_, failure) -> {
+            .whenComplete((result, failure) -> {
               notices.close();
               if (failure != null && !node.stopped().isDone()) {
                 node.fail(failure);

@@ -67,7 +67,7 @@ class EmbeddingTest {
         cluster.config.withLimits(
             new NodeLimits(1000, 10, 10, 1000, 1000, 1000, timeout, Duration.ofSeconds(2)));
     RunningNode node = cluster.startAll().node(ONE);
-    node.onAsk((_, question) -> CompletableFuture.completedFuture(question));
+    node.onAsk((from, question) -> CompletableFuture.completedFuture(question));
     List<CompletableFuture<?>> calls =
         List.of(node.propose(new byte[1]), node.readIndex(), node.ask(ONE, new byte[1], timeout));
     assertThat(
@@ -98,7 +98,7 @@ class EmbeddingTest {
     var unused = RaftGroups.open(world, ChronoUnit.FOREVER.getDuration());
     AtomicInteger running = new AtomicInteger();
     Loops counted =
-        (_, _, _) -> {
+        (name, poller, onFailure) -> {
           running.incrementAndGet();
           return new Loops.Loop() {
             @Override

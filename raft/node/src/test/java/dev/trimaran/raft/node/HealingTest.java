@@ -310,7 +310,7 @@ class HealingTest {
             Proxy.newProxyInstance(
                 Disk.class.getClassLoader(),
                 new Class<?>[] {Disk.class},
-                (_, method, arguments) -> {
+                (proxy, method, arguments) -> {
                   if (method.getName().equals("beforeBlocking") && waits[0]++ == step) {
                     throw new PowerFailure();
                   }

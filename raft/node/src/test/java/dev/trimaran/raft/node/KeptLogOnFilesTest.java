@@ -126,7 +126,7 @@ class KeptLogOnFilesTest {
       } catch (IOException e) {
         throw new AssertionError(e);
       }
-      boolean _ = Thread.interrupted();
+      boolean unused = Thread.interrupted();
     }
     return read;
   }

@@ -72,7 +72,7 @@ class OlderCopyTest {
     play(
         3,
         retention,
-        (cluster, leader, restored, _) -> {
+        (cluster, leader, restored, third) -> {
           put(cluster, "before", 10);
           Map<String, byte[]> copy = cluster.simulation.disk(restored).copy();
           put(cluster, "after", 5);
@@ -135,7 +135,7 @@ class OlderCopyTest {
     play(
         3,
         retention,
-        (cluster, leader, restored, _) -> {
+        (cluster, leader, restored, third) -> {
           put(cluster, "before", 10);
           cluster.awaitSame();
           Map<String, byte[]> copy = cluster.simulation.disk(restored).copy();
@@ -160,7 +160,7 @@ class OlderCopyTest {
     play(
         5,
         retention,
-        (cluster, _, _, _) -> {
+        (cluster, unused, ignored, third) -> {
           Randomness random = cluster.simulation.randomness();
           for (int round = 0; round < 5; round++) {
             NodeId leader = cluster.leader();
@@ -192,7 +192,7 @@ class OlderCopyTest {
     play(
         3,
         retention,
-        (cluster, _, _, _) -> {
+        (cluster, id, unused, ignored) -> {
           NodeId restored = cluster.ids.get(0);
           NodeId renamed = cluster.ids.get(1);
           NodeId third = cluster.ids.get(2);
@@ -284,7 +284,7 @@ class OlderCopyTest {
     play(
         5,
         retention,
-        (cluster, leader, _, _) -> {
+        (cluster, leader, restored, third) -> {
           put(cluster, "before", 10);
           cluster.ids.forEach(cluster::crash);
           cluster.startAll();

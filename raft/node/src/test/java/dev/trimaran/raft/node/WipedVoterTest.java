@@ -175,7 +175,7 @@ class WipedVoterTest {
     play(
         5,
         retention,
-        (cluster, leader, wiped, _) -> {
+        (cluster, leader, wiped, third) -> {
           for (int i = 0; i < 30; i++) {
             cluster.put(leader, "a" + i);
           }
@@ -208,7 +208,7 @@ class WipedVoterTest {
     play(
         3,
         retention,
-        (cluster, leader, wiped, _) -> {
+        (cluster, leader, wiped, third) -> {
           cluster.put(leader, "before");
           wipe(cluster, wiped);
           // Its first greetings are lost: the connections are not there yet.

@@ -166,7 +166,9 @@ public final class Controller {
     for (Failover failover : failovers.values()) {
       Failover.Decision decision = failover.advance() ? failover.decision() : null;
       if (decision != null) {
-        decided.computeIfAbsent(decision.outcome(), _ -> new ArrayList<>()).add(failover.vnode());
+        decided
+            .computeIfAbsent(decision.outcome(), unused -> new ArrayList<>())
+            .add(failover.vnode());
       }
     }
     decided.forEach((outcome, vnodes) -> log(outcome, Notices.ranges(vnodes)));
@@ -212,7 +214,7 @@ public final class Controller {
             new FailoverRecords.Abandoned(
                 failover.vnode(), decision.next().epoch(), decision.version());
         for (String node : decision.abandoned()) {
-          abandoned.computeIfAbsent(node, _ -> new ArrayList<>()).add(entry);
+          abandoned.computeIfAbsent(node, unused -> new ArrayList<>()).add(entry);
         }
       }
     }
@@ -250,7 +252,7 @@ public final class Controller {
     for (Failover failover : failovers.values()) {
       Wait wait = failover.waiting();
       if (wait != null && failover.hasWaited(REPORT_AFTER_TIMEOUTS)) {
-        vnodes.computeIfAbsent(wait, _ -> new ArrayList<>()).add(failover.vnode());
+        vnodes.computeIfAbsent(wait, unused -> new ArrayList<>()).add(failover.vnode());
       }
     }
     if (vnodes.isEmpty() && reported.isEmpty()) {

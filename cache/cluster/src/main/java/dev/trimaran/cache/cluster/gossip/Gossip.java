@@ -148,7 +148,7 @@ public final class Gossip {
       }
       case PingRequest request -> prober.relay(sender.run, request, awakeMs);
       case Nack(long number) -> prober.nacked(sender.run, number);
-      case OnlyRumors _ -> {}
+      case OnlyRumors ignored -> {}
       case Push push -> merge(sender, push);
     }
   }

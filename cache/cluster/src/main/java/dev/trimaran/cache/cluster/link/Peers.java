@@ -60,7 +60,7 @@ public final class Peers {
 
   private Link.Listener streamListener = NOBODY;
   private Link.Listener clientsListener = NOBODY;
-  private Receiver receiver = (_, _) -> {};
+  private Receiver receiver = (from, message) -> {};
   private OwnershipTable table = OwnershipTable.EMPTY;
   private Member self = Member.NOBODY;
   private long nowMs;
@@ -173,7 +173,7 @@ public final class Peers {
     for (RingNode node : next.nodes().values()) {
       if (hasJoined() && next.running(node.member()) != null) {
         byRun.computeIfAbsent(
-            node.run(), _ -> new Peer(this, node, streamListener, clientsListener));
+            node.run(), unused -> new Peer(this, node, streamListener, clientsListener));
       }
     }
   }
@@ -233,9 +233,9 @@ public final class Peers {
 
   private void dispatch(@Nullable Peer from, Message message) {
     switch (message) {
-      case Message.Ping _ when from != null -> from.send(new Message.Pong(wallMs));
+      case Message.Ping ignored when from != null -> from.send(new Message.Pong(wallMs));
       case Message.Pong pong when from != null -> from.answered(pong.wallMs());
-      case Message.Alive _ when from != null -> from.restartTimeout();
+      case Message.Alive ignored when from != null -> from.restartTimeout();
       case Message.Segment(FrameKind link, WireReader body) when from != null ->
           (link == FrameKind.STREAM ? from.stream() : from.clients()).received(body);
       case Message other -> receiver.received(from, other);

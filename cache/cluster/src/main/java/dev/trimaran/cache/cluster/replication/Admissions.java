@@ -75,7 +75,7 @@ final class Admissions {
   boolean decided(int vnode, Member member, Verdict verdict) {
     Admission admission =
         verdict == Verdict.RELEASE
-            ? byVnode.get(vnode).computeIfAbsent(member, _ -> new Admission())
+            ? byVnode.get(vnode).computeIfAbsent(member, unused -> new Admission())
             : byVnode.get(vnode).get(member);
     if (admission == null || admission.verdict == verdict) {
       return false;
@@ -108,7 +108,7 @@ final class Admissions {
       if (peer == null || !isSupportedBy(peer)) {
         return;
       }
-      Admission admission = admissions.computeIfAbsent(member, _ -> new Admission());
+      Admission admission = admissions.computeIfAbsent(member, unused -> new Admission());
       long intervalMs =
           hasDeclined(vnode, member) && purpose != Purpose.RESCUE
               ? RETRY_TIMEOUTS * peers.rules().timeoutMs()
@@ -117,7 +117,7 @@ final class Admissions {
         admission.sentMs = peers.now();
         long bytes = sizes.bytes(vnode, peers.now());
         toSend
-            .computeIfAbsent(peer, _ -> new ArrayList<>())
+            .computeIfAbsent(peer, unused -> new ArrayList<>())
             .add(new ReplicaRequest(vnode, purpose, store.count(vnode), bytes));
       }
     });

@@ -64,8 +64,8 @@ public final class Redundancy {
    */
   public String underReplicationReasons() {
     Map<String, List<Integer>> byReason = new LinkedHashMap<>();
-    shortfalls.forEach(
-        (vnode, reason) -> byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(vnode));
+    shortfalls.forEach((vnode, reason) ->
+        byReason.computeIfAbsent(reason, unused -> new ArrayList<>()).add(vnode));
     return byReason.entrySet().stream()
         .map(each -> "virtual nodes " + Notices.ranges(each.getValue()) + ": " + each.getKey())
         .collect(Collectors.joining("; "));

@@ -295,7 +295,7 @@ final class ReplicaBudget {
       Peer primary = peers.of(row(entry).primary());
       if (entry.status == Status.RELEASING && primary != null) {
         byPrimary
-            .computeIfAbsent(primary, _ -> new ArrayList<>())
+            .computeIfAbsent(primary, unused -> new ArrayList<>())
             .add(new ReplicaDecision(entry.vnode, Verdict.RELEASE));
       }
     }

@@ -173,7 +173,7 @@ public final class ReplicaReceiver implements Link.Listener {
         }
         replica.interrupt();
       }
-      case StreamMessage.Drop _ -> {
+      case StreamMessage.Drop ignored -> {
         if (!replicas.storage.isTakingSnapshot()) {
           replicas.drop(replica);
         }
@@ -212,7 +212,7 @@ public final class ReplicaReceiver implements Link.Listener {
             + replica.vnode()
             + " differs from the primary at the same version and will be resynced");
     replicas.begin(replica, replica.last());
-    replicas.remove(replica, range, _ -> true);
+    replicas.remove(replica, range, unused -> true);
   }
 
   @Override

@@ -42,7 +42,7 @@ final class ReplicaReports {
 
   /** Includes a replica in the next acknowledgement to its primary. */
   void acknowledge(Peer primary, Replica replica) {
-    toAcknowledge.computeIfAbsent(primary, _ -> new BitSet()).set(replica.vnode());
+    toAcknowledge.computeIfAbsent(primary, unused -> new BitSet()).set(replica.vnode());
   }
 
   /**

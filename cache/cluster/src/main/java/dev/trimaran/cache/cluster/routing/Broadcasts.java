@@ -263,7 +263,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   @Override
   public void flushed() {
-    send(tracking, ClientMessageKind.FLUSHED, _ -> {});
+    send(tracking, ClientMessageKind.FLUSHED, unused -> {});
   }
 
   @Override

@@ -73,7 +73,7 @@ final class DatabaseCommands {
                   replies.stream().flatMap(keys -> ReplyBytes.elements(keys).stream()).toList(),
                   reply));
       case "dbsize" -> onEveryVNode(sizes -> reply.integer(ReplyBytes.sum(sizes)));
-      default -> onEveryVNode(_ -> reply.ok());
+      default -> onEveryVNode(unused -> reply.ok());
     }
   }
 
@@ -102,7 +102,7 @@ final class DatabaseCommands {
     List<Integer> candidates = isBegun ? List.of(from) : vnodes();
     Integer vnode = candidates.stream().filter(each -> each >= from).findFirst().orElse(null);
     if (vnode == null) {
-      scatter.merge(_ -> writeScanReply("0", found), true);
+      scatter.merge(unused -> writeScanReply("0", found), true);
       return;
     }
     byte[][] words =
@@ -180,7 +180,7 @@ final class DatabaseCommands {
   /** Replies whether the primaries of the virtual nodes that the client wrote to have synced. */
   private void awaitLogs(LogWait wait) {
     if (wait.replicas() > 0) {
-      scatter.merge(_ -> reply.refused(REPLICA_LOGS), false);
+      scatter.merge(unused -> reply.refused(REPLICA_LOGS), false);
       return;
     }
     // A client without writes asks one primary, which reports whether the log is turned on.

@@ -158,7 +158,7 @@ final class KeylessCommands {
       pending.markSilent();
     }
     pending.markExclusive();
-    pending.await(_ -> {
+    pending.await(unused -> {
       Optional<byte[]> running =
           poll.answers().stream().filter(NodeReplies::reportsRunningScript).findFirst();
       if (running.isPresent() || poll.isComplete()) {

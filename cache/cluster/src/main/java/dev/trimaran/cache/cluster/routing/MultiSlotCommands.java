@@ -37,13 +37,14 @@ final class MultiSlotCommands {
   void split() {
     int step = spec.keys().getFirst().step();
     if ((request.count() - 1) % step != 0) {
-      scatter.merge(_ -> reply.refused(CommandErrors.wrongNumberOfArguments(spec.name())), false);
+      scatter.merge(
+          unused -> reply.refused(CommandErrors.wrongNumberOfArguments(spec.name())), false);
       return;
     }
     Map<Integer, List<Integer>> byVnode = new LinkedHashMap<>();
     for (int i = 1; i < request.count(); i += step) {
       byVnode
-          .computeIfAbsent(slots.vnode(RequestSlots.of(request, i)), _ -> new ArrayList<>())
+          .computeIfAbsent(slots.vnode(RequestSlots.of(request, i)), unused -> new ArrayList<>())
           .add(i);
     }
     byVnode.forEach((vnode, keys) -> {
@@ -103,9 +104,9 @@ final class MultiSlotCommands {
     } else if (seconds != null
         && seconds > 0
         && client.peers.now() - scatter.beganMs >= 1000 * seconds) {
-      scatter.merge(_ -> reply.nilArray(), true);
+      scatter.merge(unused -> reply.nilArray(), true);
     } else {
-      scatter.merge(_ -> pop(1), true);
+      scatter.merge(unused -> pop(1), true);
       scatter.delayMerge();
     }
   }

@@ -189,7 +189,7 @@ public final class NodeQueries {
           MessageCodec.read(kind, in) instanceof Message.Query query
               ? answer(query)
               : new Message.Busy(activity.isFunctionBusy()));
-    } catch (DecodeException _) {
+    } catch (DecodeException e) {
       return null; // The topic belongs to a later release.
     }
   }

@@ -81,6 +81,6 @@ final class Proxies {
   }
 
   private Map<Long, ProxyClient> of(Peer origin) {
-    return byOrigin.computeIfAbsent(origin, _ -> new LinkedHashMap<>());
+    return byOrigin.computeIfAbsent(origin, unused -> new LinkedHashMap<>());
   }
 }

@@ -32,7 +32,7 @@ final class ReleaseGate {
       return request.text(1).equalsIgnoreCase("restore")
           && LibraryPayload.codes(request.copy(2)).stream()
               .anyMatch(code -> usesServerName(new String(code, StandardCharsets.UTF_8)));
-    } catch (CommandException _) {
+    } catch (CommandException e) {
       return false; // The command itself reports the corrupt payload.
     }
   }

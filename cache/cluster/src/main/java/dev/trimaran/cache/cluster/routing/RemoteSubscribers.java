@@ -21,7 +21,7 @@ final class RemoteSubscribers {
   }
 
   void received(Peer from, ClientMessage.Subscribers change) {
-    SubscriberCounts counts = byPeer.computeIfAbsent(from, _ -> new SubscriberCounts());
+    SubscriberCounts counts = byPeer.computeIfAbsent(from, unused -> new SubscriberCounts());
     counts.set(change.kind(), change.name(), change.count());
     if (counts.isEmpty()) {
       byPeer.remove(from);

@@ -116,7 +116,7 @@ final class Scatter {
     if (spec.is(Flag.BLOCKING)) {
       merging.markBlocking();
     }
-    merging.mergeWith(_ -> {
+    merging.mergeWith(request -> {
       if (client.peers.now() < notBeforeMs) {
         return false;
       }

@@ -30,7 +30,7 @@ public final class TableEdits {
 
   /** Proposes a table command, and delays the reply to the running command until it is done. */
   public void await(TableCommand command, Predicate<OwnershipTable> isDone) {
-    ofRunningCommand = new Edit(_ -> command, isDone, () -> null, () -> {});
+    ofRunningCommand = new Edit(unused -> command, isDone, () -> null, () -> {});
   }
 
   /** Returns what the reply to the command that has just run must wait for, if anything. */

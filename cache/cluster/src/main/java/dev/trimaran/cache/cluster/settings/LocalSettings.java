@@ -74,7 +74,7 @@ public final class LocalSettings {
     boolean hasPassword = hasConfiguredPassword || table.defaultUser().isEmpty();
     configured.computeIfPresent(
         Passwords.PARAMETER,
-        (_, _) -> hasPassword ? String.join(" ", Passwords.hashes(initialDefaultUser)) : "");
+        (key, value) -> hasPassword ? String.join(" ", Passwords.hashes(initialDefaultUser)) : "");
     table
         .configuration(node)
         .forEach((name, before) -> {
@@ -358,7 +358,7 @@ public final class LocalSettings {
       if (StoredSettings.isUser(entry)
           && isNamed.test(entry.substring(StoredSettings.USER.length()))
           && Objects.equals(before.get(entry), after.get(entry))) {
-        baseline.compute(entry, (_, _) -> applied.get(entry));
+        baseline.compute(entry, (key, value) -> applied.get(entry));
       }
     }
     return baseline;

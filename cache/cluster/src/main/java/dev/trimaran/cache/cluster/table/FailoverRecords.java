@@ -119,7 +119,7 @@ public final class FailoverRecords {
   private static @Nullable TableCommand define(OwnershipTable table, Map<String, String> texts) {
     SortedMap<String, String> changes = new TreeMap<>(texts);
     changes.entrySet().removeIf(each -> each.getValue().equals(value(table, each.getKey())));
-    changes.replaceAll((_, text) -> text.isEmpty() ? "" : COMMENT + text);
+    changes.replaceAll((key, text) -> text.isEmpty() ? "" : COMMENT + text);
     return changes.isEmpty()
         ? null
         : new TableCommand.Define(table.definitions().number(), changes);

@@ -49,7 +49,7 @@ public final class TableCodec {
           list(
               out.u8(SET_ROWS),
               rows.entrySet(),
-              (_, row) -> row(out.varint(row.getKey()), row.getValue()));
+              (encoder, row) -> row(out.varint(row.getKey()), row.getValue()));
       case TableCommand.SetState(Member member, RingNode.State state) ->
           member(out.u8(SET_STATE).u8(state.ordinal()), member);
       case TableCommand.Forget(Member member) -> member(out.u8(FORGET), member);
@@ -71,7 +71,7 @@ public final class TableCodec {
     return switch (kind) {
       case JOIN -> new TableCommand.Join(facts(in), in.i64(), number(in), shape(in));
       case SET_ROWS ->
-          new TableCommand.SetRows(sorted(list(in, _ -> Map.entry(number(in), row(in)))));
+          new TableCommand.SetRows(sorted(list(in, unused -> Map.entry(number(in), row(in)))));
       case SET_STATE -> {
         RingNode.State state = state(in);
         yield new TableCommand.SetState(member(in), state);
@@ -90,7 +90,7 @@ public final class TableCodec {
     list(
         out.varint(table.lastRun()),
         table.nodes().values(),
-        (_, node) -> {
+        (encoder, node) -> {
           facts(out, node.facts());
           out.varint(node.run()).i64(node.nonce()).u8(node.state().ordinal());
         });
@@ -194,19 +194,22 @@ public final class TableCodec {
   }
 
   private static void plan(Encoder out, List<List<String>> holders) {
-    list(out, holders, (_, names) -> list(out, names, Encoder::string));
+    list(out, holders, (encoder, names) -> list(out, names, Encoder::string));
   }
 
   private static List<List<String>> plan(Decoder in) throws DecodeException {
-    return list(in, _ -> list(in, Decoder::string));
+    return list(in, unused -> list(in, Decoder::string));
   }
 
   private static void texts(Encoder out, SortedMap<String, String> texts) {
-    list(out, texts.entrySet(), (_, text) -> out.string(text.getKey()).string(text.getValue()));
+    list(
+        out,
+        texts.entrySet(),
+        (encoder, text) -> out.string(text.getKey()).string(text.getValue()));
   }
 
   private static SortedMap<String, String> texts(Decoder in) throws DecodeException {
-    return sorted(list(in, _ -> Map.entry(in.string(), in.string())));
+    return sorted(list(in, unused -> Map.entry(in.string(), in.string())));
   }
 
   private static <T> void list(Encoder out, Collection<T> items, BiConsumer<Encoder, T> writer) {

@@ -88,7 +88,7 @@ class GossipCodecTest {
         damaged[bit / 8] ^= (byte) (1 << (bit % 8));
         try {
           cluster.member(0).received(1, damaged, cluster.nowMs);
-        } catch (DecodeException _) {
+        } catch (DecodeException e) {
           refusals++;
         }
         cluster.step();
@@ -104,7 +104,7 @@ class GossipCodecTest {
     int last = Integer.MAX_VALUE;
     long large = Long.MAX_VALUE - 1;
     Gossip gossip =
-        new Gossip(0, GossipTimes.LAN, new SeededRandomness(1), (_, bytes) -> sent.add(bytes));
+        new Gossip(0, GossipTimes.LAN, new SeededRandomness(1), (run, bytes) -> sent.add(bytes));
     Set<Integer> runs = new TreeSet<>();
     List<Rumor> rumors = new ArrayList<>(List.of(Rumor.suspect(0, large, last)));
     for (int i = 0; i < 500; i++) {

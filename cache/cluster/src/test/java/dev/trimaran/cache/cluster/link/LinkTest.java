@@ -38,10 +38,10 @@ class LinkTest implements Link.Listener {
   private Peers peers(Member self) {
     Peers peers =
         new Peers(
-            (_, _, bytes) -> inFlight.add(new Frame(self.node(), bytes)),
+            (address, channel, bytes) -> inFlight.add(new Frame(self.node(), bytes)),
             self.node(),
             RingRules.DEFAULT);
-    peers.listen(this, this, (_, _) -> {});
+    peers.listen(this, this, (from, message) -> {});
     peers.table(table, self);
     return peers;
   }

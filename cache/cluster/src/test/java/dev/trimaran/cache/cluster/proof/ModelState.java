@@ -74,7 +74,7 @@ record ModelState(
 
   /** The table takes a row. */
   ModelState withRow(Row next) {
-    return with(new Table(next, List.of(), nodes.stream().map(_ -> Table.SILENT).toList()));
+    return with(new Table(next, List.of(), nodes.stream().map(unused -> Table.SILENT).toList()));
   }
 
   /** A primary asks for a row. The table will never take one that follows an outdated row. */

@@ -166,7 +166,7 @@ class VNodeModelTest {
   void randomRunsFindBugsToo() {
     Optional<Violation> first =
         LongStream.rangeClosed(1, RUNS)
-            .mapToObj(seed -> randomRun(ModelBug.TOO_FEW_FENCED, seed, _ -> {}))
+            .mapToObj(seed -> randomRun(ModelBug.TOO_FEW_FENCED, seed, unused -> {}))
             .flatMap(outcome -> outcome.violation().stream())
             .findFirst();
     assertThat(first).contains(Violation.ACKNOWLEDGED_WRITE_LOST);

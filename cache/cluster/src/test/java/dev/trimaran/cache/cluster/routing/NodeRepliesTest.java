@@ -26,7 +26,7 @@ final class NodeRepliesTest {
             .arity(-2)
             .group(Group.SERVER, "7.0.0")
             .docs("Is not run.", "")
-            .build(_ -> {});
+            .build(call -> {});
     Reply out = new Reply();
     NodeReplies.merge(spec, Arguments.of(words), bytes(replies), out);
     return new String(out.array(), 0, out.length(), UTF_8);

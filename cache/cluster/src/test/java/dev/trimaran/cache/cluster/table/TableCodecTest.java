@@ -152,7 +152,7 @@ class TableCodecTest {
       damaged[bit / 8] ^= (byte) (1 << (bit % 8));
       try {
         decoding.of(damaged);
-      } catch (DecodeException _) {
+      } catch (DecodeException e) {
         refusals++;
       }
     }

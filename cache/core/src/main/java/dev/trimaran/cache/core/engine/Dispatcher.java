@@ -60,7 +60,7 @@ final class Dispatcher {
     try {
       CommandSpec spec = find(request);
       return spec.acceptsCount(request.count()) && spec.handler() != null ? spec : null;
-    } catch (CommandException _) {
+    } catch (CommandException e) {
       return null;
     }
   }

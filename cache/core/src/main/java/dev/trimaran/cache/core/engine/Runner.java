@@ -52,7 +52,7 @@ final class Runner {
     effects = changeSink;
     this.observer = observer;
     tracking = changeSink.tracking;
-    Arrays.setAll(calls, _ -> new Call(databases, randomness, effects));
+    Arrays.setAll(calls, unused -> new Call(databases, randomness, effects));
   }
 
   BlockedRequests blocking() {

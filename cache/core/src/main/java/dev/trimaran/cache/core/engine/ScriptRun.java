@@ -213,7 +213,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   private CommandSpec find(Arguments inner) {
     try {
       return dispatcher.find(inner);
-    } catch (CommandException _) {
+    } catch (CommandException e) {
       throw UNKNOWN_COMMAND;
     }
   }

@@ -24,7 +24,7 @@ final class Watches {
     }
     boolean existed = keys.find(array, offset, length, Access.PEEK) != Keyspace.ABSENT;
     client.watched.add(new WatchedKey(key, existed));
-    watchers.computeIfAbsent(key, _ -> new ArrayList<>()).add(client);
+    watchers.computeIfAbsent(key, unused -> new ArrayList<>()).add(client);
   }
 
   void unwatch(Client client) {

@@ -59,7 +59,7 @@ final class Entries {
     overflowTable = new OverflowTable(state.memoryTracker);
     records = new Records(state.slabs, overflowTable);
     indexes = new Index[state.slots.vnodes()];
-    Arrays.setAll(indexes, _ -> new Index(records, state.hasher, state.memoryTracker));
+    Arrays.setAll(indexes, unused -> new Index(records, state.hasher, state.memoryTracker));
     prefetch = new Prefetch(this, state.hasher);
     replicas = new Log(state, owner);
     replicaCleaner = new Cleaner(state, replicas, this);
@@ -304,7 +304,7 @@ final class Entries {
     if (indexes.length == 1) {
       clear();
     } else {
-      removeAll(vnode, 0, Index.END, _ -> true);
+      removeAll(vnode, 0, Index.END, unused -> true);
     }
   }
 

@@ -65,7 +65,7 @@ final class Stores implements StoreListener {
     long[] count = new long[1];
     long cursor = 0;
     do {
-      cursor = keys.scan(cursor, 1000, _ -> count[0]++);
+      cursor = keys.scan(cursor, 1000, handle -> count[0]++);
     } while (cursor != 0);
     return count[0];
   }

@@ -123,7 +123,7 @@ final class Dialer {
       return;
     }
     ChannelFuture attempt = bus.connect(to, new Authenticator(to, withTls));
-    attempt.addListener(_ -> {
+    attempt.addListener(unused -> {
       if (attempt.isSuccess()) {
         enter(State.AUTHENTICATING, attempt.channel());
       } else {
@@ -178,7 +178,7 @@ final class Dialer {
                   periodMs,
                   periodMs,
                   TimeUnit.MILLISECONDS);
-      connection.closeFuture().addListener(_ -> trials.cancel(false));
+      connection.closeFuture().addListener(unused -> trials.cancel(false));
     }
   }
 

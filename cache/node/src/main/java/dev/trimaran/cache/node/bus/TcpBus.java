@@ -169,7 +169,7 @@ public final class TcpBus implements Bus {
     channels.add(accepted);
     accepted.pipeline().addLast(new Acceptor(this));
     pending.add(accepted);
-    accepted.closeFuture().addListener(_ -> pending.remove(accepted));
+    accepted.closeFuture().addListener(unused -> pending.remove(accepted));
     if (pending.size() > maxPendingHandshakes) {
       io.netty.channel.Channel oldest = pending.removeFirst();
       warn(
@@ -186,7 +186,7 @@ public final class TcpBus implements Bus {
     if (identity.tls() != null && !hasTls) {
       AtomicInteger clearText = identity.tls().clearConnections();
       clearText.incrementAndGet();
-      connection.closeFuture().addListener(_ -> clearText.decrementAndGet());
+      connection.closeFuture().addListener(unused -> clearText.decrementAndGet());
     }
   }
 
@@ -245,7 +245,7 @@ public final class TcpBus implements Bus {
 
   private Dialer[] newDialers(String address) {
     return Arrays.stream(Channel.values())
-        .map(_ -> new Dialer(this, address))
+        .map(unused -> new Dialer(this, address))
         .toArray(Dialer[]::new);
   }
 

@@ -83,7 +83,7 @@ final class TlsSession {
               bus.warnNow("closing the bus connection with " + other + ": " + problem);
               channel.close();
             });
-    channel.closeFuture().addListener(_ -> registration.close());
+    channel.closeFuture().addListener(unused -> registration.close());
     return !isUntrusted;
   }
 

@@ -53,7 +53,7 @@ public final class CacheListener {
   private static final TlsAcceptor.Protocol RESP =
       new TlsAcceptor.Protocol(
           List.of(),
-          _ ->
+          unused ->
               "-ERR this port requires TLS, but the request was sent in clear text; use rediss://"
                   + " or redis-cli --tls\r\n");
 
@@ -152,7 +152,7 @@ public final class CacheListener {
     } catch (IOException e) {
       socket.close();
       throw e;
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       socket.close();
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();

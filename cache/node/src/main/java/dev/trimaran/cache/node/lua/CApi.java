@@ -138,7 +138,7 @@ final class CApi {
       long locale =
           (long) NEW_LOCALE.invokeExact(ALL_CATEGORIES, arena.allocateFrom("C").address(), 0L);
       Checks.that(locale != 0, "the C locale must be available");
-      long _ = (long) USE_LOCALE.invokeExact(locale);
+      long unused = (long) USE_LOCALE.invokeExact(locale);
     } catch (Throwable e) {
       throw failed(e);
     }

@@ -49,8 +49,8 @@ final class JsonSettings {
   void define(Lua table) {
     JsonEncoder encoder = new JsonEncoder(table, this);
     JsonDecoder decoder = new JsonDecoder(table, this);
-    table.define("encode", _ -> encoder.encode());
-    table.define("decode", _ -> decoder.decode());
+    table.define("encode", lua -> encoder.encode());
+    table.define("decode", lua -> decoder.decode());
     table.pushNull();
     table.setField("null");
     setting(

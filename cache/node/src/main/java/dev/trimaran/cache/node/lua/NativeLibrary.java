@@ -65,7 +65,7 @@ final class NativeLibrary {
         return location.load(name, library);
       } catch (IOException | IllegalArgumentException e) {
         failures.add(e.toString());
-      } catch (IllegalCallerException _) {
+      } catch (IllegalCallerException e) {
         throw failure("native access is denied", "Start Java with --enable-native-access");
       }
     }

@@ -63,7 +63,7 @@ final class RedisLibrary {
     lua.define("set_repl", RedisLibrary::setReplication);
     lua.define("replicate_commands", caller -> pushResult(caller, true));
     lua.define("breakpoint", caller -> pushResult(caller, false));
-    lua.define("debug", _ -> 0);
+    lua.define("debug", unused -> 0);
     for (int level = 0; level < LEVELS.size(); level++) {
       constant(lua, "LOG_" + LEVELS.get(level), level);
     }
@@ -140,7 +140,7 @@ final class RedisLibrary {
   private int aclCheckCommand(Lua lua) {
     try {
       return pushResult(lua, host().permits(request(lua)));
-    } catch (CommandException _) {
+    } catch (CommandException e) {
       throw rejected("Invalid command passed to redis.acl_check_cmd()");
     }
   }

@@ -197,7 +197,7 @@ final class Sandbox implements AutoCloseable {
         } else {
           ResultWriter.line(reply, '-', failure(status));
         }
-      } catch (LuaError _) {
+      } catch (LuaError e) {
         reply.rewind(mark);
         ResultWriter.line(reply, '-', failure(Lua.OUT_OF_MEMORY));
       }
@@ -265,7 +265,7 @@ final class Sandbox implements AutoCloseable {
       }
       String text = lua.text(-1);
       return text.endsWith(Lua.NO_MEMORY) ? outOfMemory() : "ERR " + text;
-    } catch (LuaError _) {
+    } catch (LuaError e) {
       return outOfMemory(); // The error itself is too large.
     }
   }

@@ -40,7 +40,7 @@ final class AbandonedFiles {
         if (names.stream().anyMatch(file -> Layout.generation(file) < boundary)) {
           boundaries.add(boundary);
         } else {
-          disk.delete(name, Disk.IoQueue.BULK, _ -> {});
+          disk.delete(name, Disk.IoQueue.BULK, failure -> {});
         }
       }
     }
@@ -59,7 +59,7 @@ final class AbandonedFiles {
       LOG.warn(
           "cannot create {}; copy the cache's files before a restart", disk.describe(marker), e);
     }
-    disk.syncDirectory("", Disk.IoQueue.LOG, _ -> {});
+    disk.syncDirectory("", Disk.IoQueue.LOG, failure -> {});
     return disk.describe(directory(generation));
   }
 
@@ -83,7 +83,7 @@ final class AbandonedFiles {
             LOG.warn("cannot move {} to {}", name, disk.describe(directory), failure);
           }
         });
-    disk.syncDirectory(directory, Disk.IoQueue.BULK, _ -> {});
+    disk.syncDirectory(directory, Disk.IoQueue.BULK, failure -> {});
     return true;
   }
 

@@ -23,8 +23,8 @@ record CleanStopMarker(Disk disk) {
   boolean take() {
     try {
       if (exists()) {
-        disk.delete(NAME, Disk.IoQueue.LOG, _ -> {});
-        disk.syncDirectory("", Disk.IoQueue.LOG, _ -> {});
+        disk.delete(NAME, Disk.IoQueue.LOG, failure -> {});
+        disk.syncDirectory("", Disk.IoQueue.LOG, failure -> {});
         return true;
       }
     } catch (IOException e) {
@@ -37,7 +37,7 @@ record CleanStopMarker(Disk disk) {
   void write(Runnable done) {
     try {
       disk.open(NAME, Disk.IoQueue.LOG).close();
-      disk.syncDirectory("", Disk.IoQueue.LOG, _ -> done.run());
+      disk.syncDirectory("", Disk.IoQueue.LOG, failure -> done.run());
     } catch (IOException e) {
       LOG.warn("cannot create {}", disk.describe(NAME), e);
       done.run();

@@ -29,7 +29,8 @@ public record DamagedFiles(Disk disk) {
    */
   public void verifyOrMoveAside(Runnable onProgress) throws IOException {
     try {
-      Recovery.Recovered found = Recovery.read(disk, (_, _, _) -> onProgress.run());
+      Recovery.Recovered found =
+          Recovery.read(disk, (timeMs, database, request) -> onProgress.run());
       requireCompleteAfterCleanStop(found);
     } catch (DamagedFileException e) {
       moveAside();

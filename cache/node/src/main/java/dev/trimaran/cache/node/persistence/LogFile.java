@@ -25,7 +25,7 @@ final class LogFile {
     this.generation = generation;
     try {
       current = open();
-    } catch (DiskFullException _) {
+    } catch (DiskFullException e) {
       current = null;
     }
   }

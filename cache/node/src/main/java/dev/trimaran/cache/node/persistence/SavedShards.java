@@ -23,7 +23,7 @@ public final class SavedShards {
   /** Reads the files without loading their keys. This method blocks and changes nothing. */
   public static SavedShards read(Disk disk) throws IOException {
     var shards = new SavedShards();
-    Recovery.read(disk, (timeMs, _, request) -> shards.track(timeMs, request));
+    Recovery.read(disk, (timeMs, database, request) -> shards.track(timeMs, request));
     return shards;
   }
 

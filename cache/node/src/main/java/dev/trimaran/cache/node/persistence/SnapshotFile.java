@@ -163,7 +163,7 @@ final class SnapshotFile {
     ended = true;
     if (failure != null) {
       file.close();
-      disk.delete(Layout.temporary(generation), Disk.IoQueue.BULK, _ -> {});
+      disk.delete(Layout.temporary(generation), Disk.IoQueue.BULK, unused -> {});
     }
     done.done(failure);
   }

@@ -425,8 +425,8 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
         case Effect.Warn(String text) -> LOG.warn("{}", text);
         case Effect.Refused(String reason) ->
             context.process().onFailure().accept(new RefusedByClusterException(reason));
-        case Effect.Removed _ -> removed();
-        case Effect.FlushAgain _ ->
+        case Effect.Removed ignored -> removed();
+        case Effect.FlushAgain ignored ->
             context.loop().schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS);
       }
     }

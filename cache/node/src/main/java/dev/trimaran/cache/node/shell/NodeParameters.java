@@ -49,7 +49,8 @@ final class NodeParameters {
           settings.fixed("port", Integer.toString(address.getPort()));
         });
     settings.fixed("enable-debug-command", config.debugCommand());
-    settings.add("appendonly", ParameterType.custom(NodeParameters::withoutDisk), "no", _ -> {});
+    settings.add(
+        "appendonly", ParameterType.custom(NodeParameters::withoutDisk), "no", unused -> {});
     password(config);
     settings.markConfigured(
         "maxmemory",
@@ -91,7 +92,7 @@ final class NodeParameters {
             "proto-max-bulk-len",
             "client-query-buffer-limit",
             OUTPUT_BUFFER_LIMIT)) {
-      settings.watch(name, _ -> listener.limits(limits()));
+      settings.watch(name, unused -> listener.limits(limits()));
     }
   }
 
@@ -125,7 +126,7 @@ final class NodeParameters {
     for (String name : List.of(REWRITE_PERCENTAGE, REWRITE_MIN_SIZE)) {
       settings.watch(
           name,
-          _ ->
+          unused ->
               persistence.growth(
                   new LogGrowth(
                       settings.number(REWRITE_PERCENTAGE), settings.number(REWRITE_MIN_SIZE))));

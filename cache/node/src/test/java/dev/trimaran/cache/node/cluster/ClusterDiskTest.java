@@ -94,7 +94,7 @@ final class ClusterDiskTest {
       cluster.stop(1);
       check(cluster.plain(3));
     }
-    assertThatThrownBy(() -> alone("n1", log, _ -> {}))
+    assertThatThrownBy(() -> alone("n1", log, address -> {}))
         .hasMessageContaining("belongs to a cache cluster");
   }
 

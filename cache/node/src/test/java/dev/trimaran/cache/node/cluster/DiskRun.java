@@ -137,7 +137,7 @@ final class DiskRun {
       cluster.table.full.add(name);
     }
     if (oneIn(4)) {
-      cluster.connect(name).ask("BGSAVE", _ -> {});
+      cluster.connect(name).ask("BGSAVE", unused -> {});
     }
     if (!syncsAlways()) {
       cluster.invariants.mayHaveLostWrites(name);

@@ -198,7 +198,7 @@ final class Invariants {
     long[] sum = {0};
     switch (keys.collection(place)) {
       case ListValue list -> list.forEach(element -> sum[0] = 31 * sum[0] + checksum(element));
-      case SetValue set -> set.forEach((member, _) -> sum[0] += checksum(member));
+      case SetValue set -> set.forEach((member, value) -> sum[0] += checksum(member));
       case SortedSetValue set ->
           set.members()
               .forEach((member, score) ->

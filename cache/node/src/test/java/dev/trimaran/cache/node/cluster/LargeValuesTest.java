@@ -235,7 +235,7 @@ final class LargeValuesTest {
   void aSnapshotHasEachLargeValueAsItWasAtTheStart() {
     Scenario story = cluster(true);
     SimulatedClient client = fill(story, LIST, LIST, LIST, OTHER_TYPES);
-    client.ask("BGSAVE", _ -> {});
+    client.ask("BGSAVE", unused -> {});
     story.ask(client, "RPUSH l2 a", "LMOVE l l2 LEFT RIGHT", "RPUSH l b", "XADD s 300-1 f v");
     story.run(5000);
     String primary = story.primary("l");

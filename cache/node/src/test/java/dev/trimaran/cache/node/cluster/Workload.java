@@ -83,7 +83,7 @@ final class Workload {
     SimulatedClient client = new SimulatedClient(all.get(random.nextInt(all.size())), port);
     client.ask(
         "CLIENT CONSISTENCY WRITE " + writeLevel + " READ " + (readsQuorum ? "QUORUM" : "ONE"),
-        _ -> later(10, () -> next(client, readsQuorum)));
+        unused -> later(10, () -> next(client, readsQuorum)));
   }
 
   /** Sends some requests at once, and more when they are answered. */
@@ -108,7 +108,7 @@ final class Workload {
     unanswered++;
     client.ask(
         "PING",
-        _ -> {
+        unused -> {
           unanswered--;
           later(60, () -> next(client, readsQuorum));
         });
@@ -138,7 +138,7 @@ final class Workload {
         "SADD " + key + " " + member,
         reply -> {
           if (!reply.startsWith("-")) {
-            members.computeIfAbsent(key, _ -> new TreeSet<>()).add(member);
+            members.computeIfAbsent(key, unused -> new TreeSet<>()).add(member);
           }
         });
   }
@@ -207,7 +207,7 @@ final class Workload {
           case 10 -> List.of("DEL bulk" + random.nextInt(300) + " " + a + "list" + n);
           default -> List.of("SUNIONSTORE " + a + "union " + a + "bag " + a + "union");
         };
-    requests.forEach(request -> client.ask(request, _ -> {}));
+    requests.forEach(request -> client.ask(request, unused -> {}));
   }
 
   void stop() {

@@ -32,7 +32,10 @@ sealed interface Template {
           choice.parts().stream()
               .flatMap(part -> part.firsts().stream())
               .collect(Collectors.toSet());
-      case Kind _, Sometimes _, SomeOf _, Repeated _ -> Set.of();
+      case Kind ignored -> Set.of();
+      case Sometimes ignored -> Set.of();
+      case SomeOf ignored -> Set.of();
+      case Repeated ignored -> Set.of();
     };
   }
 

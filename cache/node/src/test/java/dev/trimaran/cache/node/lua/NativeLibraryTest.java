@@ -19,7 +19,7 @@ final class NativeLibraryTest {
 
   /** The dynamic linker rejects the file, as it does on a file system mounted noexec. */
   private static NativeLibrary.Location rejecting() {
-    return (name, _) -> {
+    return (name, library) -> {
       throw new IllegalArgumentException("Cannot open library: " + name);
     };
   }

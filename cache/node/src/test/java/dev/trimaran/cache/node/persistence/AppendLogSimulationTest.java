@@ -45,7 +45,7 @@ final class AppendLogSimulationTest {
     Life(Simulation simulation, SyncPolicy policy) throws IOException {
       disk = simulation.world(NODE).disk();
       Recovery.Recovered found =
-          Recovery.read(disk, (time, _, request) -> read.add(time + ":" + request.text(0)));
+          Recovery.read(disk, (time, database, request) -> read.add(time + ":" + request.text(0)));
       log = new AppendLog(disk, policy, Runnable::run, failures::add, () -> {});
       log.rewriteUnsynced(found.logs());
       old = log.appended();
@@ -264,7 +264,7 @@ final class AppendLogSimulationTest {
   @Test
   void aMissingLogIsNoticed() throws IOException {
     Simulation simulation = written(20, true);
-    simulation.world(NODE).disk().delete(Layout.log(1), Disk.IoQueue.LOG, _ -> {});
+    simulation.world(NODE).disk().delete(Layout.log(1), Disk.IoQueue.LOG, failure -> {});
     simulation.run(Duration.ofMillis(5));
     assertThatThrownBy(() -> new Life(simulation, SyncPolicy.ALWAYS))
         .isInstanceOf(DamagedFileException.class)

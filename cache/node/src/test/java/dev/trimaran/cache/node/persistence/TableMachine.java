@@ -176,7 +176,7 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
           ((HashValue) keys.collection(place))
               .forEach((field, value) -> parts.add(text(field) + "=" + text(value)));
       case SET ->
-          ((SetValue) keys.collection(place)).forEach((member, _) -> parts.add(text(member)));
+          ((SetValue) keys.collection(place)).forEach((member, value) -> parts.add(text(member)));
       case LIST, SORTED_SET, STREAM -> parts.add("?");
     }
     return parts.toString();

@@ -53,7 +53,7 @@ final class PartWriter implements AutoCloseable {
     out.writeLong(entry.index());
     out.writeLong(entry.term());
     out.write(entry.data());
-    int _ = checksum();
+    int unused = checksum();
     bytes += entry.data().length;
   }
 

@@ -74,7 +74,7 @@ public final class FailoverClient implements AutoCloseable {
       Optional<Reason> stop = Optional.of(Reason.NOT_RETRYABLE);
       if (policy.isRetryable().test(failure)) {
         node.ifPresent(nodes::markFailed);
-        failure.leader().filter(_ -> policy.followsLeader()).ifPresent(nodes::add);
+        failure.leader().filter(unused -> policy.followsLeader()).ifPresent(nodes::add);
         attemptsInRound++;
         boolean endsRound = attemptsInRound >= nodes.size();
         if (endsRound) {
@@ -100,7 +100,7 @@ public final class FailoverClient implements AutoCloseable {
       long remaining = backoff.deadline().timeRemaining(TimeUnit.NANOSECONDS);
       try {
         Thread.sleep(Duration.ofNanos(Math.min(backoff.pauseNanos(rounds), remaining)));
-      } catch (InterruptedException _) {
+      } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     }

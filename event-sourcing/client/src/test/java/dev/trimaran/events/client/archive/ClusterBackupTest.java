@@ -35,13 +35,13 @@ class ClusterBackupTest {
 
   private ClusterBackup backUp(long events) throws IOException {
     try (ClusterBackupWriter writer = ClusterBackupWriter.open(directory)) {
-      return writer.finish(Instant.EPOCH, write(writer, events), _ -> {});
+      return writer.finish(Instant.EPOCH, write(writer, events), unused -> {});
     }
   }
 
   private void assertValid(long events) throws IOException {
     ClusterBackup backup = ClusterBackup.open(directory);
-    backup.verify(_ -> {});
+    backup.verify(unused -> {});
     assertThat(backup.store().orElseThrow()).hasContent("store " + events);
     assertThat(backup.cache().orElseThrow()).hasContent("cache " + events);
     assertThat(backup.events().isComplete()).isTrue();
@@ -90,7 +90,7 @@ class ClusterBackupTest {
   }
 
   private void assertRejected(String name) {
-    assertThatThrownBy(() -> ClusterBackup.open(directory).verify(_ -> {}))
+    assertThatThrownBy(() -> ClusterBackup.open(directory).verify(unused -> {}))
         .isInstanceOf(BadBackupException.class)
         .hasMessageContaining(name);
   }
@@ -124,7 +124,7 @@ class ClusterBackupTest {
 
   @Test
   void aDirectoryThatIsInUseOrHasOtherFilesIsRejected() throws IOException {
-    try (var _ = ClusterBackupWriter.open(directory)) {
+    try (var unused = ClusterBackupWriter.open(directory)) {
       assertThatThrownBy(() -> backUp(1)).hasMessageContaining("another backup is writing");
     }
     Files.writeString(directory.resolve("notes.txt"), "");

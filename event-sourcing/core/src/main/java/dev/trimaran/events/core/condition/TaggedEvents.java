@@ -68,9 +68,9 @@ public final class TaggedEvents {
     if (event.tags().isEmpty()) {
       return;
     }
-    types.computeIfAbsent(type, _ -> new PositionList()).add(position);
+    types.computeIfAbsent(type, unused -> new PositionList()).add(position);
     for (String tag : event.tags()) {
-      PositionList list = tags.computeIfAbsent(key(tag), _ -> new PositionList());
+      PositionList list = tags.computeIfAbsent(key(tag), unused -> new PositionList());
       if (list.last() < position) {
         list.add(position);
       }

@@ -98,7 +98,7 @@ public final class Group {
       case GroupInput.ParkFailed(EventId id) -> parkFailed(id);
       case GroupInput.CheckpointDone(boolean written) -> progress.checkpointDone(written);
       case GroupInput.TruncateDone(boolean written) -> parking.truncateDone(written);
-      case GroupInput.Tick _ -> parkAgain();
+      case GroupInput.Tick ignored -> parkAgain();
     }
     expireDeliveries();
     dispatch();

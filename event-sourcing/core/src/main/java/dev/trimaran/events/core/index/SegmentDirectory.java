@@ -88,7 +88,7 @@ public final class SegmentDirectory {
           "invalid segment: " + head.size + " events starting at position " + head.first, 0);
     }
     List<Fences> sections = new ArrayList<>();
-    for (Section _ : Section.values()) {
+    for (Section unused : Section.values()) {
       sections.add(fences(in));
     }
     BloomFilter filter = BloomFilter.decode(in);
@@ -224,7 +224,7 @@ public final class SegmentDirectory {
     Builder(Head head, BloomFilter filter) {
       this.head = head;
       this.filter = filter;
-      for (Section _ : Section.values()) {
+      for (Section unused : Section.values()) {
         sections.add(new Blocks(new ArrayList<>(), new ArrayList<>()));
       }
     }

@@ -98,14 +98,16 @@ final class CommandCodecTest {
   @Test
   void whatRemainsOfACommandDecidesAsItDid() throws DecodeException {
     byte[] whole = CommandCodec.encode(append());
-    assertThat(ScavengedCommand.of(ByteBuffer.wrap(whole), (_, _, _) -> false)).isNull();
-    byte[] first = ScavengedCommand.of(ByteBuffer.wrap(whole), (number, _, _) -> number == 0);
+    assertThat(ScavengedCommand.of(ByteBuffer.wrap(whole), (number, stream, created) -> false))
+        .isNull();
+    byte[] first =
+        ScavengedCommand.of(ByteBuffer.wrap(whole), (number, stream, created) -> number == 0);
     assertThat(first).isNotNull();
     List<Integer> asked = new ArrayList<>();
     byte[] rest =
         ScavengedCommand.of(
             ByteBuffer.wrap(Objects.requireNonNull(first)),
-            (number, stream, _) -> {
+            (number, stream, created) -> {
               asked.add(number);
               return StreamNames.isMetadata(stream);
             });
@@ -120,7 +122,7 @@ final class CommandCodecTest {
   void whatRemainsOfACommandHasItsVersion() throws DecodeException {
     for (int version = CommandVersion.FIRST; version <= CommandVersion.LATEST; version++) {
       ByteBuffer whole = ByteBuffer.wrap(CommandCodec.encode(append(), version));
-      byte[] rest = ScavengedCommand.of(whole, (_, _, _) -> true);
+      byte[] rest = ScavengedCommand.of(whole, (number, stream, created) -> true);
       assertThat(CommandCodec.version(ByteBuffer.wrap(Objects.requireNonNull(rest))))
           .isEqualTo(version);
     }

@@ -165,14 +165,15 @@ final class GroupHarness {
   /** Whether there is nothing to answer. */
   private static boolean needsNoAnswer(GroupEffect effect) {
     return switch (effect) {
-      case GroupEffect.Accept _, GroupEffect.Reject _, GroupEffect.Drop _, GroupEffect.Deliver _ ->
-          true;
-      case GroupEffect.Park _,
-          GroupEffect.WriteCheckpoint _,
-          GroupEffect.Read _,
-          GroupEffect.ReadParked _,
-          GroupEffect.TruncateParked _ ->
-          false;
+      case GroupEffect.Accept ignored -> true;
+      case GroupEffect.Reject ignored -> true;
+      case GroupEffect.Drop ignored -> true;
+      case GroupEffect.Deliver ignored -> true;
+      case GroupEffect.Park ignored -> false;
+      case GroupEffect.WriteCheckpoint ignored -> false;
+      case GroupEffect.Read ignored -> false;
+      case GroupEffect.ReadParked ignored -> false;
+      case GroupEffect.TruncateParked ignored -> false;
     };
   }
 

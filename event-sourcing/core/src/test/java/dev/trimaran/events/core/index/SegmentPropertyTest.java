@@ -97,7 +97,7 @@ final class SegmentPropertyTest {
     for (SampleLog.Event event : log.events) {
       if (event.hash() == hash) {
         expected
-            .computeIfAbsent(event.place().revision(), _ -> new ArrayList<>())
+            .computeIfAbsent(event.place().revision(), unused -> new ArrayList<>())
             .add(event.position());
       }
     }

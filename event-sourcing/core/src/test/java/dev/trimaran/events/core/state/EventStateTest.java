@@ -316,7 +316,7 @@ final class EventStateTest {
     for (int i = 0; i < streams; i++) {
       writes.add(write("s" + i, NO_STREAM, i));
     }
-    EventSink nobody = (_, _, _, _, _) -> {};
+    EventSink nobody = (position, number, stream, revision, event) -> {};
     assertThat(state.apply(new EventCommand.Append(0, writes, null), CommandVersion.LATEST, nobody))
         .isInstanceOf(CommandResult.Written.class);
     writes.add(write("new", ANY, streams));

@@ -150,7 +150,7 @@ final class ScavengePropertyTest {
         byte[] remains =
             ScavengedCommand.of(
                 ByteBuffer.wrap(log.get(i)),
-                (number, _, _) ->
+                (number, stream, created) ->
                     gone.stream().anyMatch(e -> e.command == command && e.number == number));
         log.set(i, remains == null ? log.get(i) : remains);
       }

@@ -28,7 +28,7 @@ public sealed interface Account {
       Decider.of(new Missing(), Account::decide, Account::evolve);
 
   private static List<AccountEvent> decide(AccountCommand command, Account account) {
-    if (account instanceof Active(_, long balance)) {
+    if (account instanceof Active(var unused, long balance)) {
       return List.of(decide(command, balance));
     }
     if (command instanceof Open(String owner)) {
@@ -39,12 +39,12 @@ public sealed interface Account {
 
   private static AccountEvent decide(AccountCommand command, long balance) {
     return switch (command) {
-      case Open _ -> throw new IllegalStateException("the account is already open");
+      case Open ignored -> throw new IllegalStateException("the account is already open");
       case Deposit(long cents) -> new Deposited(cents);
       case Withdraw(long cents) -> new Withdrawn(requireFunds(cents, balance));
       case Transfer(String transfer, String from, String to, long cents) ->
           new TransferSent(transfer, from, to, requireFunds(cents, balance));
-      case Receive(String transfer, _, long cents) -> new TransferReceived(transfer, cents);
+      case Receive(String transfer, var from, long cents) -> new TransferReceived(transfer, cents);
       case TakeBack(String transfer, long cents, String reason) ->
           new TransferReturned(transfer, cents, reason);
     };
@@ -62,9 +62,10 @@ public sealed interface Account {
       case Opened(String owner) -> new Active(owner, 0);
       case Deposited(long cents) -> adjustBalance(account, cents);
       case Withdrawn(long cents) -> adjustBalance(account, -cents);
-      case TransferSent(_, _, _, long cents) -> adjustBalance(account, -cents);
-      case TransferReceived(_, long cents) -> adjustBalance(account, cents);
-      case TransferReturned(_, long cents, _) -> adjustBalance(account, cents);
+      case TransferSent(var transfer, var from, var to, long cents) ->
+          adjustBalance(account, -cents);
+      case TransferReceived(var transfer, long cents) -> adjustBalance(account, cents);
+      case TransferReturned(var transfer, long cents, var reason) -> adjustBalance(account, cents);
     };
   }
 

@@ -34,9 +34,10 @@ public final class Statements {
       case Opened(String owner) -> addLine("opened by " + owner, 0, db);
       case Deposited(long cents) -> addLine("paid in", cents, db);
       case Withdrawn(long cents) -> addLine("taken out", -cents, db);
-      case TransferSent(_, _, String to, long cents) -> addLine("to " + to, -cents, db);
+      case TransferSent(var transfer, var from, String to, long cents) ->
+          addLine("to " + to, -cents, db);
       case TransferReceived(String transfer, long cents) -> addLine("from " + transfer, cents, db);
-      case TransferReturned(_, long cents, String reason) ->
+      case TransferReturned(var transfer, long cents, String reason) ->
           addLine("returned: " + reason, cents, db);
     }
   }

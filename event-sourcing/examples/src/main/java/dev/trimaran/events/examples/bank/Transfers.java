@@ -28,7 +28,7 @@ public final class Transfers {
    * data that they use.
    */
   public static final Decider<Input<AccountEvent>, Transfers, Action> DECIDER =
-      Decider.of(new Transfers(), (input, _) -> react(input), (state, _) -> state);
+      Decider.of(new Transfers(), (input, transfers) -> react(input), (state, action) -> state);
 
   /** The process definition. Run it with {@code store.worker(Transfers.PROCESS).start()}. */
   public static final ProcessDefinition<Transfers, AccountEvent> PROCESS =
@@ -46,8 +46,13 @@ public final class Transfers {
           List.of(new Send(to, new Receive(transfer, from, cents)));
       case Refused(Receive(String transfer, String from, long cents), String reason) ->
           List.of(new Send(from, new TakeBack(transfer, cents, reason)));
-      case Happened(TransferReceived _), Happened(TransferReturned _) -> List.of(new End());
-      case Happened(_), Refused(_, _), Expired(_, _) ->
+      case Happened(TransferReceived ignored) -> List.of(new End());
+      case Happened(TransferReturned ignored) -> List.of(new End());
+      case Happened(var event) ->
+          throw new IllegalStateException("a transfer does not expect " + input);
+      case Refused(var command, var reason) ->
+          throw new IllegalStateException("a transfer does not expect " + input);
+      case Expired(var process, var deadline) ->
           throw new IllegalStateException("a transfer does not expect " + input);
     };
   }

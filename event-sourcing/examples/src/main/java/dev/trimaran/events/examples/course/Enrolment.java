@@ -56,7 +56,7 @@ public record Enrolment(String course, String student) {
 
   private Places evolve(Places places, CourseEvent event) {
     return switch (event) {
-      case Announced(_, int seats) ->
+      case Announced(var course, int seats) ->
           new Places(seats, places.taken(), places.courses(), places.enrolled());
       case Enrolled(String eventCourse, String eventStudent) ->
           adjust(places, eventCourse, eventStudent, 1);

@@ -20,7 +20,7 @@ public enum Order {
 
   /** The business rules for orders. */
   public static final Decider<OrderCommand, Order, OrderEvent> DECIDER =
-      Decider.of(NEW, Order::decide, (_, event) -> stateAfter(event));
+      Decider.of(NEW, Order::decide, (order, event) -> stateAfter(event));
 
   private static List<OrderEvent> decide(OrderCommand command, Order order) {
     return switch (command) {
@@ -29,16 +29,19 @@ public enum Order {
       case Remind(String id) when order == OPEN -> List.of(new Reminded(id));
       case Cancel(String id, String reason) when order == OPEN ->
           List.of(new Cancelled(id, reason));
-      case Remind _, Cancel _ -> List.of(); // The order has already been paid or canceled.
-      case Place _, Pay _ -> throw new IllegalStateException("the order is " + order);
+      case Remind ignored -> List.of();
+      case Cancel ignored -> List.of(); // The order has already been paid or canceled.
+      case Place ignored -> throw new IllegalStateException("the order is " + order);
+      case Pay ignored -> throw new IllegalStateException("the order is " + order);
     };
   }
 
   private static Order stateAfter(OrderEvent event) {
     return switch (event) {
-      case Placed _, Reminded _ -> OPEN;
-      case Paid _ -> PAID;
-      case Cancelled _ -> CANCELLED;
+      case Placed ignored -> OPEN;
+      case Reminded ignored -> OPEN;
+      case Paid ignored -> PAID;
+      case Cancelled ignored -> CANCELLED;
     };
   }
 }

@@ -28,7 +28,7 @@ public final class Payment {
 
   /** The business rules for payments. */
   public static final Decider<Input<OrderEvent>, Payment, Action> DECIDER =
-      Decider.of(new Payment(), (input, _) -> react(input), (state, _) -> state);
+      Decider.of(new Payment(), (input, payment) -> react(input), (state, action) -> state);
 
   /** The process definition. Run it with {@code store.worker(Payment.PROCESS).start()}. */
   public static final ProcessDefinition<Payment, OrderEvent> PROCESS =
@@ -40,16 +40,17 @@ public final class Payment {
 
   private static List<Action> react(Input<OrderEvent> input) {
     return switch (input) {
-      case Happened(Placed _) ->
+      case Happened(Placed ignored) ->
           List.of(
               new Remind(REMINDER_DEADLINE, Duration.ofDays(3)),
               new Remind(CANCELLATION_DEADLINE, Duration.ofDays(7)));
       case Expired(String order, String deadline) when deadline.equals(REMINDER_DEADLINE) ->
           List.of(new Send("order-" + order, new OrderCommand.Remind(order)));
-      case Expired(String order, _) ->
+      case Expired(String order, var deadline) ->
           List.of(new Send("order-" + order, new OrderCommand.Cancel(order, "not paid")));
-      case Happened(Paid _), Happened(Cancelled _) -> List.of(new End());
-      case Happened(Reminded _) -> List.of();
+      case Happened(Paid ignored) -> List.of(new End());
+      case Happened(Cancelled ignored) -> List.of(new End());
+      case Happened(Reminded ignored) -> List.of();
       case Refused(Object command, String reason) ->
           throw new IllegalStateException(command + " was rejected: " + reason);
     };

@@ -240,11 +240,12 @@ final class AccessInterceptor implements ServerInterceptor {
      */
     private String deniedAction(RequiredPermission required) throws IOException {
       return switch (required) {
-        case RequiredPermission.Login _ ->
+        case RequiredPermission.Login ignored ->
             identity.login() != null ? "" : "perform this operation; send credentials";
-        case RequiredPermission.Operate _ ->
+        case RequiredPermission.Operate ignored ->
             rules.mayOperate(identity) ? "" : "manage nodes and persistent subscriptions";
-        case RequiredPermission.Administer _ -> identity.isAdmin() ? "" : "perform this operation";
+        case RequiredPermission.Administer ignored ->
+            identity.isAdmin() ? "" : "perform this operation";
         case RequiredPermission.Read(String stream) ->
             rules.mayRead(identity, stream) ? "" : "read " + stream;
         case RequiredPermission.Write(String stream) ->

@@ -119,7 +119,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
     } else {
       var unused =
           raft.transferLeadership(target)
-              .whenComplete((_, failure) -> {
+              .whenComplete((result, failure) -> {
                 if (failure == null) {
                   respondEmpty(observer);
                 } else {

@@ -97,7 +97,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
       Replies.send(
           services
               .write(command)
-              .whenComplete((_, _) -> reservation.releaseAll())
+              .whenComplete((result, failure) -> reservation.releaseAll())
               .thenApply(result -> response(write, result)),
           observer);
     } catch (IllegalArgumentException e) {
@@ -109,7 +109,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
     return switch (result) {
       case CommandResult.Written written -> success(write, written);
       case CommandResult.Refused rejected -> wrongVersion(rejected.violations().getFirst());
-      case CommandResult.ConditionFailed _ ->
+      case CommandResult.ConditionFailed ignored ->
           throw Failures.invalid("this call does not support append conditions");
     };
   }
@@ -145,11 +145,13 @@ final class AppendCall implements StreamObserver<AppendReq> {
       wrongVersion.setCurrentRevision(actual).setCurrentRevision2060(actual);
     }
     switch (violation.expected()) {
-      case ExpectedRevision.Any _ -> wrongVersion.setExpectedAny(EMPTY).setAny2060(EMPTY);
-      case ExpectedRevision.NoStream _ -> wrongVersion.setExpectedNoStream(EMPTY);
-      case ExpectedRevision.StreamExists _ ->
+      case ExpectedRevision.Any ignored -> wrongVersion.setExpectedAny(EMPTY).setAny2060(EMPTY);
+      case ExpectedRevision.NoStream ignored -> wrongVersion.setExpectedNoStream(EMPTY);
+      case ExpectedRevision.StreamExists ignored ->
           wrongVersion.setExpectedStreamExists(EMPTY).setStreamExists2060(EMPTY);
-      case ExpectedRevision.SoftDeleted _, ExpectedRevision.Tombstoned _ ->
+      case ExpectedRevision.SoftDeleted ignored ->
+          throw Failures.invalid("an append cannot expect a deleted stream");
+      case ExpectedRevision.Tombstoned ignored ->
           throw Failures.invalid("an append cannot expect a deleted stream");
       case ExpectedRevision.Exactly(long revision) ->
           wrongVersion.setExpectedRevision(revision).setExpectedRevision2060(revision);

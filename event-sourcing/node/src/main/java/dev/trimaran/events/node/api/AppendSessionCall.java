@@ -97,7 +97,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       Replies.send(
           services
               .write(command)
-              .whenComplete((_, _) -> reservation.releaseAll())
+              .whenComplete((result, failure) -> reservation.releaseAll())
               .thenApply(AppendSessionCall::response),
           observer);
     } catch (IllegalArgumentException e) {
@@ -121,7 +121,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       }
       case CommandResult.Refused rejected ->
           throw RecordFailures.conflict(rejected.violations().getFirst());
-      case CommandResult.ConditionFailed _ ->
+      case CommandResult.ConditionFailed ignored ->
           throw Failures.invalid("this call does not support append conditions");
     };
   }

@@ -58,7 +58,7 @@ final class Deletes {
       case CommandResult.Written written -> written.position();
       case CommandResult.Refused rejected ->
           throw rejection(stream, expected, rejected.violations().getFirst().actual());
-      case CommandResult.ConditionFailed _ ->
+      case CommandResult.ConditionFailed ignored ->
           throw Failures.invalid("a delete does not support append conditions");
     };
   }

@@ -321,7 +321,8 @@ public final class Failures {
       case OlderMemberException older ->
           notReady(
               older.getMessage() + "; upgrade all members and make sure that they are running");
-      case IOException _, UncheckedIOException _ ->
+      case IOException ignored -> notReady("a read failed on this node: " + failure.getMessage());
+      case UncheckedIOException ignored ->
           notReady("a read failed on this node: " + failure.getMessage());
       case IllegalArgumentException rejected -> invalid(String.valueOf(rejected.getMessage()));
       default ->

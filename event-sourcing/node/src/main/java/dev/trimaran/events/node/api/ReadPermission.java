@@ -11,7 +11,7 @@ import java.io.IOException;
 public interface ReadPermission {
 
   /** The gRPC context key for the caller's read permission. The default allows everything. */
-  Context.Key<ReadPermission> KEY = Context.keyWithDefault("read-right", _ -> true);
+  Context.Key<ReadPermission> KEY = Context.keyWithDefault("read-right", stream -> true);
 
   boolean allows(String stream) throws IOException;
 }

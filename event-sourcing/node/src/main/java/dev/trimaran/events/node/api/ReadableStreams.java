@@ -134,7 +134,7 @@ final class ReadableStreams {
   EventFilter residualFilter(EventFilter filter) {
     return index(filter).isEmpty()
         ? filter
-        : new EventFilter.Matching(EventFilter.Subject.STREAM, _ -> true);
+        : new EventFilter.Matching(EventFilter.Subject.STREAM, unused -> true);
   }
 
   private String index(EventFilter filter) {

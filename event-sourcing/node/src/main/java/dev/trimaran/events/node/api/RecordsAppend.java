@@ -91,7 +91,7 @@ record RecordsAppend(EventCommand.Append command, int checks) {
         yield response.build();
       }
       case CommandResult.Refused rejected -> throw rejection(rejected.violations());
-      case CommandResult.ConditionFailed _ ->
+      case CommandResult.ConditionFailed ignored ->
           throw Failures.invalid("this call does not support append conditions");
     };
   }

@@ -13,7 +13,7 @@ public final class Replies {
     Thread.startVirtualThread(() -> {
       try {
         task.run();
-      } catch (RejectedExecutionException _) {
+      } catch (RejectedExecutionException e) {
         // The server has stopped the connection's event loop, so no client awaits the response.
       }
     });

@@ -11,7 +11,7 @@ import java.io.IOException;
 public interface WritePermission {
 
   /** The gRPC context key for the caller's write permission. The default allows everything. */
-  Context.Key<WritePermission> KEY = Context.keyWithDefault("write-right", _ -> "");
+  Context.Key<WritePermission> KEY = Context.keyWithDefault("write-right", stream -> "");
 
   /**
    * Returns the reason why the caller may not write to a stream, or an empty string if the write is

@@ -46,7 +46,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
     raft.onAsk(
         VersionNegotiation.versionHandler(
-            (_, _) -> CompletableFuture.completedFuture(this.localAddress.encode())));
+            (from, request) -> CompletableFuture.completedFuture(this.localAddress.encode())));
     this.poller = Thread.ofVirtual().name("event store members").start(this::run);
   }
 

@@ -67,11 +67,11 @@ public final class VersionNegotiation implements Poller {
   public static VersionNegotiation start(RaftNode raft, World world, IntSupplier logVersion) {
     var versions = new VersionNegotiation(raft, world.clock(), logVersion);
     raft.onAsk(
-        versionHandler((_, _) ->
+        versionHandler((from, request) ->
             CompletableFuture.failedFuture(
                 new IllegalStateException("this node does not support the request"))));
     Loops.Loop loop = world.loops().start("command versions", versions, raft::fail);
-    raft.stopped().whenComplete((_, _) -> loop.stop());
+    raft.stopped().whenComplete((result, failure) -> loop.stop());
     return versions;
   }
 

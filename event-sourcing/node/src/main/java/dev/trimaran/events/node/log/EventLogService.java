@@ -172,7 +172,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   private void awaitLatest() throws InterruptedException, ExecutionException {
     try {
       context.barrier().reached().get(CONSISTENCY_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException _) {
+    } catch (TimeoutException e) {
       throw EventLogFailures.unavailable("no leader confirmed the read in time; try again");
     }
   }

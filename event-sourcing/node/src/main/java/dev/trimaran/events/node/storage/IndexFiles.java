@@ -56,7 +56,7 @@ final class IndexFiles {
   private final Set<Long> damaged = ConcurrentHashMap.newKeySet();
 
   /** Called for each corrupt segment, with its first position. */
-  private volatile LongConsumer damageListener = _ -> {};
+  private volatile LongConsumer damageListener = unused -> {};
 
   /**
    * Creates the file manager.
@@ -128,7 +128,7 @@ final class IndexFiles {
       for (Section section : Section.values()) {
         for (int number = 0; number < directory.blocks(section); number++) {
           SegmentDirectory.Block block = directory.block(section, number);
-          var _ = SegmentDirectory.verify(read(opened.file, block.offset(), block.bytes()));
+          var unused = SegmentDirectory.verify(read(opened.file, block.offset(), block.bytes()));
           bytes += block.bytes();
         }
       }

@@ -51,7 +51,7 @@ public final class SegmentRefill implements IndexSink {
         indexed.add(indexer.of(entry, number, events.get(number)));
       }
     }
-    int _ = filled.add(indexed, 0);
+    int unused = filled.add(indexed, 0);
   }
 
   @Override

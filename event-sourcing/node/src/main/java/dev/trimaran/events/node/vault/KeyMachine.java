@@ -138,7 +138,8 @@ final class KeyMachine implements StateMachine {
         }
         keys.computeIfPresent(
             subject,
-            (_, all) -> all.stream().map(old -> old.id().equals(key.id()) ? key : old).toList());
+            (unused, all) ->
+                all.stream().map(old -> old.id().equals(key.id()) ? key : old).toList());
         // Purge the old copy from the disk, because the former master key can still unwrap it.
         onDeleted.run();
         yield KeyOutcome.DONE;
@@ -155,7 +156,7 @@ final class KeyMachine implements StateMachine {
         onDeleted.run();
         yield KeyOutcome.DONE;
       }
-      case KeyCommand.Padding _ -> KeyOutcome.DONE;
+      case KeyCommand.Padding ignored -> KeyOutcome.DONE;
     };
   }
 

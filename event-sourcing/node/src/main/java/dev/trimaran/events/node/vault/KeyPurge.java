@@ -34,7 +34,7 @@ final class KeyPurge {
   /** Starts a thread that performs the requested purges until the node stops. */
   void run(RaftNode raft) {
     Thread worker = Thread.ofVirtual().name("erasure").start(() -> loop(raft));
-    raft.stopped().whenComplete((_, _) -> worker.interrupt());
+    raft.stopped().whenComplete((result, failure) -> worker.interrupt());
   }
 
   private void loop(RaftNode raft) {

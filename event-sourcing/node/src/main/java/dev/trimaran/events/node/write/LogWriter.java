@@ -52,7 +52,7 @@ public final class LogWriter implements EventWriter {
     MetadataRules.check(command);
     if (command instanceof EventCommand.Import) {
       byte[] bytes = encode(command, CommandVersion.IMPORT);
-      return require.apply(CommandVersion.IMPORT).thenCompose(_ -> propose(bytes));
+      return require.apply(CommandVersion.IMPORT).thenCompose(unused -> propose(bytes));
     }
     int agreed = version.getAsInt();
     if (agreed < minVersion) {

@@ -121,7 +121,7 @@ public final class UndeletingWriter implements EventWriter {
         // Either an expected revision did not match (the client's or the metadata stream's), or the
         // append is a retry. In each case, writing the command without the metadata update produces
         // the correct result.
-        case CommandResult.Refused _ -> null;
+        case CommandResult.Refused ignored -> null;
       };
     } catch (IllegalArgumentException e) {
       return null; // adding the metadata would exceed the command limits

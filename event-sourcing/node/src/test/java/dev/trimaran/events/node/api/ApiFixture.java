@@ -77,10 +77,10 @@ final class ApiFixture implements AutoCloseable {
   volatile boolean leads = true;
 
   /** What callers may see. */
-  volatile ReadPermission readRight = _ -> true;
+  volatile ReadPermission readRight = stream -> true;
 
   /** What groups cannot read at the moment. */
-  volatile Predicate<String> unreadable = _ -> false;
+  volatile Predicate<String> unreadable = unused -> false;
 
   /** Messages that services gave to gRPC, of all calls. */
   final AtomicInteger sent = new AtomicInteger();
@@ -186,7 +186,7 @@ final class ApiFixture implements AutoCloseable {
         Proxy.newProxyInstance(
             EventReader.class.getClassLoader(),
             new Class<?>[] {EventReader.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               if (method.getName().equals("readStream")
                   && unreadable.test(String.valueOf(arguments[0]))) {
                 throw new IOException("a segment is made again");

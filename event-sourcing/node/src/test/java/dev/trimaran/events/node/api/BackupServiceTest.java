@@ -75,7 +75,7 @@ class BackupServiceTest {
 
   private long backUp(ApiFixture store, Path to) throws IOException {
     try (BackupWriter writer = Backup.open(to).write(3 << 20)) {
-      return new BackupTransfer(writer, (_, _) -> {})
+      return new BackupTransfer(writer, (lastIndex, goalIndex) -> {})
           .run(BackupGrpc.newBlockingStub(store.channel)::read);
     }
   }
@@ -128,7 +128,9 @@ class BackupServiceTest {
                 ? LogRewriter.withCommand(
                     entry,
                     CommandCodec.encode(
-                        CommandCodec.decode(command), CommandCodec.version(command), _ -> true))
+                        CommandCodec.decode(command),
+                        CommandCodec.version(command),
+                        unused -> true))
                 : entry;
           } catch (dev.trimaran.base.codec.DecodeException e) {
             throw new AssertionError(e);
@@ -234,7 +236,7 @@ class BackupServiceTest {
         BackupTransfer transfer =
             new BackupTransfer(
                 writer,
-                (_, _) -> {
+                (lastIndex, goalIndex) -> {
                   if (!scavenged.getAndSet(true)) {
                     truncateAndScavenge(node);
                   }

@@ -295,8 +295,8 @@ final class BatchAppendTest {
   @Tag("slow")
   void writesThatTakeTooLongAreTimeoutsInTheOrderOfTheirDeadlines() {
     Queue<CompletableFuture<CommandResult>> writes = new ConcurrentLinkedQueue<>();
-    fixture.writing(_ ->
-        _ -> {
+    fixture.writing(unused ->
+        command -> {
           var write = new CompletableFuture<CommandResult>();
           writes.add(write);
           return write;
@@ -351,8 +351,8 @@ final class BatchAppendTest {
   }
 
   private void failing(RaftException.Reason reason) {
-    fixture.writing(
-        _ -> _ -> CompletableFuture.failedFuture(new RaftException(reason, "told to fail")));
+    fixture.writing(unused ->
+        command -> CompletableFuture.failedFuture(new RaftException(reason, "told to fail")));
   }
 
   @Test

@@ -38,7 +38,7 @@ final class GroupRestartTest extends GroupsCase {
         command ->
             writer
                 .write(command)
-                .thenApply(_ -> {
+                .thenApply(unused -> {
                   throw new RaftException(RaftException.Reason.TIMEOUT, "no outcome in time");
                 }));
     assertThatThrownBy(() -> groups.create("s", GroupClients.settings()))
@@ -62,7 +62,7 @@ final class GroupRestartTest extends GroupsCase {
           asked.complete(null);
           return CompletableFuture.supplyAsync(() -> writer.write(command), later)
               .thenCompose(result -> result)
-              .whenComplete((_, _) -> written.complete(null));
+              .whenComplete((result, failure) -> written.complete(null));
         });
   }
 

@@ -243,11 +243,11 @@ final class GroupsServiceTest extends GroupsCase {
     groups.append("order-1", 1);
     groups.create("$ce-order", GroupClients.settings().setResolveLinks(true));
     groups.node.readRight =
-        _ -> {
+        stream -> {
           throw new IOException("what the stream's metadata says cannot be read");
         };
     groups.connect("$ce-order", 10).answers.failure();
-    groups.node.readRight = _ -> true;
+    groups.node.readRight = stream -> true;
     assertThat(groups.connect("$ce-order", 10).next().hasEvent()).isTrue();
     assertThat(groups.info("$ce-order").getConnectionsCount()).isEqualTo(1);
   }
@@ -318,7 +318,7 @@ final class GroupsServiceTest extends GroupsCase {
     groups.calls.truncateParked(
         TruncateParkedReq.newBuilder().setOptions(options.setNoLimit(GroupClients.EMPTY)).build());
     groups.calls.restartSubsystem(GroupClients.EMPTY);
-    assertThat(groups.until("s", _ -> true).getParkedMessageCount()).isZero();
+    assertThat(groups.until("s", unused -> true).getParkedMessageCount()).isZero();
   }
 
   @Test

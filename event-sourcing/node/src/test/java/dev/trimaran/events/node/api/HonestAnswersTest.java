@@ -53,7 +53,7 @@ final class HonestAnswersTest {
   @AfterEach
   void repair() {
     groups.node.leads = true;
-    groups.node.unreadable = _ -> false;
+    groups.node.unreadable = unused -> false;
     groups.node.writing(writer -> writer);
   }
 
@@ -187,14 +187,14 @@ final class HonestAnswersTest {
     groups.node.unreadable = stream -> stream.endsWith("unreadable::g-checkpoint");
     groups.create("unreadable", GroupClients.settings());
     assertNotReady(this::list);
-    groups.node.unreadable = _ -> false;
+    groups.node.unreadable = unused -> false;
     assertThat(list()).extracting(SubscriptionInfo::getEventSource).contains("unreadable");
   }
 
   @Test
   void aChangeOfLeaderIsNoFailureOfTheGroup() {
-    groups.node.writing(_ ->
-        _ ->
+    groups.node.writing(unused ->
+        command ->
             CompletableFuture.failedFuture(
                 new RaftException(RaftException.Reason.TRANSFER, "handover")));
     assertThatThrownBy(() -> groups.create("moved", GroupClients.settings()))

@@ -63,7 +63,7 @@ final class IdempotentAppendTest {
     int left = ApiFixture.LIMITS.deduplicationEvents();
     while (left > 0) {
       long[] ids = new long[Math.min(left, ApiFixture.LIMITS.appendEvents())];
-      Arrays.setAll(ids, _ -> others++);
+      Arrays.setAll(ids, unused -> others++);
       assertThat(append(write("other", ExpectedRevision.ANY, ids)))
           .isInstanceOf(CommandResult.Written.class);
       left -= ids.length;

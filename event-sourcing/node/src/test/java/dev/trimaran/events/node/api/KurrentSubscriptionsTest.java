@@ -251,7 +251,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
             .addStreamNamePrefix("order-")
             .withMaxWindow(10)
             .withCheckpointer(
-                (_, position) -> {
+                (unused, position) -> {
                   checkpoints.add(position);
                   return CompletableFuture.allOf();
                 },

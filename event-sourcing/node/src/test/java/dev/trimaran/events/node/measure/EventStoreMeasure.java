@@ -83,7 +83,7 @@ public final class EventStoreMeasure {
       CompletableFuture<?> written =
           node.writer()
               .write(append(random, at, streams))
-              .whenComplete((_, _) -> inFlight.release());
+              .whenComplete((result, failure) -> inFlight.release());
       if (events - at <= IN_FLIGHT * BATCH) {
         last.add(written);
       }

@@ -118,7 +118,7 @@ final class ScavengeMeasure {
     var unused =
         node.writer()
             .write(new EventCommand.Append(0, List.of(append), null))
-            .whenComplete((_, _) -> inFlight.release());
+            .whenComplete((result, failure) -> inFlight.release());
   }
 
   /** One after the other, for some time, or until the scavenge is over. */

@@ -109,7 +109,7 @@ final class ReaderFixture {
           }
         }
       }
-      case EventCommand.Import _ ->
+      case EventCommand.Import ignored ->
           throw new IllegalArgumentException("the fixture has no imports");
       case EventCommand.Tombstone end ->
           add(

@@ -195,7 +195,7 @@ final class ReaderPropertyTest {
     }
     long at =
         compare(
-            _ -> true,
+            unused -> true,
             from,
             direction,
             (next, events, bytes) ->

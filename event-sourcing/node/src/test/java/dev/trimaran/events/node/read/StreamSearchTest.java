@@ -45,7 +45,7 @@ class StreamSearchTest {
         Proxy.newProxyInstance(
             Segment.class.getClassLoader(),
             new Class<?>[] {Segment.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               if (method.getName().equals("find")) {
                 asked.add(number);
               }

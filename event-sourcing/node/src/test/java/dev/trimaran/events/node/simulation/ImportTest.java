@@ -132,7 +132,7 @@ class ImportTest {
     cluster
         .node(follower)
         .raft()
-        .onAsk((_, _) -> CompletableFuture.completedFuture(new byte[] {'v', 2}));
+        .onAsk((from, request) -> CompletableFuture.completedFuture(new byte[] {'v', 2}));
     checkRejected();
     cluster.crash(follower);
     checkRejected();

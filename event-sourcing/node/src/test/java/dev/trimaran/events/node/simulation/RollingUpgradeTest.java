@@ -40,7 +40,7 @@ class RollingUpgradeTest {
     cluster
         .node(id)
         .raft()
-        .onAsk((_, _) -> CompletableFuture.completedFuture(new byte[] {2, 0, 0}));
+        .onAsk((from, request) -> CompletableFuture.completedFuture(new byte[] {2, 0, 0}));
   }
 
   @Test

@@ -85,11 +85,13 @@ public final class CommandHandler {
       // Evolve before appending, so that an event never reaches the log if evolve() throws for it.
       S newState = fold.stateAfter(newEvents);
       switch (log.append(scope.append(proposed(newEvents, id), fold.last()))) {
-        case AppendResult.Written(_, long position, _) -> {
+        case AppendResult.Written(var revisions, long position, var repeated) -> {
           fold.saveSnapshotIfDue(snapshots);
           return new Decision<>(newEvents, newState, position);
         }
-        case AppendResult.Refused _, AppendResult.ConditionFailed _ ->
+        case AppendResult.Refused ignored ->
+            LockSupport.parkNanos(retries.pause(attempt, ThreadLocalRandom.current()).toNanos());
+        case AppendResult.ConditionFailed ignored ->
             LockSupport.parkNanos(retries.pause(attempt, ThreadLocalRandom.current()).toNanos());
       }
     }

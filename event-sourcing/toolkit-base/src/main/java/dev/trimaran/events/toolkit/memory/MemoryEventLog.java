@@ -112,7 +112,7 @@ public final class MemoryEventLog implements EventLog {
     List<Long> revisions = new ArrayList<>();
     for (StreamAppend write : writes) {
       for (ProposedEvent event : write.events()) {
-        MemoryStream stream = streams.computeIfAbsent(write.stream(), _ -> new MemoryStream());
+        MemoryStream stream = streams.computeIfAbsent(write.stream(), unused -> new MemoryStream());
         var recorded =
             new RecordedEvent(
                 all.size(), write.stream(), stream.revision() + 1, clock.instant(), event);
@@ -155,7 +155,8 @@ public final class MemoryEventLog implements EventLog {
     return switch (read.selection()) {
       case Selection.Stream(String name) -> {
         MemoryStream stream = stream(name);
-        yield page(stream.events(), stream.firstVisibleRevision(), stream.last(), _ -> true, read);
+        yield page(
+            stream.events(), stream.firstVisibleRevision(), stream.last(), unused -> true, read);
       }
       case Selection.Matching(var query) -> {
         MemoryLimits.check(query);

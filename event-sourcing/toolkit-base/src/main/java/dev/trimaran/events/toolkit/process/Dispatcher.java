@@ -60,7 +60,7 @@ final class Dispatcher<S, E> {
             Math.min(progress.deadlinesFrom(), undoneFrom),
             (step, event) -> {
               open.computeIfAbsent(
-                      step.process(), _ -> new OpenDeadlines(definition::currentDeadlineName))
+                      step.process(), unused -> new OpenDeadlines(definition::currentDeadlineName))
                   .apply(step, event);
               if (event.position() >= undoneFrom) {
                 unfinished.add(step.process());

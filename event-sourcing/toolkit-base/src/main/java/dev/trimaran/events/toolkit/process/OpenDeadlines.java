@@ -28,7 +28,7 @@ final class OpenDeadlines {
     open.values().removeIf(deadline -> deadline.id().equals(step.input()));
     for (ProcessStep.Entry entry : step.entries()) {
       switch (entry) {
-        case ProcessStep.Entry.Reminded(String name, _, var due) -> {
+        case ProcessStep.Entry.Reminded(String name, var after, var due) -> {
           var id = DerivedIds.id(step.input(), "deadline " + name);
           String renamed = currentName.apply(name);
           var cause = StepLog.causedBy(event);
@@ -36,8 +36,9 @@ final class OpenDeadlines {
               renamed, new Deadline(step.process(), renamed, due, id, event.position(), cause));
         }
         case ProcessStep.Entry.Cancelled(String name) -> open.remove(currentName.apply(name));
-        case ProcessStep.Entry.Ended _ -> ended = true;
-        case ProcessStep.Entry.Sent _, ProcessStep.Entry.Remembered _ -> {}
+        case ProcessStep.Entry.Ended ignored -> ended = true;
+        case ProcessStep.Entry.Sent ignored -> {}
+        case ProcessStep.Entry.Remembered ignored -> {}
       }
     }
   }
@@ -52,12 +53,14 @@ final class OpenDeadlines {
     }
     for (ProcessStep.Entry entry : step.entries()) {
       switch (entry) {
-        case ProcessStep.Entry.Reminded(String name, _, _) -> names.add(currentName.apply(name));
+        case ProcessStep.Entry.Reminded(String name, var after, var due) ->
+            names.add(currentName.apply(name));
         case ProcessStep.Entry.Cancelled(String name) -> names.remove(currentName.apply(name));
-        case ProcessStep.Entry.Ended _ -> {
+        case ProcessStep.Entry.Ended ignored -> {
           return 0;
         }
-        case ProcessStep.Entry.Sent _, ProcessStep.Entry.Remembered _ -> {}
+        case ProcessStep.Entry.Sent ignored -> {}
+        case ProcessStep.Entry.Remembered ignored -> {}
       }
     }
     return names.size();

@@ -193,7 +193,7 @@ final class ProcessInstance<S, E> {
   private static Instant due(Instant now, Duration after) {
     try {
       return now.plus(after);
-    } catch (ArithmeticException | DateTimeException _) {
+    } catch (ArithmeticException | DateTimeException e) {
       return after.isNegative() ? now : Instant.MAX;
     }
   }
@@ -220,7 +220,7 @@ final class ProcessInstance<S, E> {
     return switch (entry) {
       case ProcessStep.Entry.Sent(String stream, VersionedEvent command) ->
           json.fromJson(command).stream().map(upcast -> new Action.Send(stream, upcast)).toList();
-      case ProcessStep.Entry.Reminded(String deadline, var after, _) ->
+      case ProcessStep.Entry.Reminded(String deadline, var after, var due) ->
           List.of(new Action.Remind(definition.currentDeadlineName(deadline), after));
       case ProcessStep.Entry.Cancelled(String deadline) ->
           List.of(new Action.Cancel(definition.currentDeadlineName(deadline)));

@@ -32,8 +32,8 @@ final class StuckProcesses {
    */
   private volatile @Nullable Stuck first;
 
-  private volatile Consumer<? super Stuck> listener = _ -> {};
-  private volatile Consumer<? super RuntimeException> failureListener = _ -> {};
+  private volatile Consumer<? super Stuck> listener = unused -> {};
+  private volatile Consumer<? super RuntimeException> failureListener = unused -> {};
 
   StuckProcesses(String definition) {
     this.definition = definition;
@@ -95,7 +95,8 @@ final class StuckProcesses {
    */
   boolean deferIfStuck(String key, long position) {
     return stuck.computeIfPresent(
-            key, (_, entry) -> new Stuck(key, Math.min(position, entry.position()), entry.reason()))
+            key,
+            (unused, entry) -> new Stuck(key, Math.min(position, entry.position()), entry.reason()))
         != null;
   }
 

@@ -105,7 +105,11 @@ final class WorkerLease {
             progress = newProgress.withOwner(owner);
             yield true;
           }
-          case AppendResult.Refused _, AppendResult.ConditionFailed _ -> {
+          case AppendResult.Refused ignored -> {
+            revision = UNKNOWN_REVISION;
+            yield false;
+          }
+          case AppendResult.ConditionFailed ignored -> {
             revision = UNKNOWN_REVISION;
             yield false;
           }

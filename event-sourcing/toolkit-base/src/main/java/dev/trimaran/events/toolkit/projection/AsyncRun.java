@@ -99,7 +99,7 @@ final class AsyncRun implements RunningProjection {
             new SQLTransientException(
                 "the tables were not created within " + START_TIMEOUT.toSeconds() + " s"));
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     // From here on, failures are reported by failure() instead of being thrown.
@@ -132,7 +132,7 @@ final class AsyncRun implements RunningProjection {
           }
           failed = 0;
           waits.sleep(standbyPause());
-        } catch (FencedException _) {
+        } catch (FencedException e) {
           standby = true; // another process has taken over
           waits.sleep(standbyPause());
         } catch (SQLException | RuntimeException | Error e) {
@@ -149,7 +149,7 @@ final class AsyncRun implements RunningProjection {
           waits.sleep(Backoff.FOREVER.pause(failed));
         }
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       // This run was closed.
     }
   }
@@ -228,7 +228,7 @@ final class AsyncRun implements RunningProjection {
   private void releaseLease(Ownership owner) {
     try {
       generations.release(owner);
-    } catch (FencedException _) {
+    } catch (FencedException e) {
       // another process has already taken over
     } catch (SQLException e) {
       failed(e); // the lease will expire anyway
@@ -244,7 +244,7 @@ final class AsyncRun implements RunningProjection {
           failed = 0;
           onProgress();
           report(events);
-        } catch (FencedException _) {
+        } catch (FencedException e) {
           return;
         } catch (SQLException | RuntimeException e) {
           failed(e);
@@ -252,7 +252,7 @@ final class AsyncRun implements RunningProjection {
           workerWaits.sleep(Backoff.FOREVER.pause(++failed));
         }
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       // interrupted by close()
     } catch (SQLException e) {
       failed(e);
@@ -378,7 +378,7 @@ final class AsyncRun implements RunningProjection {
     waits.close();
     try {
       leaseThread.join();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

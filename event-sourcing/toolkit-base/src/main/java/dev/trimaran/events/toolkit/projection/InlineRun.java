@@ -66,7 +66,7 @@ final class InlineRun implements RunningProjection {
           report(worker, worker.step(Long.MAX_VALUE, Duration.ofNanos(remaining)));
         }
         return true;
-      } catch (FencedException _) {
+      } catch (FencedException e) {
         currentWorker = null; // another process has taken over, so take ownership back
         lastWorker = null;
       } catch (SQLException e) {

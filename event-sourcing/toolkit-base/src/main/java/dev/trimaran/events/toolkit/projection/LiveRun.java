@@ -83,7 +83,7 @@ final class LiveRun implements RunningProjection {
           waits.sleep(Backoff.FOREVER.pause(++failures));
         }
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       context.reporter().ended(projection.name()); // The run was closed.
     }
   }
@@ -139,7 +139,7 @@ final class LiveRun implements RunningProjection {
     waits.close();
     try {
       thread.join();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

@@ -105,7 +105,7 @@ final class ProjectionRegistry {
     if (format.isEmpty()) {
       try {
         insertUnique(db, "INSERT INTO trimaran_format VALUES (?)", FORMAT_VERSION);
-      } catch (SQLTransientException _) {
+      } catch (SQLTransientException e) {
         // another process is starting concurrently and inserts the same row
       }
     } else if (format.getFirst() > FORMAT_VERSION) {

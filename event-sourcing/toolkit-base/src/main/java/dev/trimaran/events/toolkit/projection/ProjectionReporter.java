@@ -22,7 +22,7 @@ final class ProjectionReporter {
 
   /** Creates a reporter without listeners. */
   ProjectionReporter() {
-    this((_, _) -> {}, List.of());
+    this((unused, quarantined) -> {}, List.of());
   }
 
   ProjectionReporter with(BiConsumer<String, Quarantined> other) {

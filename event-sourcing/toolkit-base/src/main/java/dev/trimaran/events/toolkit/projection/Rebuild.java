@@ -176,7 +176,7 @@ final class Rebuild {
       generations.swap(projection, taken, next);
       report(Collections.max(positions), Collections.max(positions));
       done = true;
-    } catch (FencedException _) {
+    } catch (FencedException e) {
       // The rebuild lost ownership, so writes to the current generation may have resumed.
       return false;
     } catch (SQLException e) {

@@ -61,7 +61,7 @@ final class ReportingRun implements RunningProjection {
         pause = Math.min(2 * pause, MAX_PAUSE_MS);
       }
       status.get().map(ReportingRun::stopped).ifPresent(this::send);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
@@ -103,7 +103,7 @@ final class ReportingRun implements RunningProjection {
     closed.countDown();
     try {
       var unused = thread.join(FINAL_REPORT_TIMEOUT);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

@@ -179,7 +179,7 @@ is an ordinary comment, start it with a different word\
         checkHandlerStatement(statement.sql());
       }
       for (String type : section.types()) {
-        byType.computeIfAbsent(type, _ -> new ArrayList<>()).addAll(statements);
+        byType.computeIfAbsent(type, unused -> new ArrayList<>()).addAll(statements);
       }
     }
     return byType;
@@ -202,7 +202,7 @@ is an ordinary comment, start it with a different word\
   private static int parseVersion(String text) {
     try {
       return Integer.parseInt(text);
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException e) {
       throw new ProjectionException(
           "'-- version " + text + "' is invalid: the version must be a number");
     }

@@ -127,7 +127,7 @@ final class TableGenerations {
   void releaseIfOwned(Ownership owner) throws SQLException {
     try {
       release(owner);
-    } catch (FencedException _) {
+    } catch (FencedException e) {
       // another process has already taken over
     }
   }

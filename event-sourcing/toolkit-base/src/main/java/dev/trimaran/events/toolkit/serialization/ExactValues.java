@@ -188,7 +188,7 @@ final class ExactValues extends SimpleModule {
         String failure) {
       return PlainTypes.concreteTypes(base.getRawClass())
           .filter(candidate -> candidate.getSimpleName().equals(kind))
-          .reduce((_, last) -> last)
+          .reduce((unused, last) -> last)
           .map(candidate -> context.constructSpecializedType(base, candidate))
           .orElse(null);
     }

@@ -214,7 +214,7 @@ public final class JsonEvents implements EventSerializer {
           ContentType.JSON,
           data,
           EventMetadata.write(mapper, id, context, upcasters.version(type), event.getClass()),
-          tags.getOrDefault(event.getClass(), _ -> List.of()).apply(event));
+          tags.getOrDefault(event.getClass(), unused -> List.of()).apply(event));
     } catch (JacksonException e) {
       throw new SerializationException(
           event.getClass().getName() + " cannot be written as JSON: " + e.getOriginalMessage(), e);
@@ -310,7 +310,7 @@ public final class JsonEvents implements EventSerializer {
         present == null ? Fields.present(mapper, event.event().data()) : present;
     String missing =
         fields
-            .computeIfAbsent(eventClass, _ -> Fields.of(mapper, eventClass))
+            .computeIfAbsent(eventClass, unused -> Fields.of(mapper, eventClass))
             .missing(presentFields, writer != null);
     if (missing != null) {
       throw new SerializationException(

@@ -55,7 +55,7 @@ public final class PlainJson {
   public static boolean wasExact(Class<?> type) {
     try {
       return ExactTypes.wereExact(type);
-    } catch (SerializationException _) {
+    } catch (SerializationException e) {
       return false;
     }
   }

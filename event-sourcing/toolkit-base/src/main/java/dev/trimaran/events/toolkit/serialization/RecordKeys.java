@@ -103,7 +103,7 @@ final class RecordKeys {
         String json = PlainJson.MAPPER.writeValueAsString(Map.of(text, 0));
         Map<?, ?> read = PlainJson.MAPPER.readerFor(map).readValue(json);
         return read.containsKey(key);
-      } catch (JacksonException _) {
+      } catch (JacksonException e) {
         return false;
       }
     }
@@ -126,7 +126,7 @@ final class RecordKeys {
       if (!type.getRawClass().isRecord() || key.startsWith("{")) {
         try {
           return PlainJson.MAPPER.readerFor(type).readValue(key);
-        } catch (JacksonException _) {
+        } catch (JacksonException e) {
           // The key only looks like JSON. Parse it as the output of toString() below.
         }
       }

@@ -25,7 +25,7 @@ public final class Shredded {
     }
     try {
       return PlainJson.MAPPER.readTree(metadata).path(METADATA_FIELD).asBoolean(false);
-    } catch (JacksonException _) {
+    } catch (JacksonException e) {
       return false; // another client wrote metadata that is not JSON
     }
   }

@@ -27,7 +27,7 @@ public final class Subject {
     try {
       JsonNode subject = PlainJson.MAPPER.readTree(metadata).path(METADATA_FIELD);
       return subject.isString() ? subject.stringValue() : null;
-    } catch (JacksonException _) {
+    } catch (JacksonException e) {
       return null; // another client wrote metadata that is not JSON
     }
   }

@@ -7,7 +7,7 @@ import dev.trimaran.base.Checks;
 public interface SnapshotPolicy {
 
   /** Saves snapshots only when the application requests one. */
-  SnapshotPolicy EXPLICIT = (_, _) -> false;
+  SnapshotPolicy EXPLICIT = (events, bytes) -> false;
 
   /**
    * Returns whether a snapshot should be saved now.
@@ -20,7 +20,7 @@ public interface SnapshotPolicy {
   /** Returns a policy that saves a snapshot after the given number of events. */
   static SnapshotPolicy everyEvents(int number) {
     Checks.argument(number > 0, "the number of events between snapshots must be at least 1");
-    return (events, _) -> events >= number;
+    return (events, bytes) -> events >= number;
   }
 
   /**
@@ -30,6 +30,6 @@ public interface SnapshotPolicy {
    */
   static SnapshotPolicy everyBytes(long number) {
     Checks.argument(number > 0, "the number of bytes between snapshots must be at least 1");
-    return (_, bytes) -> bytes >= number;
+    return (events, bytes) -> bytes >= number;
   }
 }

@@ -97,8 +97,8 @@ final class Bank {
       for (RecordedEvent event : page.events()) {
         switch ((Event) EVENTS.read(event).getFirst()) {
           case Opened(String account) -> balances.put(account, 0L);
-          case Deposited(String account, long amount, _) ->
-              balances.compute(account, (_, now) -> (now * 3 + amount) % 1000003);
+          case Deposited(String account, long amount, var number) ->
+              balances.compute(account, (key, now) -> (now * 3 + amount) % 1000003);
         }
       }
       from = page.next();

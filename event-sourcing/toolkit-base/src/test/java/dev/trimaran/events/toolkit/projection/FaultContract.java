@@ -198,7 +198,7 @@ abstract class FaultContract extends ProjectionContract {
     try (var running = projector.async(Bank.BALANCES)) {
       assertThat(running.await(bank.deposit("ann", 1, 13, 2), LONG)).isTrue();
 
-      assertThatThrownBy(() -> projector.rebuild(broken, 2, _ -> {}))
+      assertThatThrownBy(() -> projector.rebuild(broken, 2, unused -> {}))
           .isInstanceOf(ProjectionException.class)
           .hasMessageContaining("unlucky");
 
@@ -226,7 +226,7 @@ abstract class FaultContract extends ProjectionContract {
       bank.deposit("ann", 1, 13, 2);
       assertThat(running.await(bank.deposit("bob", 4), LONG)).isTrue();
       cured.set(true);
-      projector.rebuild(mended, 1, _ -> {});
+      projector.rebuild(mended, 1, unused -> {});
       assertThat(running.await(bank.deposit("ann", 5), LONG)).isTrue();
     }
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
@@ -242,7 +242,7 @@ abstract class FaultContract extends ProjectionContract {
     }
     assertThat(rows("totals")).isZero();
 
-    projector().rebuild(Bank.BALANCES.version(2), 1, _ -> {});
+    projector().rebuild(Bank.BALANCES.version(2), 1, unused -> {});
 
     for (String gone : List.of("totals", "totals_g1")) {
       assertThatThrownBy(() -> rows(gone)).isInstanceOf(SQLException.class);

@@ -30,7 +30,7 @@ final class FaultyDatabase {
         Proxy.newProxyInstance(
             FaultyDatabase.class.getClassLoader(),
             new Class<?>[] {DataSource.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               Object result = call(source, method, arguments);
               return result instanceof Connection db ? over(db, fault) : result;
             });
@@ -41,7 +41,7 @@ final class FaultyDatabase {
         Proxy.newProxyInstance(
             FaultyDatabase.class.getClassLoader(),
             new Class<?>[] {Connection.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               if (!method.getName().equals("commit")) {
                 Object result = call(db, method, arguments);
                 return method.getName().equals("createStatement")
@@ -60,7 +60,7 @@ final class FaultyDatabase {
         Proxy.newProxyInstance(
             FaultyDatabase.class.getClassLoader(),
             new Class<?>[] {Statement.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               if (method.getName().equals("execute")) {
                 fault.before((String) arguments[0]);
               }

@@ -145,7 +145,7 @@ class FirstReadModelTest {
         Projection.named("poisoned")
             .on(
                 Deposited.class,
-                (event, _) -> {
+                (event, db) -> {
                   if (event.amount() == 13) {
                     throw new IllegalStateException("unlucky");
                   }

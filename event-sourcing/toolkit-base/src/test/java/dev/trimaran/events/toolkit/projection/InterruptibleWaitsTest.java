@@ -25,7 +25,7 @@ class InterruptibleWaitsTest {
               .start(() -> {
                 try {
                   waits.sleep(Duration.ofHours(1));
-                } catch (InterruptedException _) {
+                } catch (InterruptedException e) {
                   interrupted.incrementAndGet();
                 }
               });

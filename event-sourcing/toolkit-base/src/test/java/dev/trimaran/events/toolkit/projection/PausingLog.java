@@ -30,7 +30,7 @@ final class PausingLog extends ForwardingEventLog {
     paused.countDown();
     try {
       resumed.await();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     return page;

@@ -174,7 +174,7 @@ abstract class ProjectionContract {
       assertThat(running.await(bank.deposit("bad", 5), LONG)).isTrue();
 
       assertThat(Bank.shown(database())).containsEntry("bad", (1 * 3 + 4) * 3 + 5L);
-      projector.rebuild(projection, 1, _ -> {});
+      projector.rebuild(projection, 1, unused -> {});
       assertThat(Bank.shown(database())).containsEntry("bad", (1 * 3 + 4) * 3 + 5L);
     }
   }
@@ -242,7 +242,7 @@ abstract class ProjectionContract {
         Projection.named("watch")
             .on(
                 Deposited.class,
-                (event, _) -> {
+                (event, db) -> {
                   if (event.amount() == 13) {
                     throw new StackOverflowError("too deep");
                   }
@@ -262,7 +262,7 @@ abstract class ProjectionContract {
     bank.deposit("ann", 1);
     BlockingQueue<Long> seen = new LinkedBlockingQueue<>();
     Projection watch =
-        Projection.named("watch").on(Deposited.class, (event, _) -> seen.add(event.amount()));
+        Projection.named("watch").on(Deposited.class, (event, db) -> seen.add(event.amount()));
 
     try (var running = projector().live(watch)) {
       assertThat(running.await(bank.deposit("ann", 2), LONG)).isTrue();
@@ -291,7 +291,7 @@ abstract class ProjectionContract {
       assertThatThrownBy(() -> running.await(last, LONG))
           .isInstanceOf(ProjectionException.class)
           .hasMessageContaining("its tables were built by version 1: rebuild it");
-      projector.rebuild(second, 1, _ -> {});
+      projector.rebuild(second, 1, unused -> {});
       assertThat(running.await(last, LONG)).isTrue();
       assertThat(Bank.shown(database())).containsEntry("ann", 7L);
     }
@@ -368,7 +368,7 @@ abstract class ProjectionContract {
                 bank.log, Bank.EVENTS, new Database(database()), registry, QUICK));
     long last = bank.deposit("ann", 1);
     Ownership before = generations.current(Bank.BALANCES);
-    projector().rebuild(Bank.BALANCES, 1, _ -> {});
+    projector().rebuild(Bank.BALANCES, 1, unused -> {});
 
     assertThatThrownBy(() -> generations.createNext(Bank.BALANCES, before, 1))
         .isInstanceOf(ProjectionException.class)

@@ -74,7 +74,7 @@ class ProjectionListenerTest {
     Projection broken =
         Bank.BALANCES.on(
             Deposited.class,
-            (_, _) -> {
+            (event, db) -> {
               throw new IllegalStateException("unlucky");
             });
     try (var running = projector(100).async(broken, 2)) {
@@ -87,8 +87,8 @@ class ProjectionListenerTest {
 
   @Test
   void aLiveProjectionReportsToo() throws Exception {
-    Projection watch = Projection.named("watch").on(Deposited.class, (_, _) -> {});
-    try (var _ = projector(100).live(watch)) {
+    Projection watch = Projection.named("watch").on(Deposited.class, (event, db) -> {});
+    try (var unused = projector(100).live(watch)) {
       bank.deposit("ann", 1, 2);
       assertThat(heard.take()).isEqualTo("2 events, 0 behind, 0 quarantined");
     }

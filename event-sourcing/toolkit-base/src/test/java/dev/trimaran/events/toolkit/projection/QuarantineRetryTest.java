@@ -39,7 +39,7 @@ final class QuarantineRetryTest {
   @BeforeEach
   void quarantine() throws Exception {
     Projection unlucky =
-        handling((event, _) -> {
+        handling((event, db) -> {
           if (event.amount() == 13) {
             throw new IllegalStateException("unlucky");
           }
@@ -74,7 +74,7 @@ final class QuarantineRetryTest {
         Proxy.newProxyInstance(
             EventLog.class.getClassLoader(),
             new Class<?>[] {EventLog.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               if (arguments[0] instanceof Read read
                   && read.selection() instanceof Selection.Stream
                   && !read.latest()) {
@@ -97,7 +97,7 @@ final class QuarantineRetryTest {
   void theLeaseIsProlongedForAsLongAsItTakes() {
     List<Long> left = new ArrayList<>();
     Projection slow =
-        handling((_, db) -> {
+        handling((event, db) -> {
           String lease = "SELECT lease_until_ms FROM trimaran_projections";
           left.add(db.query(lease, row -> row.getLong(1)).getFirst() - now.get());
           now.addAndGet(ProjectionContract.QUICK.lease().toMillis() / 2);
@@ -111,7 +111,7 @@ final class QuarantineRetryTest {
   @Test
   void onlyAnEventThatHasFailedIsLeftOut() throws Exception {
     Projection cutOff =
-        handling((event, _) -> {
+        handling((event, db) -> {
           if (event.amount() == 5) {
             throw new SQLException("the connection is gone", "08006");
           }
@@ -144,7 +144,7 @@ final class QuarantineRetryTest {
     Projector.of(bank.log, Bank.EVENTS, database(), options, clock).retry(projection, STREAM);
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
     assertThat(Projector.list(database()).getFirst().quarantined()).isEmpty();
-    projector(bank.log).rebuild(Bank.BALANCES, 1, _ -> {});
+    projector(bank.log).rebuild(Bank.BALANCES, 1, unused -> {});
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
   }
 
@@ -179,7 +179,7 @@ final class QuarantineRetryTest {
   @Test
   void aStreamThatIsDeletedDuringItsRetryIsDealtWithToItsEnd() throws Exception {
     Projection deleting =
-        handling((event, _) -> {
+        handling((event, db) -> {
           if (event.amount() == 4) {
             bank.log.delete(STREAM, ExpectedRevision.ANY);
           }

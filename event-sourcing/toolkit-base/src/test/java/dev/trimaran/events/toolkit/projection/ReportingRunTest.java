@@ -49,12 +49,12 @@ class ReportingRunTest {
     Projection broken =
         Bank.BALANCES.on(
             Deposited.class,
-            (_, _) -> {
+            (event, db) -> {
               throw new IllegalStateException("unlucky");
             });
     long last = bank.deposit("ann", 13);
     List<ProjectionReport> ofStandby = new CopyOnWriteArrayList<>();
-    try (var _ = projector("a.db", heard::add).async(broken, 2)) {
+    try (var unused = projector("a.db", heard::add).async(broken, 2)) {
       hear("balances", State.RUNNING, last + 1, 1);
       try (var standby = projector("a.db", ofStandby::add).async(broken)) {
         assertThat(standby.await(last, ProjectionContract.LONG)).isTrue();
@@ -66,15 +66,15 @@ class ReportingRunTest {
 
   @Test
   void oneWithoutItsDatabaseReportsThatItFails() throws Exception {
-    try (var _ = projector("absent/a.db", heard::add).async(Bank.BALANCES)) {
+    try (var unused = projector("absent/a.db", heard::add).async(Bank.BALANCES)) {
       hear("balances", State.FAILING, -1, 0);
     }
   }
 
   @Test
   void aLiveOneReportsToo() throws Exception {
-    Projection watch = Projection.named("watch").on(Deposited.class, (_, _) -> {});
-    try (var _ = projector("a.db", heard::add).live(watch)) {
+    Projection watch = Projection.named("watch").on(Deposited.class, (event, db) -> {});
+    try (var unused = projector("a.db", heard::add).live(watch)) {
       hear("watch", State.RUNNING, bank.deposit("ann", 1, 2) + 1, 0);
     }
   }

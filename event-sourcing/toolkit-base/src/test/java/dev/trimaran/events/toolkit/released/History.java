@@ -43,14 +43,14 @@ final class History {
   static final Decider<Bill, Count, Billed> COUNT =
       Decider.of(
           new Count(0, Optional.empty()),
-          (bill, _) -> List.of(new Billed(bill.amount())),
+          (bill, count) -> List.of(new Billed(bill.amount())),
           (count, event) ->
               new Count(count.events() + 1, Optional.of(event.amount().toPlainString())));
 
   static final Decider<Bill, Purse, Billed> PURSE =
       Decider.of(
           new Purse(BigDecimal.ZERO),
-          (bill, _) -> List.of(new Billed(bill.amount())),
+          (bill, purse) -> List.of(new Billed(bill.amount())),
           (purse, event) -> new Purse(purse.total().add(event.amount())));
 
   /** Bills an account a day after it was opened. */
@@ -59,15 +59,15 @@ final class History {
               "dunning",
               Decider.<Input<Opened>, Integer, Action>of(
                   0,
-                  (input, _) ->
+                  (input, unused) ->
                       switch (input) {
                         case Happened(Opened opened) ->
                             List.of(new Remember(opened), new Remind(LATE, Duration.ofDays(1)));
-                        case Expired(String owner, String _) ->
+                        case Expired(String owner, String deadline) ->
                             List.of(new Send("bill-" + owner, new Bill(new BigDecimal("4.90"))));
-                        case Input.Refused<Opened> _ -> List.of();
+                        case Input.Refused<Opened> ignored -> List.of();
                       },
-                  (actions, _) -> actions + 1))
+                  (actions, action) -> actions + 1))
           .follows(Opened.class, Opened::owner)
           .remembers(Opened.class)
           .commands(Bill.class, PURSE);

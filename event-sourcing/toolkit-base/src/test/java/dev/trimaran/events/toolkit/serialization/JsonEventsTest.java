@@ -179,7 +179,7 @@ class JsonEventsTest {
 
   @Test
   void stepsThatCannotBeAreRefused() {
-    assertThatThrownBy(() -> TODAY.changed("Placed", 2, _ -> {}))
+    assertThatThrownBy(() -> TODAY.changed("Placed", 2, unused -> {}))
         .hasMessage(
             "Placed is currently at version 3, so the next upcaster must start from"
                 + " that version, not from 2");

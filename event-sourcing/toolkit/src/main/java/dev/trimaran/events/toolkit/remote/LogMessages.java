@@ -43,10 +43,10 @@ final class LogMessages {
   private static StreamAppend write(dev.trimaran.events.toolkit.log.StreamAppend write) {
     var message = StreamAppend.newBuilder().setStream(write.stream());
     switch (write.expected()) {
-      case ExpectedRevision.Any _ -> message.setExpectation(StreamAppend.Expectation.ANY);
-      case ExpectedRevision.NoStream _ ->
+      case ExpectedRevision.Any ignored -> message.setExpectation(StreamAppend.Expectation.ANY);
+      case ExpectedRevision.NoStream ignored ->
           message.setExpectation(StreamAppend.Expectation.NO_STREAM);
-      case ExpectedRevision.StreamExists _ ->
+      case ExpectedRevision.StreamExists ignored ->
           message.setExpectation(StreamAppend.Expectation.STREAM_EXISTS);
       case ExpectedRevision.Exactly(long revision) -> message.setRevision(revision);
     }

@@ -84,7 +84,8 @@ public final class Timeouts {
           progress.connectionLost();
         }
       }
-      case PreCandidate _, Candidate _ -> {}
+      case PreCandidate ignored -> {}
+      case Candidate ignored -> {}
     }
   }
 }

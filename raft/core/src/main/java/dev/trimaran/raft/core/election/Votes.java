@@ -28,8 +28,10 @@ public final class Votes {
     }
     return switch (state.role()) {
       case Follower follower -> follower.hasActiveLeader(state.limits().electionTicks());
-      case Leader _ -> true; // if the leader has lost its quorum, it will soon step down anyway
-      case PreCandidate _, Candidate _ -> false;
+      case Leader ignored ->
+          true; // if the leader has lost its quorum, it will soon step down anyway
+      case PreCandidate ignored -> false;
+      case Candidate ignored -> false;
     };
   }
 
@@ -83,7 +85,10 @@ public final class Votes {
         }
         return result == VoteResult.WON;
       }
-      case Follower _, Leader _ -> {
+      case Follower ignored -> {
+        return false;
+      }
+      case Leader ignored -> {
         return false;
       }
     }

@@ -43,16 +43,22 @@ final class Dispatch {
       case Message.AppendResponse m when current -> onAppendResponse(state, from, m);
       case Message.SnapshotChunk m -> chunk(state, from, m);
       case Message.SnapshotResponse m when current -> SnapshotSending.onResponse(state, from, m);
-      case Message.TimeoutNow _ when current -> onTimeoutNow(state);
+      case Message.TimeoutNow ignored when current -> onTimeoutNow(state);
       case Message.ForwardedProposals m -> ProposalHandler.forwarded(state, from, m);
       case Message.ProposalsRefused m -> ProposalHandler.onRejected(state, m);
       case Message.ReadIndexRequest m -> LeaderReads.onRequest(state, from, m);
       case Message.ReadIndexResponse m -> FollowerReads.onResponse(state, m);
-      case Message.RejoinRequest _ -> Rejoin.onRequest(state, from);
-      case Message.RejoinResponse _ -> {
+      case Message.RejoinRequest ignored -> Rejoin.onRequest(state, from);
+      case Message.RejoinResponse ignored -> {
         // The core ignores this message. Admission, in the node module, handles it.
       }
-      case Message.AppendResponse _, Message.SnapshotResponse _, Message.TimeoutNow _ -> {
+      case Message.AppendResponse ignored -> {
+        // The message is from an earlier term, so it is ignored.
+      }
+      case Message.SnapshotResponse ignored -> {
+        // The message is from an earlier term, so it is ignored.
+      }
+      case Message.TimeoutNow ignored -> {
         // The message is from an earlier term, so it is ignored.
       }
     }
@@ -118,8 +124,9 @@ final class Dispatch {
         Checks.that(follower.leader() == null, "a term must have at most one leader");
         Transitions.follow(state, from);
       }
-      case PreCandidate _, Candidate _ -> Transitions.follow(state, from);
-      case Leader _ -> Checks.that(false, "a term must have at most one leader");
+      case PreCandidate ignored -> Transitions.follow(state, from);
+      case Candidate ignored -> Transitions.follow(state, from);
+      case Leader ignored -> Checks.that(false, "a term must have at most one leader");
     }
   }
 }

@@ -108,7 +108,7 @@ public final class RaftCore implements Consensus {
 
   private void dispatch(Input input) {
     switch (input) {
-      case Input.Tick _ -> tick();
+      case Input.Tick ignored -> tick();
       case Input.Received i -> Dispatch.message(state, i.from(), i.message());
       case Input.Proposed i -> ProposalHandler.onProposed(state, i.proposals());
       case Input.ReadRequested i -> FollowerReads.onReadRequested(state, i.id());
@@ -180,7 +180,7 @@ public final class RaftCore implements Consensus {
       case Follower follower -> Optional.of(follower.timer().view());
       case PreCandidate pre -> Optional.of(pre.timer().view());
       case Candidate candidate -> Optional.of(candidate.timer().view());
-      case Leader _ -> Optional.empty();
+      case Leader ignored -> Optional.empty();
     };
   }
 

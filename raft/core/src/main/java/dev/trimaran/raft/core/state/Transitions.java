@@ -108,7 +108,8 @@ public final class Transitions {
           }
         }
       }
-      case PreCandidate _, Candidate _ -> {}
+      case PreCandidate ignored -> {}
+      case Candidate ignored -> {}
     }
   }
 

@@ -181,11 +181,11 @@ public final class TestNode {
         disk.compact(e.firstIndex());
         log.headMap(e.firstIndex()).clear();
       }
-      case Effect.ReadReady _,
-          Effect.ReadRefused _,
-          Effect.ProposalsRefused _,
-          Effect.TransferEnded _,
-          Effect.RoleChanged _ -> {}
+      case Effect.ReadReady ignored -> {}
+      case Effect.ReadRefused ignored -> {}
+      case Effect.ProposalsRefused ignored -> {}
+      case Effect.TransferEnded ignored -> {}
+      case Effect.RoleChanged ignored -> {}
     }
   }
 

@@ -84,7 +84,7 @@ final class AuthGuard {
         MethodPermission.of(method.getMethodDescriptor().getFullMethodName());
     if (permission == null) {
       return method.withServerCallHandler(
-          (call, _) -> reject(call, Statuses.asStatus(KvError.PERMISSION_DENIED)));
+          (call, unused) -> reject(call, Statuses.asStatus(KvError.PERMISSION_DENIED)));
     }
     boolean isProbe = HEALTH_SERVICE.equals(method.getMethodDescriptor().getServiceName());
     return isProbe && permission == MethodPermission.NONE
@@ -184,7 +184,7 @@ final class AuthGuard {
           barrier
               .catchUp()
               .handleAsync(
-                  (_, failure) -> {
+                  (result, failure) -> {
                     listener.start(() ->
                         failure == null
                             ? decide(call, headers)

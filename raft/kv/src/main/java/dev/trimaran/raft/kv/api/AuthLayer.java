@@ -43,12 +43,12 @@ public final class AuthLayer {
     this.service = new AuthService(services, config.membership(), passwords, logins);
     services
         .reader()
-        .onAuthChange(_ -> {
+        .onAuthChange(unused -> {
           services.authorizer().authChanged();
           initialRoot.authChanged();
         });
     initialRoot.authChanged();
-    services.node().onRoleChange(_ -> barrier.tryToPass());
+    services.node().onRoleChange(view -> barrier.tryToPass());
   }
 
   /**

@@ -116,7 +116,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> observer) {
     query(
         observer,
-        _ -> null,
+        access -> null,
         state ->
             AuthStatusResponse.newBuilder()
                 .setHeader(header())
@@ -333,7 +333,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         services
             .authorizer()
             .catchUp()
-            .thenApply(_ -> {
+            .thenApply(unused -> {
               AuthState state = services.reader().auth();
               services.authorizer().require(caller, check);
               return response.apply(state);
@@ -350,7 +350,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         change
             .thenCompose(next ->
                 services.reader().auth().isUsed() ? propose(caller, next) : first(caller, next))
-            .thenApply(_ -> response.apply(header())));
+            .thenApply(unused -> response.apply(header())));
   }
 
   /**
@@ -361,14 +361,14 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     return services
         .authorizer()
         .catchUp()
-        .thenCompose(_ -> {
+        .thenCompose(unused -> {
           AuthState state = services.reader().auth();
           if (state.isUsed()) {
             return propose(caller, change);
           }
           AuthTransitions.Result result = AuthTransitions.apply(state, change);
           return result.state().isUsed()
-              ? awaitUpgrade().thenCompose(_ -> propose(caller, change))
+              ? awaitUpgrade().thenCompose(ignored -> propose(caller, change))
               : outcome(result.error());
         });
   }
@@ -377,7 +377,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     return membership
         .await(list -> AuthUpgrade.pending(services.reader().auth(), list).isEmpty())
         .orTimeout(UPGRADE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .handle((_, _) -> AuthUpgrade.pending(services.reader().auth(), membership.list()))
+        .handle(
+            (result, failure) -> AuthUpgrade.pending(services.reader().auth(), membership.list()))
         .thenAccept(pending -> {
           if (pending.isPresent()) {
             throw Status.FAILED_PRECONDITION.withDescription(pending.get()).asRuntimeException();

@@ -69,7 +69,7 @@ final class AutoCompaction {
     nextSample = now + intervalNanos / SAMPLES_PER_INTERVAL;
     long target =
         switch (retention) {
-          case HistoryRetention.All _ -> NOTHING;
+          case HistoryRetention.All ignored -> NOTHING;
           case HistoryRetention.Revisions(long count) -> revision - count;
           case HistoryRetention.Period(Duration period) -> sample(now, revision, period.toNanos());
         };

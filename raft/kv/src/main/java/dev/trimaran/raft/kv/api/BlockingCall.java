@@ -38,7 +38,7 @@ final class BlockingCall<R> {
   private final Semaphore wakeUps = new Semaphore(0);
 
   /** The permission that the call needs for as long as it runs. */
-  private volatile Authorizer.Check required = _ -> null;
+  private volatile Authorizer.Check required = access -> null;
 
   /** Whether the call has decided to send its response. Guarded by this object's lock. */
   private boolean hasReplied;

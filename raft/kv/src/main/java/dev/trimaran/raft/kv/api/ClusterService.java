@@ -67,7 +67,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     reply(
         observer,
         caughtUp,
-        _ ->
+        unused ->
             MemberListResponse.newBuilder()
                 .setHeader(header())
                 .addAllMembers(members.current())
@@ -97,7 +97,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     reply(
         observer,
         change(() -> membership.remove(id(request.getID()))),
-        _ ->
+        unused ->
             MemberRemoveResponse.newBuilder()
                 .setHeader(header())
                 .addAllMembers(members.current())
@@ -111,7 +111,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         observer,
         change(() ->
             membership.update(id(request.getID()), members.addresses(request.getPeerURLsList()))),
-        _ ->
+        unused ->
             MemberUpdateResponse.newBuilder()
                 .setHeader(header())
                 .addAllMembers(members.current())
@@ -124,7 +124,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     reply(
         observer,
         change(() -> membership.promote(id(request.getID()))),
-        _ ->
+        unused ->
             MemberPromoteResponse.newBuilder()
                 .setHeader(header())
                 .addAllMembers(members.current())
@@ -148,8 +148,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     long timeoutMs = services.limits().requestTimeout().toMillis();
     Caller caller = Authorizer.caller();
     return ListReads.beforeChange(membership)
-        .thenCompose(_ -> services.authorizer().confirm(caller, Access::checkRoot))
-        .thenCompose(_ -> request.get().orTimeout(timeoutMs, TimeUnit.MILLISECONDS));
+        .thenCompose(unused -> services.authorizer().confirm(caller, Access::checkRoot))
+        .thenCompose(unused -> request.get().orTimeout(timeoutMs, TimeUnit.MILLISECONDS));
   }
 
   private <T, R> void reply(

@@ -105,7 +105,7 @@ public final class EtcdMembers {
     }
     Executor delayed = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
     return node.propose(KvCommand.publishMember(self))
-        .handle((_, failure) -> {
+        .handle((result, failure) -> {
           if (failure == null || node.stopped().isDone()) {
             return CompletableFuture.<Void>completedFuture(null);
           }

@@ -107,7 +107,7 @@ final class InitialRoot {
         services
             .authorizer()
             .catchUp()
-            .thenCompose(_ -> done.isDone() ? done : create(plain))
+            .thenCompose(unused -> done.isDone() ? done : create(plain))
             .exceptionally(failure -> {
               obstacle = String.valueOf(Statuses.of(failure).getStatus().getDescription());
               return null;

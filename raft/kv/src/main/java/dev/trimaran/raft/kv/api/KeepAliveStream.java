@@ -42,7 +42,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   @Override
   public void onNext(LeaseKeepAliveRequest request) {
-    last = last.thenCompose(_ -> renewAndRespond(request));
+    last = last.thenCompose(unused -> renewAndRespond(request));
   }
 
   /**
@@ -54,7 +54,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     return services
         .authorizer()
         .confirmIfEnabled(caller, access -> access.checkLeaseWrite(request.getID()))
-        .thenCompose(_ -> leases.renew(request.getID()))
+        .thenCompose(unused -> leases.renew(request.getID()))
         .thenAccept(ttl ->
             send(
                 LeaseKeepAliveResponse.newBuilder()
@@ -62,7 +62,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
                     .setID(request.getID())
                     .setTTL(ttl)
                     .build()))
-        .whenComplete((_, failure) -> {
+        .whenComplete((result, failure) -> {
           if (failure != null) {
             fail(failure);
           }

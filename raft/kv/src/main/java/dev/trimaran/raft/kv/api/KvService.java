@@ -95,7 +95,7 @@ final class KvService extends KVGrpc.KVImplBase {
     services
         .node()
         .readIndex()
-        .whenComplete((_, failure) -> {
+        .whenComplete((result, failure) -> {
           if (failure == null) {
             run.run();
           } else {

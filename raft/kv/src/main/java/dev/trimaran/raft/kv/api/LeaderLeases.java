@@ -131,7 +131,7 @@ final class LeaderLeases implements LeaseTable.Listener {
     return services
         .node()
         .readIndex()
-        .handle((_, failure) -> {
+        .handle((result, failure) -> {
           if (failure != null) {
             throw Statuses.of(failure);
           }
@@ -186,7 +186,7 @@ final class LeaderLeases implements LeaseTable.Listener {
     return services
         .node()
         .readIndex()
-        .handle((_, failure) -> failure == null ? localState(kind, request) : null);
+        .handle((result, failure) -> failure == null ? localState(kind, request) : null);
   }
 
   private CompletableFuture<LeaseTimeToLiveResponse> retry(

@@ -152,7 +152,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         services
             .authorizer()
             .confirmIfEnabled(caller, Access::checkUser)
-            .thenApply(_ -> list(services.reader().access(caller)))
+            .thenApply(ignored -> list(services.reader().access(caller)))
             .whenComplete((response, failure) -> {
               if (failure == null) {
                 observer.onNext(response);

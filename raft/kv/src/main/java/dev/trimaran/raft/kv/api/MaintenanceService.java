@@ -171,7 +171,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     services
         .node()
         .transferLeadership(new NodeId(target))
-        .whenComplete((_, failure) -> {
+        .whenComplete((result, failure) -> {
           if (failure == null) {
             observer.onNext(MoveLeaderResponse.getDefaultInstance());
             observer.onCompleted();

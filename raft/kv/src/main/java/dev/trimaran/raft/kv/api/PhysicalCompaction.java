@@ -56,7 +56,7 @@ final class PhysicalCompaction {
     services
         .node()
         .propose(NO_OP)
-        .whenComplete((_, failure) -> proposeNoOps(failure == null ? remaining - 1 : 0));
+        .whenComplete((result, failure) -> proposeNoOps(failure == null ? remaining - 1 : 0));
   }
 
   /**

@@ -105,6 +105,6 @@ final class Quota {
     services
         .node()
         .propose(KvCommand.asSystem(services.reader().auth(), KvCommand.alarm(request)))
-        .whenComplete((_, _) -> alarmPending.set(false));
+        .whenComplete((result, failure) -> alarmPending.set(false));
   }
 }

@@ -193,7 +193,7 @@ public final class AuthState {
     SortedMap<String, AuthRole> nextRoles = new TreeMap<>(roles);
     nextRoles.remove(name);
     SortedMap<String, AuthUser> nextUsers = new TreeMap<>(users);
-    nextUsers.replaceAll((_, user) -> user.hasRole(name) ? user.withoutRole(name) : user);
+    nextUsers.replaceAll((key, user) -> user.hasRole(name) ? user.withoutRole(name) : user);
     return new AuthState(mode, revision + 1, tokenKey, nextUsers, nextRoles);
   }
 

@@ -128,7 +128,7 @@ public final class EtcdSnapshotReader {
     AuthState auth = withAuth ? EtcdAuth.read(database) : AuthState.UNUSED;
     database.forEach(
         EtcdSchema.ALARMS,
-        (alarm, _) ->
+        (alarm, value) ->
             hasCorruptAlarm |= AlarmMember.parseFrom(alarm).getAlarm() == AlarmType.CORRUPT);
     database.forEach(EtcdSchema.LEASES, this::readLease);
     database.forEach(EtcdSchema.KEYS, this::readChange);

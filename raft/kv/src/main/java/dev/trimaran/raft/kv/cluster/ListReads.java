@@ -30,7 +30,7 @@ public final class ListReads {
    */
   public static CompletableFuture<MemberList> current(Membership membership) {
     return mayBeUpgrading(membership.list())
-        ? within(UPGRADE_TIMEOUT, membership.read()).exceptionally(_ -> membership.list())
+        ? within(UPGRADE_TIMEOUT, membership.read()).exceptionally(failure -> membership.list())
         : membership.read();
   }
 
@@ -40,7 +40,7 @@ public final class ListReads {
    */
   public static CompletableFuture<MemberList> beforeChange(Membership membership) {
     return within(CHANGE_TIMEOUT, membership.read())
-        .exceptionally(_ -> {
+        .exceptionally(failure -> {
           throw mayBeUpgrading(membership.list())
               ? new MembershipException(
                   Reason.UPGRADE_PENDING,

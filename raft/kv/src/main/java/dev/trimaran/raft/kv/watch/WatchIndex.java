@@ -24,7 +24,7 @@ final class WatchIndex {
       return;
     }
     if (watch.spec.span().isSingleKey()) {
-      byKey.computeIfAbsent(key(watch), _ -> new LinkedHashSet<>(2)).add(watch);
+      byKey.computeIfAbsent(key(watch), unused -> new LinkedHashSet<>(2)).add(watch);
     } else {
       bySpan.add(watch);
     }
@@ -37,7 +37,7 @@ final class WatchIndex {
     if (watch.spec.span().isSingleKey()) {
       byKey.computeIfPresent(
           key(watch),
-          (_, same) -> {
+          (key, same) -> {
             same.remove(watch);
             return same.isEmpty() ? null : same;
           });

@@ -42,7 +42,7 @@ final class ApiFixture implements AutoCloseable {
 
   ApiFixture(KvLimits limits, Optional<String> rootPassword, HistoryRetention retention)
       throws IOException {
-    this(limits, rootPassword, retention, _ -> {});
+    this(limits, rootPassword, retention, unused -> {});
   }
 
   /** Lets {@code beforeStart} give the node the state in which the API finds it. */

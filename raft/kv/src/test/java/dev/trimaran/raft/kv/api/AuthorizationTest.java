@@ -115,7 +115,7 @@ class AuthorizationTest {
         ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME)
             .addMethod(
                 method,
-                ServerCalls.asyncUnaryCall((_, observer) -> {
+                ServerCalls.asyncUnaryCall((request, observer) -> {
                   observer.onNext(RangeResponse.getDefaultInstance());
                   observer.onCompleted();
                 }))

@@ -36,7 +36,7 @@ class AutoCompactionTest {
   }
 
   private static List<String> run(HistoryRetention retention, int minutes) {
-    return run(retention, minutes, _ -> true, _ -> true);
+    return run(retention, minutes, unused -> true, unused -> true);
   }
 
   @Test
@@ -61,16 +61,22 @@ class AutoCompactionTest {
 
   @Test
   void whoComesToLeadDoesWhatIsDue() {
-    assertThat(run(new HistoryRetention.Revisions(100), 15, second -> second >= 400, _ -> true))
+    assertThat(
+            run(new HistoryRetention.Revisions(100), 15, second -> second >= 400, unused -> true))
         .containsExactly("420:321", "720:621");
     assertThat(
-            run(new HistoryRetention.Period(Duration.ofMinutes(5)), 12, s -> s >= 400, _ -> true))
+            run(
+                new HistoryRetention.Period(Duration.ofMinutes(5)),
+                12,
+                s -> s >= 400,
+                unused -> true))
         .containsExactly("420:121", "720:421");
   }
 
   @Test
   void whatFailedIsTriedAgainSoon() {
-    assertThat(run(new HistoryRetention.Revisions(100), 10, _ -> true, second -> second >= 350))
+    assertThat(
+            run(new HistoryRetention.Revisions(100), 10, unused -> true, second -> second >= 350))
         .containsExactly("300:201", "330:201", "360:201", "600:501");
   }
 }

@@ -44,11 +44,11 @@ class DeniedCallsTest {
       var method =
           KVGrpc.getRangeMethod().toBuilder().setFullMethodName("etcdserverpb.KV/New").build();
       ServerCalls.UnaryMethod<RangeRequest, RangeResponse> handler =
-          (_, observer) ->
+          (request, observer) ->
               calls.start(
                   observer,
                   call -> {
-                    call.require(_ -> KvError.PERMISSION_DENIED);
+                    call.require(access -> KvError.PERMISSION_DENIED);
                     call.reply(RangeResponse.getDefaultInstance());
                   });
       fixture.laterServices.addService(

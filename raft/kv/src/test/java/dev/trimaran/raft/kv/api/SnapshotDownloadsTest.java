@@ -108,7 +108,7 @@ class SnapshotDownloadsTest {
 
     @Override
     public void setOnCancelHandler(Runnable handler) {
-      var _ = canceled.thenRun(handler);
+      var unused = canceled.thenRun(handler);
     }
 
     @Override

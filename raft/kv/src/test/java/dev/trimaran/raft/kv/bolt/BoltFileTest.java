@@ -141,8 +141,8 @@ class BoltFileTest {
         channel.write(ByteBuffer.wrap(new byte[] {(byte) ~file[at]}), at);
         try {
           BoltReader reader = new BoltReader(channel);
-          reader.forEach("b", (_, _) -> {});
-          reader.forEach("c", (_, _) -> {});
+          reader.forEach("b", (key, value) -> {});
+          reader.forEach("c", (key, value) -> {});
         } catch (MalformedFileException e) {
           rejected++;
         }

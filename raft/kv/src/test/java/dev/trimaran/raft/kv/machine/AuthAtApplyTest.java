@@ -155,7 +155,7 @@ class AuthAtApplyTest {
     AuthFixture lagging = AuthFixture.unused();
     KvReader other = lagging.machine.reader();
     List<Long> revisionsSeen = new ArrayList<>();
-    other.onAuthChange(_ -> revisionsSeen.add(other.revision()));
+    other.onAuthChange(unused -> revisionsSeen.add(other.revision()));
 
     lagging.restore(store.snapshot());
     lagging.attempt(new AddRole("alice"));

@@ -43,7 +43,7 @@ class MvccStoreTest {
               boolean whole = true;
               while (!stop.get()) {
                 live.set(0);
-                store.scan(all, now, _ -> live.incrementAndGet() > 0);
+                store.scan(all, now, version -> live.incrementAndGet() > 0);
                 whole &= live.get() == KEYS;
                 begun.countDown();
               }

@@ -83,14 +83,15 @@ public final class ReplicatedState {
     long sequence = CommandCodec.sequence(data);
     long lowest = CommandCodec.lowestUnacknowledged(data);
     return switch (sessions.lookup(session, sequence, lowest, entry.index())) {
-      case Lookup.Fresh<Object> _ -> {
+      case Lookup.Fresh<Object> ignored -> {
         Object result =
             machine.applyInPlace(entry.index(), entry.term(), data, CommandCodec.HEADER_BYTES);
         sessions.record(session, sequence, result);
         yield result;
       }
       case Lookup.Previous<Object> previous -> previous.result();
-      case Lookup.Stale<Object> _, Lookup.Full<Object> _ -> null;
+      case Lookup.Stale<Object> ignored -> null;
+      case Lookup.Full<Object> ignored -> null;
     };
   }
 

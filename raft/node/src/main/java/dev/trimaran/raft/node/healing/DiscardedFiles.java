@@ -96,7 +96,7 @@ final class DiscardedFiles {
 
   private void preserve() throws IOException {
     disk.open(KEEP_PATH, Disk.IoQueue.BULK).close();
-    disk.syncDirectory(Discard.DIRECTORY, Disk.IoQueue.BULK, _ -> {});
+    disk.syncDirectory(Discard.DIRECTORY, Disk.IoQueue.BULK, failure -> {});
     state = State.PRESERVED;
     logPreserved();
   }
@@ -120,8 +120,8 @@ final class DiscardedFiles {
             }
           });
     }
-    DIRECTORIES.forEach(directory -> disk.delete(directory, Disk.IoQueue.BULK, _ -> {}));
-    disk.delete(Discard.DIRECTORY, Disk.IoQueue.BULK, _ -> {});
+    DIRECTORIES.forEach(directory -> disk.delete(directory, Disk.IoQueue.BULK, failure -> {}));
+    disk.delete(Discard.DIRECTORY, Disk.IoQueue.BULK, failure -> {});
     state = State.NONE;
     logger.info(
         "this node has repaired itself from the other nodes, and deletes {}",

@@ -109,7 +109,7 @@ public final class LogImport implements Poller, Wal.Listener, SnapshotStore.List
   private static CompletableFuture<Long> run(World world, LogImport started) {
     Loops.Loop loop = world.loops().start("import", started, started.done::completeExceptionally);
     started.inbox.setLoop(loop);
-    return started.done.whenComplete((_, _) -> {
+    return started.done.whenComplete((result, failure) -> {
       loop.stop();
       started.wal.close();
       started.snapshots.close();

@@ -224,7 +224,7 @@ public final class LogRepair {
       stored
           .segments()
           .repair(current.segment, stored.applied().getAsLong(), current.found)
-          .whenComplete((_, failure) -> loop.execute(() -> onWritten(current, failure)));
+          .whenComplete((result, failure) -> loop.execute(() -> onWritten(current, failure)));
     } catch (IOException | IllegalStateException e) { // another rewrite may be running
       giveUp(current.segment, e.getMessage());
     }

@@ -74,7 +74,7 @@ final class ListFile {
     writing = true;
     var unused =
         write(list.encode())
-            .whenComplete((_, failure) -> {
+            .whenComplete((result, failure) -> {
               writing = false;
               if (failure == null) {
                 stored = list;
@@ -101,11 +101,11 @@ final class ListFile {
       return CompletableFuture.failedFuture(e);
     }
     return run(done -> file.truncate(0, done))
-        .thenCompose(_ -> run(done -> file.write(0, bytes, done)))
-        .thenCompose(_ -> run(file::sync))
-        .whenComplete((_, _) -> file.close())
-        .thenCompose(_ -> run(done -> disk.rename(TEMPORARY_PATH, PATH, IoQueue.BULK, done)))
-        .thenCompose(_ -> run(done -> disk.syncDirectory(DIRECTORY, IoQueue.BULK, done)));
+        .thenCompose(unused -> run(done -> file.write(0, bytes, done)))
+        .thenCompose(unused -> run(file::sync))
+        .whenComplete((result, failure) -> file.close())
+        .thenCompose(unused -> run(done -> disk.rename(TEMPORARY_PATH, PATH, IoQueue.BULK, done)))
+        .thenCompose(unused -> run(done -> disk.syncDirectory(DIRECTORY, IoQueue.BULK, done)));
   }
 
   private CompletableFuture<Void> run(Consumer<Completion> operation) {

@@ -115,7 +115,7 @@ final class LocalMember {
     }
     CompletableFuture<Boolean> inTime =
         loop.resume(CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new)))
-            .handle((_, failure) -> failure == null);
+            .handle((result, failure) -> failure == null);
     loop.schedule(settings.electionTimeout(), () -> inTime.complete(false));
     return inTime;
   }
@@ -143,7 +143,7 @@ final class LocalMember {
               .thenAccept(answer -> reports.put(member, NodeReport.decode(answer))));
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-        .handle((_, _) -> reports);
+        .handle((result, failure) -> reports);
   }
 
   /** Asks a learner whether it has caught up, and asks this node for comparison. */

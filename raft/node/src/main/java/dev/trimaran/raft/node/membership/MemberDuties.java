@@ -101,7 +101,7 @@ final class MemberDuties {
       var unused =
           attempt
               .get()
-              .whenComplete((_, failure) -> {
+              .whenComplete((result, failure) -> {
                 running.remove(duty);
                 if (failure != null) {
                   failed(group, Futures.cause(failure));
@@ -156,7 +156,7 @@ final class MemberDuties {
       if (member.state() != State.LEAVING) {
         demotedAtNanos.remove(member.id());
       } else if (mayDecide) {
-        long since = now - demotedAtNanos.computeIfAbsent(member.id(), _ -> now);
+        long since = now - demotedAtNanos.computeIfAbsent(member.id(), unused -> now);
         if (since >= Durations.nanos(settings.electionTimeout()) && local.gate(member).isEmpty()) {
           ids.add(member.id());
         }
@@ -201,7 +201,7 @@ final class MemberDuties {
       Configuration next = Reconciler.next(list, seen);
       CompletableFuture<Void> committed = loop.resume(group.changeMembers(seen, next));
       return next.equals(Reconciler.target(list))
-          ? committed.thenCompose(_ -> settle(id, group, seen.term(), list.version()))
+          ? committed.thenCompose(unused -> settle(id, group, seen.term(), list.version()))
           : committed;
     });
   }
@@ -214,7 +214,7 @@ final class MemberDuties {
   private CompletableFuture<Void> settle(
       long id, LocalGroups.Group group, long term, long version) {
     return loop.resume(group.readIndex())
-        .thenCompose(_ ->
+        .thenCompose(unused ->
             group.view().term() == term
                 ? replicated.change(list -> ListChanges.settle(list, id, version)).thenRun(() -> {})
                 : completedFuture(null));

@@ -72,7 +72,7 @@ final class MemberLoop implements Poller, Executor {
 
   /** Returns a future with the same outcome, whose callbacks run on the loop. */
   <T> CompletableFuture<T> resume(CompletableFuture<T> future) {
-    return future.whenCompleteAsync((_, _) -> {}, this);
+    return future.whenCompleteAsync((result, failure) -> {}, this);
   }
 
   @Override

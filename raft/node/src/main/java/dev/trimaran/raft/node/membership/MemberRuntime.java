@@ -105,7 +105,7 @@ public final class MemberRuntime {
   /** Answers a member's probe. */
   public CompletableFuture<byte[]> answer(byte[] probe) {
     return CompletableFuture.completedFuture(probe)
-        .thenComposeAsync(_ -> local.answer(list, probe), loop);
+        .thenComposeAsync(unused -> local.answer(list, probe), loop);
   }
 
   public MemberList list() {
@@ -113,7 +113,7 @@ public final class MemberRuntime {
   }
 
   public CompletableFuture<MemberList> read() {
-    return submit(_ -> replicated.read());
+    return submit(unused -> replicated.read());
   }
 
   public void onChange(Consumer<MemberList> listener) {
@@ -128,11 +128,11 @@ public final class MemberRuntime {
   }
 
   public CompletableFuture<List<MemberStatus>> status() {
-    return submit(_ -> requests.status(list));
+    return submit(unused -> requests.status(list));
   }
 
   public CompletableFuture<ClusterMember> add(NewMember member, @Nullable NodeId replaces) {
-    return submit(_ -> requests.add(member, replaces));
+    return submit(unused -> requests.add(member, replaces));
   }
 
   public CompletableFuture<MemberList> promote(NodeId id) {
@@ -150,7 +150,7 @@ public final class MemberRuntime {
   }
 
   public CompletableFuture<MemberList> update(NodeId id, List<String> addresses) {
-    return submit(_ -> requests.update(id, addresses));
+    return submit(unused -> requests.update(id, addresses));
   }
 
   public void setAttribute(String name, String value) {
@@ -174,7 +174,7 @@ public final class MemberRuntime {
       Function<CompletableFuture<T>, CompletableFuture<T>> action) {
     CompletableFuture<T> request = new CompletableFuture<>();
     pending.add(request);
-    var unused = request.whenComplete((_, _) -> pending.remove(request));
+    var unused = request.whenComplete((result, failure) -> pending.remove(request));
     if (stopped.isDone()) {
       request.completeExceptionally(interrupted("has stopped"));
     }
@@ -206,7 +206,7 @@ public final class MemberRuntime {
       Predicate<MemberList> condition, CompletableFuture<?> request) {
     CompletableFuture<MemberList> satisfied = new CompletableFuture<>();
     waits.put(satisfied, condition);
-    var unused = request.whenCompleteAsync((_, _) -> waits.remove(satisfied), loop);
+    var unused = request.whenCompleteAsync((result, failure) -> waits.remove(satisfied), loop);
     loop.execute(this::completeWaits);
     return satisfied;
   }

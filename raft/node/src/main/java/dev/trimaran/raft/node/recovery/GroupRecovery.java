@@ -87,7 +87,7 @@ public final class GroupRecovery implements Poller, Wal.Listener {
     GroupRecovery started = new GroupRecovery(world, config, commands);
     Loops.Loop loop = world.loops().start("recover", started, started.done::completeExceptionally);
     started.inbox.setLoop(loop);
-    return started.done.whenComplete((_, _) -> {
+    return started.done.whenComplete((result, failure) -> {
       loop.stop();
       started.wal.close();
     });

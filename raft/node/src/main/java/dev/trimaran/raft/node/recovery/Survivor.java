@@ -45,7 +45,7 @@ public record Survivor(NodeSettings config, StoredState stored, @Nullable Member
     StoredState stored = StoredState.read(world, config, Set.of());
     try {
       return new Survivor(config, stored, MemberFile.read(world.disk(), config.identity()));
-    } catch (DamagedFileException _) {
+    } catch (DamagedFileException e) {
       return new Survivor(config, stored, null); // the recovery replaces the file
     }
   }

@@ -60,7 +60,7 @@ public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Dam
   /** Waits for the deletion, which could otherwise remove the next snapshot's temporary file. */
   private static void deleteNow(Disk disk, String path) {
     var deleted = new CompletableFuture<Void>();
-    disk.delete(path, Disk.IoQueue.BULK, _ -> deleted.complete(null));
+    disk.delete(path, Disk.IoQueue.BULK, failure -> deleted.complete(null));
     disk.beforeBlocking();
     deleted.join();
   }

@@ -27,7 +27,7 @@ public record SnapshotFile(long index, long term) {
   public static void deleteBefore(Disk disk, String path) throws IOException {
     for (SnapshotFile older : list(disk)) {
       if (older.path().compareTo(path) < 0) {
-        disk.delete(older.path(), Disk.IoQueue.BULK, _ -> {});
+        disk.delete(older.path(), Disk.IoQueue.BULK, failure -> {});
       }
     }
   }

@@ -58,7 +58,7 @@ public final class SnapshotLoop implements Poller, SnapshotStore.Listener {
   private final Listener listener;
   private final GroupLog logger;
   private final Disk disk;
-  private Poller background = _ -> IDLE;
+  private Poller background = nowNanos -> IDLE;
 
   /**
    * Requests for snapshot chunks that could not be served because the snapshot is unreadable, keyed

@@ -169,7 +169,7 @@ public final class SnapshotStore {
     disk.delete(
         LOCAL_TEMPORARY_PATH,
         Disk.IoQueue.BULK,
-        _ -> loop.execute(() -> listener.onAbandoned(cause)));
+        failure -> loop.execute(() -> listener.onAbandoned(cause)));
   }
 
   private void writeNext(SnapshotWrite writing, long position, long chunks) {
@@ -248,7 +248,7 @@ public final class SnapshotStore {
   private void delete(String path) {
     chunkReader.invalidate(path);
     deleting.add(path);
-    disk.delete(path, Disk.IoQueue.BULK, _ -> loop.execute(() -> deleting.remove(path)));
+    disk.delete(path, Disk.IoQueue.BULK, failure -> loop.execute(() -> deleting.remove(path)));
   }
 
   /** Starts to verify a snapshot file, unless the file has been deleted. This method blocks. */
@@ -289,7 +289,7 @@ public final class SnapshotStore {
       pending = null;
     }
     if (pending == null) {
-      Consumer<IOException> retryLater = _ -> retryTask = () -> writeChunk(meta, offset, data);
+      Consumer<IOException> retryLater = unused -> retryTask = () -> writeChunk(meta, offset, data);
       pending =
           offset == 0
               ? openEmpty(RECEIVED_TEMPORARY_PATH, retryLater)

@@ -38,7 +38,7 @@ public final class OtherGroups {
     try {
       MemberRecord found = MemberFile.read(files, identity);
       return found != null && found.state() == MemberState.MEMBER;
-    } catch (IOException _) {
+    } catch (IOException e) {
       return false; // the group reports its own damage when it starts
     }
   }

@@ -33,7 +33,7 @@ public final class StoredGroups {
       return MemberFile.read(files, guess) == null ? LogOwner.read(files) : Optional.of(guess);
     } catch (WrongDirectoryException e) {
       return e.owner();
-    } catch (DamagedFileException _) {
+    } catch (DamagedFileException e) {
       return LogOwner.read(files);
     }
   }
@@ -43,7 +43,7 @@ public final class StoredGroups {
     try {
       MemberRecord found = MemberFile.read(Subdirectory.forGroup(disk, identity.group()), identity);
       return found != null && found.state().participates();
-    } catch (DamagedFileException _) {
+    } catch (DamagedFileException e) {
       return true; // a damaged file still shows that the directory was not lost
     }
   }

@@ -251,20 +251,18 @@ public final class Trace implements Consensus {
   private static boolean isRoutine(Message message) {
     return switch (message) {
       case Message.AppendResponse response -> response.success();
-      case Message.AppendRequest _,
-          Message.ForwardedProposals _,
-          Message.ProposalsRefused _,
-          Message.ReadIndexRequest _,
-          Message.ReadIndexResponse _,
-          Message.SnapshotChunk _,
-          Message.SnapshotResponse _ ->
-          true;
-      case Message.VoteRequest _,
-          Message.VoteResponse _,
-          Message.TimeoutNow _,
-          Message.RejoinRequest _,
-          Message.RejoinResponse _ ->
-          false;
+      case Message.AppendRequest ignored -> true;
+      case Message.ForwardedProposals ignored -> true;
+      case Message.ProposalsRefused ignored -> true;
+      case Message.ReadIndexRequest ignored -> true;
+      case Message.ReadIndexResponse ignored -> true;
+      case Message.SnapshotChunk ignored -> true;
+      case Message.SnapshotResponse ignored -> true;
+      case Message.VoteRequest ignored -> false;
+      case Message.VoteResponse ignored -> false;
+      case Message.TimeoutNow ignored -> false;
+      case Message.RejoinRequest ignored -> false;
+      case Message.RejoinResponse ignored -> false;
     };
   }
 
@@ -289,10 +287,10 @@ public final class Trace implements Consensus {
       case Message.ForwardedProposals m -> line.with("entries", m.proposals().size());
       case Message.ReadIndexResponse m -> line.with("index", m.index());
       case Message.RejoinResponse m -> line.with("index", m.barrier());
-      case Message.TimeoutNow _,
-          Message.ProposalsRefused _,
-          Message.ReadIndexRequest _,
-          Message.RejoinRequest _ -> {}
+      case Message.TimeoutNow ignored -> {}
+      case Message.ProposalsRefused ignored -> {}
+      case Message.ReadIndexRequest ignored -> {}
+      case Message.RejoinRequest ignored -> {}
     }
     end(line);
   }

@@ -91,7 +91,7 @@ public final class KeptSegmentFiles {
           seal.sequence() + 1 != next.firstSequence() || seal.crc() != next.previousCrc();
       ByteBuffer sector = ByteBuffer.allocate(Layout.SEGMENT_HEADER_BYTES);
       (wasRewritten ? header.continuedBy(next) : header).encode(sector);
-      file.write(0, sector.flip(), _ -> {}); // a failed write also fails the sync
+      file.write(0, sector.flip(), failure -> {}); // a failed write also fails the sync
       file.sync(done);
     } finally {
       file.close();

@@ -127,7 +127,7 @@ public final class LogSalvage {
     for (long number : segments().reversed()) {
       if (last[0] == null && number <= cut.segment()) {
         long end = number == cut.segment() ? cut.bytes() : Long.MAX_VALUE;
-        scan(number, end, (id, _, _) -> last[0] = id);
+        scan(number, end, (id, kind, data) -> last[0] = id);
       }
     }
     return last[0];

@@ -248,17 +248,7 @@ public final class FrameCodec {
         yield bytes;
       }
       case Message.SnapshotChunk chunk -> chunk.data().length;
-      case Message.VoteRequest _,
-          Message.VoteResponse _,
-          Message.AppendResponse _,
-          Message.SnapshotResponse _,
-          Message.TimeoutNow _,
-          Message.RejoinRequest _,
-          Message.RejoinResponse _,
-          Message.ProposalsRefused _,
-          Message.ReadIndexRequest _,
-          Message.ReadIndexResponse _ ->
-          BASE_CAPACITY_BYTES;
+      default -> BASE_CAPACITY_BYTES;
     };
   }
 

@@ -61,8 +61,8 @@ class TlsExampleTest {
       a.peer(B, b.address());
       b.peer(A, a.address());
       try (RaftNode first = start(a, A);
-          RaftNode _ = start(b, B)) {
-        while (first.readIndex().handle((_, failure) -> failure != null).join()) {
+          RaftNode unused = start(b, B)) {
+        while (first.readIndex().handle((result, failure) -> failure != null).join()) {
           assertThat(first.stopped()).isNotDone();
         }
         assertThat(((Ticket) first.propose(new byte[0]).join()).number()).isEqualTo(1);

@@ -121,7 +121,7 @@ class MemberChangesTest {
   void aGateHoldsALeavingMember() {
     var cluster = started(2);
     AtomicBoolean moving = new AtomicBoolean(true);
-    cluster.on(1).addGate(_ -> moving.get() ? "its cache data to move" : null);
+    cluster.on(1).addGate(member -> moving.get() ? "its cache data to move" : null);
     cluster.get(cluster.on(1).remove(id(2)));
     cluster.simulation.run(Duration.ofSeconds(3));
     assertThat(waitsFor(cluster, 1)).containsExactly("", "its cache data to move");
@@ -277,7 +277,7 @@ class MemberChangesTest {
 
   private static boolean staleLeaderRestoresAVoter() {
     var cluster = started(4);
-    cluster.members.values().forEach(node -> node.addGate(_ -> "the end of the test"));
+    cluster.members.values().forEach(node -> node.addGate(member -> "the end of the test"));
     cluster.cutOffFromList.add(id(3));
     cluster.simulation.run(Duration.ofSeconds(3));
     RaftNode stale = cluster.node(id(3), 1);

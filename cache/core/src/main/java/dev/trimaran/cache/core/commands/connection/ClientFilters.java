@@ -58,7 +58,7 @@ final class ClientFilters {
     return switch (type.toLowerCase(Locale.ROOT)) {
       case "normal" -> session -> !session.isSubscribed();
       case "pubsub" -> Session::isSubscribed;
-      case "master", "replica", "slave" -> _ -> false;
+      case "master", "replica", "slave" -> unused -> false;
       default -> throw new CommandException("ERR Unknown client type '" + type + "'");
     };
   }
@@ -72,7 +72,7 @@ final class ClientFilters {
       throw CommandErrors.SYNTAX;
     }
     boolean skipMe = true;
-    Predicate<Session> selected = _ -> true;
+    Predicate<Session> selected = unused -> true;
     for (int i = 2; i < call.count(); i += 2) {
       String value = call.arguments().text(i + 1);
       String option = call.arguments().text(i).toLowerCase(Locale.ROOT);

@@ -74,7 +74,7 @@ public final class Digest {
       case LIST -> ((ListValue) keys.collection(place)).forEach(this::mix);
       case SET ->
           ((SetValue) keys.collection(place))
-              .forEach((member, _) -> add(member.array(), member.offset(), member.length()));
+              .forEach((member, value) -> add(member.array(), member.offset(), member.length()));
       case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(place));
       case HASH -> hash((HashValue) keys.collection(place));
       case STREAM -> stream((StreamValue) keys.collection(place));

@@ -85,7 +85,7 @@ public final class Payloads {
               elements.add(element(field, content, expiryTime));
             }
           });
-      case SetValue set -> set.forEach((member, _) -> elements.add(element(member, none, 0)));
+      case SetValue set -> set.forEach((member, view) -> elements.add(element(member, none, 0)));
       // Adding 0.0 turns -0 into 0, which a compact encoding does too.
       case SortedSetValue set ->
           set.members()

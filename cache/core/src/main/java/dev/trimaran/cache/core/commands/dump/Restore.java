@@ -100,7 +100,7 @@ final class Restore implements Handler {
         throw BAD_DATA;
       }
       return value;
-    } catch (BadPayloadException _) {
+    } catch (BadPayloadException e) {
       throw BAD_DATA;
     }
   }

@@ -72,7 +72,7 @@ public final class Serializer {
 
   private void set(SetValue set) {
     out.type(RdbType.SET).length(set.size());
-    set.forEach((member, _) -> out.string(member.array(), member.offset(), member.length()));
+    set.forEach((member, value) -> out.string(member.array(), member.offset(), member.length()));
   }
 
   private void list(ListValue list) {

@@ -122,7 +122,7 @@ public final class ValueSlices {
   private static Elements list(ListValue list) {
     ListValue.Cursor cursor = list.cursor(0, true);
     View element = new View();
-    return (_, _, out) -> {
+    return (keys, handle, out) -> {
       out.begin("RPUSH");
       do {
         out.add(cursor.view(element));
@@ -137,7 +137,7 @@ public final class ValueSlices {
     SetValue.Cursor cursor = set.cursor();
     View member = new View();
     cursor.next(member);
-    return (_, _, out) -> {
+    return (keys, handle, out) -> {
       out.begin("SADD");
       boolean hasMore;
       do {
@@ -153,7 +153,7 @@ public final class ValueSlices {
     RankedMembers.Cursor cursor = set.members().ascending(0);
     View member = new View();
     cursor.next(member);
-    return (_, _, out) -> {
+    return (keys, handle, out) -> {
       out.begin("ZADD");
       boolean hasMore;
       do {
@@ -173,7 +173,7 @@ public final class ValueSlices {
 
   private static Elements stream(StreamValue stream) {
     StreamSlices slices = new StreamSlices(stream);
-    return (_, _, out) -> slices.write(out);
+    return (keys, handle, out) -> slices.write(out);
   }
 
   /** Writes the end of the string first, so that the receiver allocates the string only once. */
@@ -228,7 +228,7 @@ public final class ValueSlices {
       while (fields.isEmpty() && !scanned) {
         long perSlice = (long) RequestBuilder.SLICE_BYTES * hash.size() / hash.bytes();
         int count = Math.clamp(perSlice, 1, MAX_FIELDS_PER_SCAN);
-        cursor = hash.scan(cursor, count, (name, _) -> fields.add(name.copy()));
+        cursor = hash.scan(cursor, count, (name, value) -> fields.add(name.copy()));
         scanned = cursor == 0;
       }
       return !fields.isEmpty();

@@ -106,7 +106,7 @@ public final class PubSub {
 
   void subscribe(SubscriptionKind kind, Subscriber listener, Name name) {
     if (kind.namesIn(listener.subscriptions()).add(name)) {
-      subscribers(kind).computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(listener);
+      subscribers(kind).computeIfAbsent(name, unused -> new LinkedHashSet<>()).add(listener);
       reportSubscribers(kind, name);
     }
     confirm(kind, kind.subscribed, listener, name.bytes());
@@ -197,13 +197,13 @@ public final class PubSub {
     }
     return audience == Audience.SHARD
         ? deliverToShard(channel, message)
-        : deliverToChannel(channel, message, _ -> true);
+        : deliverToChannel(channel, message, unused -> true);
   }
 
   /** Delivers a message that was published on another node. */
   public void deliver(Audience audience, byte[] channel, byte[] message) {
     switch (audience) {
-      case CHANNEL -> deliverToChannel(channel, message, _ -> true);
+      case CHANNEL -> deliverToChannel(channel, message, unused -> true);
       case EVENT -> deliverToChannel(channel, message, Subscriber::receivesRemoteEvents);
       case SHARD -> deliverToShard(channel, message);
     }

@@ -29,7 +29,7 @@ public final class LibraryPayload {
         }
         codes.add(in.string());
       }
-    } catch (BadPayloadException _) {
+    } catch (BadPayloadException e) {
       throw new CommandException("ERR Failed loading library payload");
     }
     return codes;

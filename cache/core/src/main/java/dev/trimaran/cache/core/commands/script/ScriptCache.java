@@ -87,7 +87,7 @@ public final class ScriptCache {
       } else {
         getOrCompile(request, index);
       }
-    } catch (CommandException _) {
+    } catch (CommandException e) {
       // The node that runs the script reports the error.
     }
   }
@@ -167,7 +167,7 @@ public final class ScriptCache {
   static boolean declares(byte[] code, ScriptFlag flag) {
     try {
       return Shebang.isPresent(code) && flags(shebang(code)).contains(flag);
-    } catch (CommandException _) {
+    } catch (CommandException e) {
       return false;
     }
   }

@@ -210,7 +210,7 @@ public final class ServerCommands {
         table.add(
             spec(name, -1, "1.0.0", ADMIN, NOSCRIPT)
                 .docs("Not available, because this cache has no data directory.", "")
-                .build(_ -> {
+                .build(call -> {
                   throw NO_DISK;
                 }));
       }

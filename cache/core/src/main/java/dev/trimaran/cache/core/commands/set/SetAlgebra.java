@@ -104,7 +104,7 @@ final class SetAlgebra {
 
   private static long count(List<@Nullable SetValue> sets, long limit) {
     long[] count = new long[1];
-    forEachCommon(sets, _ -> ++count[0] < limit);
+    forEachCommon(sets, member -> ++count[0] < limit);
     return count[0];
   }
 

@@ -74,11 +74,11 @@ final class Sort {
           ((ListValue) call.keys().collection(handle)).forEach(each -> elements.add(each.copy()));
       case SET ->
           ((SetValue) call.keys().collection(handle))
-              .forEach((each, _) -> elements.add(each.copy()));
+              .forEach((each, value) -> elements.add(each.copy()));
       case SORTED_SET ->
           ((SortedSetValue) call.keys().collection(handle))
               .members()
-              .forEach((each, _) -> elements.add(each.copy()));
+              .forEach((each, value) -> elements.add(each.copy()));
       case STRING, HASH, STREAM -> throw CommandErrors.WRONG_TYPE;
     }
     return elements;

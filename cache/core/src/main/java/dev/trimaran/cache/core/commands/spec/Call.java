@@ -49,7 +49,7 @@ public final class Call {
   private boolean mayBlock;
   private long blockedUntil;
   private boolean isBlocked;
-  private Handler onTimeout = _ -> {};
+  private Handler onTimeout = call -> {};
   private @Nullable Handler onChange;
 
   public Call(Databases databases, Randomness randomness, Effects effects) {

@@ -132,7 +132,7 @@ final class IdArguments {
       return dash < 0
           ? new StreamId(unsigned(text, 0, text.length()), missingSequence)
           : new StreamId(unsigned(text, 0, dash), unsigned(text, dash + 1, text.length()));
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException e) {
       return null;
     }
   }

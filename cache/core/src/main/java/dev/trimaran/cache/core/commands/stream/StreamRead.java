@@ -197,7 +197,7 @@ final class StreamRead {
         return false;
       }
       replyKey(call, index);
-      replyEntries(call.reply(), entries, max, _ -> {});
+      replyEntries(call.reply(), entries, max, unused -> {});
       return true;
     }
     GroupAtKey found = new GroupAtKey(options.key(index), stream, group);

@@ -37,7 +37,7 @@ final class TrackedPrefixes {
   }
 
   void add(ClientTracking tracker, Name prefix) {
-    byPrefix.computeIfAbsent(prefix, _ -> new Prefix()).trackers.add(tracker);
+    byPrefix.computeIfAbsent(prefix, unused -> new Prefix()).trackers.add(tracker);
     tracker.prefixes.add(prefix);
   }
 

@@ -127,7 +127,7 @@ public final class Tracking {
     }
     for (KeyArgument key : KeyPositions.of(spec, request)) {
       Readers keyReaders =
-          readers.computeIfAbsent(Name.of(request, key.index()), _ -> new Readers());
+          readers.computeIfAbsent(Name.of(request, key.index()), unused -> new Readers());
       items += keyReaders.add(tracker.session.id(), trackers::containsKey);
     }
     shrink();

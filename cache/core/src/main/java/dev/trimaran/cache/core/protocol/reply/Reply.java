@@ -46,7 +46,7 @@ public final class Reply {
 
   /** Creates a buffer that overflows beyond the given size. */
   public Reply(long maxBytes) {
-    this(maxBytes, _ -> true);
+    this(maxBytes, unused -> true);
   }
 
   /**

@@ -46,7 +46,7 @@ public final class LongDouble {
       BigDecimal exact =
           text.indexOf('x') >= 0 || text.indexOf('X') >= 0 ? parseHex(text) : parseDecimal(text);
       return exact == null ? null : round(exact);
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException e) {
       return null;
     }
   }

@@ -21,7 +21,7 @@ public final class ValueLimits {
   private BooleanSupplier isReplaying = () -> false;
   private long queryBytes = 1L << 30;
   private long clientLimitBytes = Long.MAX_VALUE;
-  private LongPredicate hasRoom = _ -> true;
+  private LongPredicate hasRoom = unused -> true;
   private long sparseHyperLogLogBytes = 3000;
   private long maxHashEntries = 512;
   private long maxHashValue = 64;

@@ -139,7 +139,7 @@ public final class RdbInput {
       default:
         try {
           return Double.parseDouble(new String(take(size), StandardCharsets.US_ASCII));
-        } catch (NumberFormatException _) {
+        } catch (NumberFormatException e) {
           throw new BadPayloadException("score");
         }
     }

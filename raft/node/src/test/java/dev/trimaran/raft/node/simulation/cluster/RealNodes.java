@@ -32,7 +32,7 @@ public final class RealNodes {
   private RealNodes() {}
 
   private static NodeFactory factory(Retention retention) {
-    return factory(retention, (consensus, _) -> consensus);
+    return factory(retention, (consensus, restored) -> consensus);
   }
 
   /** As {@link #FACTORY}, with the lines for {@code trimaran trace open}. */

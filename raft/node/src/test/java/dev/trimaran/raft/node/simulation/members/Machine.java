@@ -122,13 +122,13 @@ public final class Machine {
             .withSnapshots(new SnapshotPolicy(every, Long.MAX_VALUE, every / 4))
             .withRejoin(wiped);
     RaftGroups groups = RaftGroups.open(start.world(), TICK.multipliedBy(2));
-    groups.decorate((group, _) -> observed(group));
+    groups.decorate((group, factory) -> observed(group));
     Membership membership =
         Membership.start(groups, MembershipConfig.of(config, known).withGroups(Set.of(1L, 2L)));
     var second =
         new Store(
             512,
-            (index, command, digest, _) ->
+            (index, command, digest, answer) ->
                 cluster.checker(2).applied(id(), index, command, digest));
     groups.start(config.withRetention(cluster.retention(1)), start.store());
     groups.start(config.withGroup(2).withRetention(cluster.retention(2)), second);
@@ -184,10 +184,10 @@ public final class Machine {
     List<CompletableFuture<Boolean>> checks = new ArrayList<>();
     for (long group : ChangingCluster.GROUPS) {
       RaftNode node = node(group);
-      checks.add(node.readIndex().thenCompose(_ -> scrub(node)));
+      checks.add(node.readIndex().thenCompose(unused -> scrub(node)));
     }
     CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new))
-        .whenComplete((_, failure) -> {
+        .whenComplete((result, failure) -> {
           if (mine == running) {
             probing = false;
             if (failure == null && checks.stream().allMatch(CompletableFuture::join)) {

@@ -61,7 +61,7 @@ class ChangeMembersTest {
     assertThat(second.node().log().read(1, 100, 1 << 20))
         .filteredOn(entry -> entry.kind() == EntryKind.CONFIGURATION)
         .hasSize(3);
-    var replayed = new Store(100, (_, _, _, _) -> {});
+    var replayed = new Store(100, (index, command, digest, answer) -> {});
     second.node().replay(replayed, () -> false);
     assertThat(replayed.digest()).isEqualTo(second.store().digest());
   }
