@@ -1,6 +1,7 @@
 package dev.trimaran.pki;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.tls.IpLiterals;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,12 +92,8 @@ public record CertificateRequest(
 
   /** Parses an IP address, without the JDK's short forms such as {@code 10.1}. */
   static Optional<InetAddress> address(String host) {
-    try {
-      return host.contains(":") || host.chars().filter(c -> c == '.').count() == 3
-          ? Optional.of(InetAddress.ofLiteral(host))
-          : Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    return host.contains(":") || host.chars().filter(c -> c == '.').count() == 3
+        ? IpLiterals.parse(host)
+        : Optional.empty();
   }
 }

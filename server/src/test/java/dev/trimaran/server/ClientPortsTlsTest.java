@@ -347,9 +347,9 @@ class ClientPortsTlsTest {
 
   @Test
   void dashboardsShowTheirPeersDuringARollingSwitch() throws Exception {
-    try (var unused = startReady(dashboard(0, ""));
-        var ignored = startReady(dashboard(1, "optional"));
-        var alsoUnused = startReady(dashboard(2, "require"))) {
+    try (var plain = startReady(dashboard(0, ""));
+        var optional = startReady(dashboard(1, "optional"));
+        var required = startReady(dashboard(2, "require"))) {
       awaitHealth("http://" + at(0), "n0=alive", "n1=alive");
       awaitHealth("https://" + at(1), "n0=alive", "n1=alive", "n2=alive");
       // A node that requires TLS does not fall back to clear text.

@@ -110,11 +110,7 @@ public final class CertificateNames {
   }
 
   private static Optional<InetAddress> address(String host) {
-    try {
-      return Optional.of(InetAddress.ofLiteral(host.replaceFirst("%[^\\]]*", "")));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    return IpLiterals.parse(host.replaceFirst("%[^\\]]*", ""));
   }
 
   private static List<String> alternativeNames(X509Certificate certificate, int type) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.base.tls.IpLiterals;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
 import dev.trimaran.io.loopback.FreePorts;
@@ -46,7 +47,7 @@ class PeerTlsTest {
 
   private static final NodeId A = new NodeId(1);
   private static final NodeId B = new NodeId(2);
-  private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+  private static final InetAddress LOOPBACK = IpLiterals.parse("127.0.0.1").orElseThrow();
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final CertificateAuthority CA = CertificateAuthority.create("nodes");
   private static final Credential NODE = issue(CA, "node");

@@ -59,8 +59,8 @@ public final class TestProgram {
   }
 
   /** Returns {@code trimaran etcd} with a main class of the tests, which starts the server. */
-  public static Program trimaran(Class<?> main) {
-    return Program.of("trimaran", ChildJvm.java(main.getName(), DEFAULT_HEAP)).with("etcd");
+  public static Program trimaran(String mainClass) {
+    return Program.of("trimaran", ChildJvm.java(mainClass, DEFAULT_HEAP)).with("etcd");
   }
 
   /** Returns this build's {@code trimaran server}. */

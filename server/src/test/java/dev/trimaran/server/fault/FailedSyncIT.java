@@ -53,7 +53,7 @@ class FailedSyncIT {
   }
 
   private static Program program() {
-    return TestProgram.trimaran(FailingSyncs.class);
+    return TestProgram.trimaran("dev.trimaran.server.fault.FailingSyncs");
   }
 
   private static PutRequest put(String key) {
@@ -83,7 +83,7 @@ class FailedSyncIT {
   private static void failSyncs(ClusterUnderTest cluster, int node) throws Exception {
     cluster.servers().get(node).writeLine("fail");
     String said = awaitLine(cluster, node, "syncs ");
-    require(said.contains(FailingSyncs.ARMED), said);
+    require(said.contains("syncs fail from now on"), said);
   }
 
   /** The first node may have led: what it had taken then ends without an outcome. */

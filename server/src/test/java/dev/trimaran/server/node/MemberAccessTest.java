@@ -7,6 +7,7 @@ import static dev.trimaran.server.InProcessCluster.startReady;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.tls.IpLiterals;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.server.RunningRoles;
@@ -26,7 +27,6 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class MemberAccessTest {
     return Attributes.newBuilder()
         .set(
             Grpc.TRANSPORT_ATTR_REMOTE_ADDR,
-            new InetSocketAddress(InetAddress.ofLiteral(address), 1))
+            new InetSocketAddress(IpLiterals.parse(address).orElseThrow(), 1))
         .build();
   }
 

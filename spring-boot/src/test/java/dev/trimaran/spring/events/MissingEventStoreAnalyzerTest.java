@@ -43,7 +43,7 @@ class MissingEventStoreAnalyzerTest {
         ArgumentResolver.of(BeanFactory.class, beans.get())
             .and(Environment.class, new StandardEnvironment());
     return SpringFactoriesLoader.forDefaultResourceLocation()
-        .load(FailureAnalyzer.class, arguments, (unused, ignored, alsoUnused) -> {})
+        .load(FailureAnalyzer.class, arguments, (type, name, cause) -> {})
         .stream()
         .map(analyzer -> analyzer.analyze(failure))
         .filter(Objects::nonNull)

@@ -1,5 +1,6 @@
 package dev.trimaran.testcluster.engine;
 
+import dev.trimaran.base.tls.IpLiterals;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,7 +11,7 @@ import java.util.function.Consumer;
 /** A loopback port that passes each accepted connection to a handler on a new virtual thread. */
 final class Relay implements AutoCloseable {
 
-  static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+  static final InetAddress LOOPBACK = IpLiterals.parse("127.0.0.1").orElseThrow();
 
   private static final int BACKLOG = 1_024;
 

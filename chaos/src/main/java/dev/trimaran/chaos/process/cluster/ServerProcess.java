@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -147,7 +148,7 @@ public final class ServerProcess {
       exiting = process;
     }
     try {
-      if (exiting != null && !exiting.waitFor(timeout)) {
+      if (exiting != null && !exiting.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         return false;
       }
     } catch (InterruptedException e) {

@@ -72,7 +72,7 @@ final class ByteSink {
     long address = lua.stringAt(index);
     long size = lua.length();
     reserve(size);
-    CApi.read(address, array, length, (int) size);
+    NativeMemory.read(address, array, length, (int) size);
     length += (int) size;
   }
 

@@ -1,20 +1,9 @@
 package dev.trimaran.cache.node.lua;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static dev.trimaran.cache.node.lua.Foreign.failed;
 
 import dev.trimaran.base.Checks;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.util.Arrays;
 
 /**
  * Bindings for Lua's C API (Lua 5.1 reference manual, section 3) and a few C library functions.
@@ -28,11 +17,7 @@ import java.util.Arrays;
  */
 final class CApi {
 
-  private static final Linker LINKER = Linker.nativeLinker();
-  private static final SymbolLookup SYMBOLS = NativeLibrary.load().or(LINKER.defaultLookup());
-
-  /** The entire address space of the process. */
-  static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
+  private static final Foreign.Library LUA = NativeLibrary.load();
 
   // These functions never allocate Lua memory. They therefore never call back into Java, where the
   // allocator is implemented, and can be linked as faster "critical" calls.
@@ -85,71 +70,29 @@ final class CApi {
   private CApi() {}
 
   static long address(String symbol) {
-    return SYMBOLS.findOrThrow(symbol).address();
+    return LUA.find(symbol).or(() -> Foreign.Library.standard().find(symbol)).orElseThrow();
   }
 
   private static MethodHandle criticalDowncall(String name, String signature) {
-    return LINKER.downcallHandle(
-        SYMBOLS.findOrThrow(name), descriptor(signature), Linker.Option.critical(false));
+    return Foreign.criticalDowncall(address(name), signature);
   }
 
   private static MethodHandle downcall(String name, String signature) {
-    return LINKER.downcallHandle(SYMBOLS.findOrThrow(name), descriptor(signature));
-  }
-
-  /**
-   * Parses a signature, which has one letter per parameter, then {@code >}, and then a letter for
-   * the result, if any. {@code p} is a pointer or size, {@code i} an int, and {@code d} a double.
-   */
-  private static FunctionDescriptor descriptor(String signature) {
-    MemoryLayout[] layouts =
-        signature
-            .replace(">", "")
-            .chars()
-            .mapToObj(letter -> letter == 'p' ? JAVA_LONG : letter == 'i' ? JAVA_INT : JAVA_DOUBLE)
-            .toArray(MemoryLayout[]::new);
-    int parameters = signature.indexOf('>');
-    return parameters == layouts.length
-        ? FunctionDescriptor.ofVoid(layouts)
-        : FunctionDescriptor.of(layouts[parameters], Arrays.copyOf(layouts, parameters));
-  }
-
-  /**
-   * Returns a C function pointer that calls a Java method. The pointer is valid while the arena is
-   * open. The method must not throw.
-   */
-  static long callback(
-      MethodHandles.Lookup lookup, Object target, String method, String signature, Arena arena) {
-    FunctionDescriptor descriptor = descriptor(signature);
-    try {
-      MethodHandle handle = lookup.bind(target, method, descriptor.toMethodType());
-      return LINKER.upcallStub(handle, descriptor, arena).address();
-    } catch (ReflectiveOperationException e) {
-      throw failed(e);
-    }
+    return Foreign.downcall(address(name), signature);
   }
 
   /**
    * Permanently switches this thread to the C locale. The JVM adopts the locale of its environment,
    * which would otherwise affect Lua's decimal point and string ordering.
    */
-  static void useCLocale(Arena arena) {
-    try {
-      long locale =
-          (long) NEW_LOCALE.invokeExact(ALL_CATEGORIES, arena.allocateFrom("C").address(), 0L);
+  static void useCLocale() {
+    try (var name = NativeMemory.copyOf("C")) {
+      long locale = (long) NEW_LOCALE.invokeExact(ALL_CATEGORIES, name.address(), 0L);
       Checks.that(locale != 0, "the C locale must be available");
       long unused = (long) USE_LOCALE.invokeExact(locale);
     } catch (Throwable e) {
       throw failed(e);
     }
-  }
-
-  static void read(long address, byte[] into, int offset, int length) {
-    MemorySegment.copy(MEMORY, JAVA_BYTE, address, into, offset, length);
-  }
-
-  static void write(byte[] from, int offset, int length, long address) {
-    MemorySegment.copy(from, offset, MEMORY, JAVA_BYTE, address, length);
   }
 
   static void run(MethodHandle function, long first) {
@@ -278,9 +221,5 @@ final class CApi {
     } catch (Throwable e) {
       throw failed(e);
     }
-  }
-
-  private static RuntimeException failed(Throwable cause) {
-    return new IllegalStateException("a call to Lua's C API failed", cause);
   }
 }

@@ -1,10 +1,8 @@
 package dev.trimaran.cache.node.lua;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.trimaran.base.Checks;
-import java.lang.foreign.Arena;
 import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,10 +73,11 @@ final class Lua implements AutoCloseable {
 
   private static final long SMALLEST_STACK = 45 * 16;
 
-  private final Arena arena = Arena.ofConfined();
+  private final Foreign.Callbacks callbacks = new Foreign.Callbacks();
   private final LuaMemory memory;
-  private final long scratch = arena.allocate(SCRATCH_BYTES).address();
-  private final long lengthOut = arena.allocate(JAVA_LONG).address();
+  private final NativeMemory buffer = NativeMemory.allocate(SCRATCH_BYTES + Long.BYTES);
+  private final long scratch = buffer.address();
+  private final long lengthOut = scratch + SCRATCH_BYTES;
   private final long raise = CApi.address("lua_error");
   private final long dispatch;
   private final long watch;
@@ -105,11 +104,11 @@ final class Lua implements AutoCloseable {
 
   Lua(LuaMemory memory) {
     this.memory = memory;
-    CApi.useCLocale(arena);
+    CApi.useCLocale();
     MethodHandles.Lookup lookup = MethodHandles.lookup();
-    dispatch = CApi.callback(lookup, this, "dispatch", "p>i", arena);
-    watch = CApi.callback(lookup, this, "watch", "pp>", arena);
-    long allocate = CApi.callback(lookup, this, "allocate", "pppp>p", arena);
+    dispatch = callbacks.add(lookup, this, "dispatch", "p>i");
+    watch = callbacks.add(lookup, this, "watch", "pp>");
+    long allocate = callbacks.add(lookup, this, "allocate", "pppp>p");
     main = CApi.pointer(CApi.NEW_STATE, allocate, 0L);
     Checks.that(main != 0, "cannot allocate memory for a Lua state");
     thread = main;
@@ -274,12 +273,11 @@ final class Lua implements AutoCloseable {
 
   /** Compiles source text, and pushes the function or the error. */
   int load(byte[] code, String name) {
-    try (Arena temporary = Arena.ofConfined()) {
-      long text = temporary.allocate(code.length + 1L).address();
-      CApi.write(code, 0, code.length, text);
+    try (var text = NativeMemory.copyOf(code, 0, code.length);
+        var source = NativeMemory.copyOf(name)) {
       begin(() -> true);
-      long source = temporary.allocateFrom(name).address();
-      int status = end(CApi.integer(CApi.LOAD, main, text, code.length, source));
+      int status =
+          end(CApi.integer(CApi.LOAD, main, text.address(), code.length, source.address()));
       return makeRoom(0) ? status : OUT_OF_MEMORY;
     }
   }
@@ -342,7 +340,8 @@ final class Lua implements AutoCloseable {
   @Override
   public void close() {
     CApi.run(CApi.CLOSE, main);
-    arena.close();
+    callbacks.close();
+    buffer.close();
   }
 
   // The stack.
@@ -404,14 +403,14 @@ final class Lua implements AutoCloseable {
   }
 
   long length() {
-    return CApi.MEMORY.get(JAVA_LONG, lengthOut);
+    return NativeMemory.readLong(lengthOut);
   }
 
   /** Returns a copy of a string. A number is converted to a string in place. */
   byte[] bytes(int index) {
     long address = CApi.pointer(CApi.TO_STRING, thread, index, lengthOut);
     byte[] bytes = new byte[checkArraySize(address == 0 ? 0 : length())];
-    CApi.read(address, bytes, 0, bytes.length);
+    NativeMemory.read(address, bytes, 0, bytes.length);
     return bytes;
   }
 
@@ -464,14 +463,12 @@ final class Lua implements AutoCloseable {
 
   private void pushUnchecked(byte[] bytes, int offset, int length) {
     if (length <= SCRATCH_BYTES) {
-      CApi.write(bytes, offset, length, scratch);
+      NativeMemory.write(bytes, offset, length, scratch);
       CApi.run(CApi.PUSH_STRING, thread, scratch, (long) length);
       return;
     }
-    try (Arena temporary = Arena.ofConfined()) {
-      long copy = temporary.allocate(length).address();
-      CApi.write(bytes, offset, length, copy);
-      CApi.run(CApi.PUSH_STRING, thread, copy, (long) length);
+    try (var copy = NativeMemory.copyOf(bytes, offset, length)) {
+      CApi.run(CApi.PUSH_STRING, thread, copy.address(), (long) length);
     }
   }
 

@@ -1,15 +1,8 @@
 package dev.trimaran.cache.node.lua;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-
 import dev.trimaran.cache.core.model.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +21,12 @@ final class NativeLibrary {
   /** A location from which the dynamic linker may be able to load a library. */
   @FunctionalInterface
   interface Location {
-    SymbolLookup load(String name, byte[] library) throws IOException;
+    Foreign.Library load(String name, byte[] library) throws IOException;
   }
 
   private static final int CLOSE_ON_EXEC = 1;
 
-  private static @Nullable SymbolLookup loaded;
+  private static Foreign.@Nullable Library loaded;
 
   private NativeLibrary() {}
 
@@ -43,7 +36,7 @@ final class NativeLibrary {
    * @throws CommandException if the library cannot be loaded on this machine; the message says how
    *     to fix that
    */
-  static synchronized SymbolLookup load() {
+  static synchronized Foreign.Library load() {
     if (loaded == null) {
       loaded =
           load(
@@ -56,7 +49,7 @@ final class NativeLibrary {
   }
 
   /** Loads the library from the first location that works. */
-  static SymbolLookup load(List<Location> locations) {
+  static Foreign.Library load(List<Location> locations) {
     String name = name();
     byte[] library = read(name);
     List<String> failures = new ArrayList<>();
@@ -104,7 +97,7 @@ final class NativeLibrary {
 
   private static byte[] read(String name) {
     String remedy = "Add party.iroiro.luajava:lua51-platform to the class path";
-    try (InputStream in = NativeLibrary.class.getResourceAsStream("/" + name)) {
+    try (InputStream in = NativeLibrary.class.getClassLoader().getResourceAsStream(name)) {
       if (in == null) {
         throw failure(name + " is missing", remedy);
       }
@@ -123,7 +116,7 @@ final class NativeLibrary {
       Path directory = Files.createTempDirectory(Path.of(parent), "trimaran-lua");
       Path file = directory.resolve(name);
       try {
-        return SymbolLookup.libraryLookup(Files.write(file, library), Arena.global());
+        return Foreign.Library.load(Files.write(file, library).toAbsolutePath().toString());
       } finally {
         Files.deleteIfExists(file);
         Files.delete(directory);
@@ -136,18 +129,15 @@ final class NativeLibrary {
    * open. The dynamic linker identifies a library by its path, which contains the descriptor
    * number, so that number must not be reused for another library.
    */
-  static SymbolLookup fromMemory(String name, byte[] library) throws IOException {
-    Linker linker = Linker.nativeLinker();
-    MethodHandle create =
-        linker.downcallHandle(
-            linker
-                .defaultLookup()
-                .find("memfd_create")
-                .orElseThrow(() -> new IOException("this system has no memfd_create")),
-            FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+  static Foreign.Library fromMemory(String name, byte[] library) throws IOException {
+    long function =
+        Foreign.Library.standard()
+            .find("memfd_create")
+            .orElseThrow(() -> new IOException("this system has no memfd_create"));
+    MethodHandle create = Foreign.downcall(function, "pi>i");
     int descriptor;
-    try (Arena temporary = Arena.ofConfined()) {
-      descriptor = (int) create.invokeExact(temporary.allocateFrom(name), CLOSE_ON_EXEC);
+    try (var text = NativeMemory.copyOf(name)) {
+      descriptor = (int) create.invokeExact(text.address(), CLOSE_ON_EXEC);
     } catch (Throwable e) {
       throw new IOException("memfd_create cannot be called", e);
     }
@@ -156,6 +146,6 @@ final class NativeLibrary {
     }
     String path = "/proc/self/fd/" + descriptor;
     Files.write(Path.of(path), library);
-    return SymbolLookup.libraryLookup(path, Arena.global());
+    return Foreign.Library.load(path);
   }
 }

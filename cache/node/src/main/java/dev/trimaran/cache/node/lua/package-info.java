@@ -10,7 +10,7 @@
  *   <li>{@code LuaInterpreter} compiles and runs scripts for the cache.
  *   <li>{@code Sandbox} sets up the restricted environment in which scripts run.
  *   <li>{@code Lua} wraps one Lua state, and {@code LuaMemory} allocates its memory.
- *   <li>{@code CApi} calls the native library.
+ *   <li>{@code CApi} calls the native library, through {@code Foreign} and {@code NativeMemory}.
  * </ul>
  *
  * <p>Lua raises errors with {@code longjmp}, which must never cross a Java stack frame. Java

@@ -20,11 +20,18 @@ public final class DamagedFileException extends IOException {
   private final String finding;
 
   DamagedFileException(Disk disk, String file, long offset, String description) {
-    String text = disk.describe(file) + " is damaged at offset " + offset + ": " + description;
-    super(text + ". " + REMEDY + disk.place());
+    this(
+        disk.describe(file) + " is damaged at offset " + offset + ": " + description,
+        disk,
+        file,
+        offset);
+  }
+
+  private DamagedFileException(String finding, Disk disk, String file, long offset) {
+    super(finding + ". " + REMEDY + disk.place());
     this.file = file;
     this.offset = offset;
-    this.finding = text;
+    this.finding = finding;
   }
 
   /** Returns the message without the instructions for the operator. */

@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.tls.ClientAuth;
+import dev.trimaran.base.tls.IpLiterals;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 final class BusTlsTest {
 
-  private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+  private static final InetAddress LOOPBACK = IpLiterals.parse("127.0.0.1").orElseThrow();
   private static final long TIMEOUT_MS = 20_000;
   private static final CertificateAuthority CA = CertificateAuthority.create("nodes");
   private static final Credential NODE = issue(CA, "node");

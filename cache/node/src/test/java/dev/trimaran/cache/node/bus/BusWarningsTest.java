@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.bus;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.tls.IpLiterals;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.io.loopback.FreePorts;
@@ -10,7 +11,6 @@ import io.netty.channel.EventLoop;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -52,7 +52,7 @@ final class BusWarningsTest implements TcpBus.Receiver {
   }
 
   private static ServerSocket listen() throws IOException {
-    return new ServerSocket(FreePorts.pick(), 1, InetAddress.ofLiteral("127.0.0.1"));
+    return new ServerSocket(FreePorts.pick(), 1, IpLiterals.parse("127.0.0.1").orElseThrow());
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.core.model.CommandException;
-import java.lang.foreign.SymbolLookup;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,7 @@ final class NativeLibraryTest {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has memfd_create")
   void aFileInMemoryIsTheFallback() {
-    SymbolLookup lua = NativeLibrary.load(List.of(rejecting(), NativeLibrary::fromMemory));
+    Foreign.Library lua = NativeLibrary.load(List.of(rejecting(), NativeLibrary::fromMemory));
 
     assertThat(lua.find("lua_newstate")).isPresent();
   }

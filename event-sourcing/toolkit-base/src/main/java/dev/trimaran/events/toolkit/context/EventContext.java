@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * @param traceParent the current span, as a W3C Trace Context {@code traceparent} value
  */
 public record EventContext(
-    Optional<String> correlationId, Optional<String> causationId, Optional<String> traceParent) {
+    Optional<String> correlationId, Optional<String> causationId, Optional<String> traceParent)
+    implements ContextScope {
 
   /**
    * The empty context. An event that is written in this context uses its own id as its correlation
@@ -29,11 +30,9 @@ public record EventContext(
       Pattern.compile(
           "(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-.*)?");
 
-  private static final ScopedValue<EventContext> CURRENT = ScopedValue.newInstance();
-
   /** Returns the current thread's context, or {@link #NONE} if it has none. */
   public static EventContext current() {
-    return CURRENT.orElse(NONE);
+    return CurrentContext.get();
   }
 
   /**
@@ -72,8 +71,8 @@ public record EventContext(
     return new EventContext(Optional.of(value), causationId, traceParent);
   }
 
-  /** Runs an operation in this context. */
-  public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
-    return ScopedValue.where(CURRENT, this).call(work);
+  @Override
+  public <R, X extends Throwable> R call(Operation<? extends R, X> work) throws X {
+    return CurrentContext.call(this, work);
   }
 }

@@ -89,11 +89,10 @@ public final class CommandHandler {
           fold.saveSnapshotIfDue(snapshots);
           return new Decision<>(newEvents, newState, position);
         }
-        case AppendResult.Refused ignored ->
-            LockSupport.parkNanos(retries.pause(attempt, ThreadLocalRandom.current()).toNanos());
-        case AppendResult.ConditionFailed ignored ->
-            LockSupport.parkNanos(retries.pause(attempt, ThreadLocalRandom.current()).toNanos());
+        case AppendResult.Refused ignored -> {}
+        case AppendResult.ConditionFailed ignored -> {}
       }
+      LockSupport.parkNanos(retries.pause(attempt, ThreadLocalRandom.current()).toNanos());
     }
     throw new ConflictException(scope.toString(), retries.attempts());
   }

@@ -52,15 +52,10 @@ final class Dispatch {
       case Message.RejoinResponse ignored -> {
         // The core ignores this message. Admission, in the node module, handles it.
       }
-      case Message.AppendResponse ignored -> {
-        // The message is from an earlier term, so it is ignored.
-      }
-      case Message.SnapshotResponse ignored -> {
-        // The message is from an earlier term, so it is ignored.
-      }
-      case Message.TimeoutNow ignored -> {
-        // The message is from an earlier term, so it is ignored.
-      }
+      // The remaining messages are from an earlier term.
+      case Message.AppendResponse ignored -> {}
+      case Message.SnapshotResponse ignored -> {}
+      case Message.TimeoutNow ignored -> {}
     }
   }
 

@@ -16,15 +16,20 @@ public enum NodeBug {
   /** Damaged files are moved away before the node has durably recorded that it is rejoining. */
   FILES_MOVED_BEFORE_REJOINING;
 
-  private static final ScopedValue<NodeBug> PLANTED = ScopedValue.newInstance();
+  private static final ThreadLocal<NodeBug> PLANTED = new ThreadLocal<>();
 
   /** Returns whether this bug is enabled. Always false in production. */
   public boolean isPlanted() {
-    return PLANTED.isBound() && PLANTED.get() == this;
+    return PLANTED.get() == this;
   }
 
   /** Runs a simulation with this bug enabled and returns its result. */
   public <T> T plantIn(Supplier<T> simulation) {
-    return ScopedValue.where(PLANTED, this).call(simulation::get);
+    PLANTED.set(this);
+    try {
+      return simulation.get();
+    } finally {
+      PLANTED.remove();
+    }
   }
 }

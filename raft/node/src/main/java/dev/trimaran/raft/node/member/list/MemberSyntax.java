@@ -1,9 +1,8 @@
 package dev.trimaran.raft.node.member.list;
 
+import dev.trimaran.base.tls.IpLiterals;
 import dev.trimaran.raft.node.model.MembershipException;
 import dev.trimaran.raft.node.model.MembershipException.Reason;
-import java.net.Inet4Address;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
@@ -69,16 +68,10 @@ final class MemberSyntax {
   }
 
   private static void checkIpAddress(String address, String host) {
-    InetAddress parsed;
-    try {
-      // An interface name after % exists only on the member's own machine.
-      parsed =
-          host.startsWith("[")
-              ? Inet6Address.ofLiteral(host.replaceFirst("%[\\w.-]+]$", "]"))
-              : Inet4Address.ofLiteral(host);
-    } catch (IllegalArgumentException e) {
-      throw invalid(address, "'" + host + "' is not a valid IP address");
-    }
+    // An interface name after % exists only on the member's own machine.
+    InetAddress parsed =
+        IpLiterals.parse(host.replaceFirst("%[\\w.-]+]$", "]"))
+            .orElseThrow(() -> invalid(address, "'" + host + "' is not a valid IP address"));
     if (!host.startsWith("[") && host.split("\\.", -1).length != 4) {
       throw invalid(address, "an IPv4 address has four numbers");
     }

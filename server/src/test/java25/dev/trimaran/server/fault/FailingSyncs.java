@@ -20,10 +20,10 @@ import java.nio.charset.StandardCharsets;
 public final class FailingSyncs {
 
   /** Printed when the filter is in force. */
-  static final String ARMED = "syncs fail from now on";
+  private static final String ARMED = "syncs fail from now on";
 
   /** Printed, with a reason, when it cannot be. */
-  static final String UNABLE = "syncs cannot be made to fail";
+  private static final String UNABLE = "syncs cannot be made to fail";
 
   private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int SECCOMP_SET_MODE_FILTER = 1;

@@ -1,0 +1,17 @@
+package dev.trimaran.events.toolkit.context;
+
+/**
+ * Runs code in an {@link EventContext}. On Java 25 and later, {@code call} also accepts a {@code
+ * ScopedValue.CallableOp}.
+ */
+public interface ContextScope {
+
+  /** Code that returns a result and may throw. */
+  @FunctionalInterface
+  interface Operation<R, X extends Throwable> {
+    R call() throws X;
+  }
+
+  /** Runs an operation in this context. */
+  <R, X extends Throwable> R call(Operation<? extends R, X> work) throws X;
+}
