@@ -11,6 +11,8 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -38,6 +40,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   final RequestFaults faults = new RequestFaults();
 
   private final ClusterPlan plan;
+  private final Lock lock = new ReentrantLock();
   private final List<TrimaranNode> nodes;
   private @Nullable Engine engine;
 
@@ -65,16 +68,21 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     return this;
   }
 
-  synchronized Engine engine() {
-    if (engine == null) {
-      engine = ServerLoader.newEngine(plan, faults);
+  Engine engine() {
+    lock.lock();
+    try {
+      if (engine == null) {
+        engine = ServerLoader.newEngine(plan, faults);
+      }
+      if (exitHook == null) {
+        engine.start();
+        exitHook = new Thread(engine::stop, "trimaran-test-exit");
+        Runtime.getRuntime().addShutdownHook(exitHook);
+      }
+      return engine;
+    } finally {
+      lock.unlock();
     }
-    if (exitHook == null) {
-      engine.start();
-      exitHook = new Thread(engine::stop, "trimaran-test-exit");
-      Runtime.getRuntime().addShutdownHook(exitHook);
-    }
-    return engine;
   }
 
   Engine engine(Service service) {
@@ -330,23 +338,33 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   }
 
   /** Returns the most recent log lines of the servers in this JVM, since this cluster started. */
-  public synchronized List<String> logs() {
-    return engine == null ? List.of() : engine.logs();
+  public List<String> logs() {
+    lock.lock();
+    try {
+      return engine == null ? List.of() : engine.logs();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Stops the nodes and deletes their files. */
   @Override
-  public synchronized void close() {
-    faults.clear();
-    if (engine == null || exitHook == null) {
-      return;
-    }
+  public void close() {
+    lock.lock();
     try {
-      Runtime.getRuntime().removeShutdownHook(exitHook);
-    } catch (IllegalStateException e) {
-      // The JVM is exiting. A second stop by the hook has no effect.
+      faults.clear();
+      if (engine == null || exitHook == null) {
+        return;
+      }
+      try {
+        Runtime.getRuntime().removeShutdownHook(exitHook);
+      } catch (IllegalStateException e) {
+        // The JVM is exiting. A second stop by the hook has no effect.
+      }
+      exitHook = null;
+      engine.stop();
+    } finally {
+      lock.unlock();
     }
-    exitHook = null;
-    engine.stop();
   }
 }

@@ -10,6 +10,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -26,6 +28,7 @@ public final class Exposition {
       List.of("stream", "event_stream_id", "projection");
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
+  private final Lock lock = new ReentrantLock();
   private final Consumer<PrometheusRegistry> register;
   private boolean registered;
 
@@ -51,18 +54,23 @@ public final class Exposition {
             .noneMatch(point -> EVENT_NAME_LABELS.stream().anyMatch(point.getLabels()::contains)));
   }
 
-  private synchronized HttpReply render(Predicate<MetricSnapshot> isShown) {
-    if (!registered) {
-      registered = true;
-      register.accept(registry);
-      JvmMetrics.builder().register(registry);
-    }
-    ByteArrayOutputStream out = new ByteArrayOutputStream(16 << 10);
+  private HttpReply render(Predicate<MetricSnapshot> isShown) {
+    lock.lock();
     try {
-      WRITER.write(out, new MetricSnapshots(registry.scrape().stream().filter(isShown).toList()));
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to an in-memory buffer failed", e);
+      if (!registered) {
+        registered = true;
+        register.accept(registry);
+        JvmMetrics.builder().register(registry);
+      }
+      ByteArrayOutputStream out = new ByteArrayOutputStream(16 << 10);
+      try {
+        WRITER.write(out, new MetricSnapshots(registry.scrape().stream().filter(isShown).toList()));
+      } catch (IOException e) {
+        throw new UncheckedIOException("writing to an in-memory buffer failed", e);
+      }
+      return new HttpReply(200, PrometheusTextFormatWriter.CONTENT_TYPE, out.toByteArray());
+    } finally {
+      lock.unlock();
     }
-    return new HttpReply(200, PrometheusTextFormatWriter.CONTENT_TYPE, out.toByteArray());
   }
 }

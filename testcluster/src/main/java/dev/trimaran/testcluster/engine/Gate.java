@@ -1,17 +1,28 @@
 package dev.trimaran.testcluster.engine;
 
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
 /** Blocks a node's outgoing messages and its clients' traffic while the node is paused. */
 final class Gate {
 
   private volatile boolean isClosed;
+  private final Lock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
 
   boolean isClosed() {
     return isClosed;
   }
 
-  synchronized void setClosed(boolean closed) {
-    isClosed = closed;
-    notifyAll();
+  void setClosed(boolean closed) {
+    lock.lock();
+    try {
+      isClosed = closed;
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Returns when the gate is open, or when the thread is interrupted. */
@@ -19,14 +30,17 @@ final class Gate {
     if (!isClosed) {
       return;
     }
-    synchronized (this) {
+    lock.lock();
+    try {
       try {
         while (isClosed) {
-          wait();
+          changed.await();
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
+    } finally {
+      lock.unlock();
     }
   }
 }

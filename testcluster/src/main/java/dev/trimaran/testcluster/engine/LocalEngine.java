@@ -14,6 +14,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ public final class LocalEngine implements Engine {
   private static final int START_ATTEMPTS = 3;
 
   private final ClusterPlan plan;
+  private final Lock lock = new ReentrantLock();
   private final Interceptor interceptor;
   private final List<Node> nodes;
   private final Delays delays = new Delays();
@@ -48,28 +51,33 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
-  public synchronized void start() {
-    QuietLibraries.prepare();
+  public void start() {
+    lock.lock();
+    try {
+      QuietLibraries.prepare();
 
-    logPosition = MemoryLog.position();
-    for (int attempt = 1; ; attempt++) {
-      try {
-        startOnce();
-        hasPublishedPorts = true;
-        return;
-      } catch (RuntimeException e) {
+      logPosition = MemoryLog.position();
+      for (int attempt = 1; ; attempt++) {
         try {
-          stop();
-        } catch (RuntimeException stopFailure) {
-          e.addSuppressed(stopFailure);
-        }
-        boolean isPortTaken =
-            Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                .anyMatch(BindException.class::isInstance);
-        if (!isPortTaken || hasPublishedPorts || attempt == START_ATTEMPTS) {
-          throw e;
+          startOnce();
+          hasPublishedPorts = true;
+          return;
+        } catch (RuntimeException e) {
+          try {
+            stop();
+          } catch (RuntimeException stopFailure) {
+            e.addSuppressed(stopFailure);
+          }
+          boolean isPortTaken =
+              Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                  .anyMatch(BindException.class::isInstance);
+          if (!isPortTaken || hasPublishedPorts || attempt == START_ATTEMPTS) {
+            throw e;
+          }
         }
       }
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -112,15 +120,20 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
-  public synchronized void stop() {
-    if (redisRelay != null) {
-      redisRelay.close();
-    }
-    delays.dropAll();
+  public void stop() {
+    lock.lock();
     try {
-      kill(nodes);
+      if (redisRelay != null) {
+        redisRelay.close();
+      }
+      delays.dropAll();
+      try {
+        kill(nodes);
+      } finally {
+        systems.values().forEach(ServerSet::deleteFiles);
+      }
     } finally {
-      systems.values().forEach(ServerSet::deleteFiles);
+      lock.unlock();
     }
   }
 
@@ -171,47 +184,63 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
-  public synchronized void kill(int index) {
-    Node node = nodes.get(index);
-    if (!node.isKilled) {
-      MemoryLog.add("FAULT kill " + node.name());
-      kill(List.of(node));
-    }
-  }
-
-  @Override
-  public synchronized void resume(int index) {
-    Node node = nodes.get(index);
-    if (systems.values().stream().anyMatch(system -> system.hasStopped(node))) {
-      kill(index);
-    }
-    if (!node.isRunning()) {
-      MemoryLog.add("FAULT resume " + node.name());
-    }
-    node.gate.setClosed(false);
-    if (node.isKilled) {
-      try {
-        deadline()
-            .await(
-                node.name() + " to start",
-                ServerSet.all(
-                    systems.values().stream().map(system -> system.start(node)).toList()));
-      } catch (RuntimeException e) {
+  public void kill(int index) {
+    lock.lock();
+    try {
+      Node node = nodes.get(index);
+      if (!node.isKilled) {
+        MemoryLog.add("FAULT kill " + node.name());
         kill(List.of(node));
-        throw e;
       }
-      node.isKilled = false;
+    } finally {
+      lock.unlock();
     }
   }
 
   @Override
-  public synchronized void pause(int index) {
-    Node node = nodes.get(index);
-    if (node.isKilled) {
-      throw new IllegalStateException(node.name() + " has been killed; resume() it before pause()");
+  public void resume(int index) {
+    lock.lock();
+    try {
+      Node node = nodes.get(index);
+      if (systems.values().stream().anyMatch(system -> system.hasStopped(node))) {
+        kill(index);
+      }
+      if (!node.isRunning()) {
+        MemoryLog.add("FAULT resume " + node.name());
+      }
+      node.gate.setClosed(false);
+      if (node.isKilled) {
+        try {
+          deadline()
+              .await(
+                  node.name() + " to start",
+                  ServerSet.all(
+                      systems.values().stream().map(system -> system.start(node)).toList()));
+        } catch (RuntimeException e) {
+          kill(List.of(node));
+          throw e;
+        }
+        node.isKilled = false;
+      }
+    } finally {
+      lock.unlock();
     }
-    MemoryLog.add("FAULT pause " + node.name());
-    node.gate.setClosed(true);
+  }
+
+  @Override
+  public void pause(int index) {
+    lock.lock();
+    try {
+      Node node = nodes.get(index);
+      if (node.isKilled) {
+        throw new IllegalStateException(
+            node.name() + " has been killed; resume() it before pause()");
+      }
+      MemoryLog.add("FAULT pause " + node.name());
+      node.gate.setClosed(true);
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override
@@ -231,9 +260,14 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
-  public synchronized void clear() {
-    Deadline deadline = deadline();
-    systems.values().forEach(system -> system.clear(deadline));
+  public void clear() {
+    lock.lock();
+    try {
+      Deadline deadline = deadline();
+      systems.values().forEach(system -> system.clear(deadline));
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override

@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ final class Server {
 
   final Node node;
   private final Layout layout;
+  private final Lock lock = new ReentrantLock();
   private final BiFunction<Socket, Gate, Connection> newConnection;
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -52,7 +55,8 @@ final class Server {
             disk -> disk,
             service -> instrument(service, faults.orElseThrow()));
     RunningRoles started = RunningRoles.start(layout.config(node.index, directory), instruments);
-    synchronized (this) {
+    lock.lock();
+    try {
       roles = started;
       stopped = started.anyStopped();
       if (isDisconnected) { // The start has timed out.
@@ -63,6 +67,8 @@ final class Server {
       if (layout.isCacheCluster()) {
         relays.add(new Relay(port(Port.CLUSTER_RELAY), client -> serve(client, Port.CLUSTER)));
       }
+    } finally {
+      lock.unlock();
     }
     return started.ready();
   }
@@ -122,17 +128,27 @@ final class Server {
   }
 
   /** Makes the server appear dead to its clients and peers. */
-  synchronized void disconnect() {
-    isDisconnected = true;
-    relays.forEach(Relay::close);
-    connections.forEach(Connection::close);
+  void disconnect() {
+    lock.lock();
+    try {
+      isDisconnected = true;
+      relays.forEach(Relay::close);
+      connections.forEach(Connection::close);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Stops a disconnected server, whose node must not be paused. */
-  synchronized void abort() {
-    RunningRoles running = roles;
-    if (running != null) {
-      running.abort();
+  void abort() {
+    lock.lock();
+    try {
+      RunningRoles running = roles;
+      if (running != null) {
+        running.abort();
+      }
+    } finally {
+      lock.unlock();
     }
   }
 }

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ public final class EmbeddedCluster implements AutoCloseable {
   private static final int MAX_NODES = 7;
 
   private final Path directory;
+  private final Lock lock = new ReentrantLock();
   private final List<NodeId> ids;
   private final List<String> names;
   private final LocalNetwork network = new LocalNetwork();
@@ -67,36 +70,51 @@ public final class EmbeddedCluster implements AutoCloseable {
   }
 
   /** Returns the zero-based index of the leader, or -1 if there is currently no leader. */
-  public synchronized int leader() {
-    for (int node = 0; node < running.length; node++) {
-      EmbeddedNode member = running[node];
-      if (member != null && member.isLeader()) {
-        return node;
+  public int leader() {
+    lock.lock();
+    try {
+      for (int node = 0; node < running.length; node++) {
+        EmbeddedNode member = running[node];
+        if (member != null && member.isLeader()) {
+          return node;
+        }
       }
+      return -1;
+    } finally {
+      lock.unlock();
     }
-    return -1;
   }
 
   /** Restarts a stopped node from its existing directory. */
-  public synchronized void start(int node) throws IOException {
-    Checks.argument(running[node] == null, "the node is already running");
-    NodeId self = ids.get(node);
-    running[node] =
-        EmbeddedNode.start(
-            new EmbeddedNode.EmbeddedNodeContext(
-                self,
-                ids.stream().collect(Collectors.toUnmodifiableSet()),
-                directory.resolve("n" + self.value()),
-                network.forNode(self),
-                names.get(node)));
+  public void start(int node) throws IOException {
+    lock.lock();
+    try {
+      Checks.argument(running[node] == null, "the node is already running");
+      NodeId self = ids.get(node);
+      running[node] =
+          EmbeddedNode.start(
+              new EmbeddedNode.EmbeddedNodeContext(
+                  self,
+                  ids.stream().collect(Collectors.toUnmodifiableSet()),
+                  directory.resolve("n" + self.value()),
+                  network.forNode(self),
+                  names.get(node)));
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Stops a node. */
-  public synchronized void stop(int node) {
-    EmbeddedNode member = running[node];
-    if (member != null) {
-      running[node] = null;
-      member.close();
+  public void stop(int node) {
+    lock.lock();
+    try {
+      EmbeddedNode member = running[node];
+      if (member != null) {
+        running[node] = null;
+        member.close();
+      }
+    } finally {
+      lock.unlock();
     }
   }
 

@@ -19,6 +19,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,8 @@ public final class MemoryEventLog implements EventLog {
   private static final long MAX_WAIT_SECONDS = 3600;
 
   private final InstantSource clock;
+  private final Lock lock = new ReentrantLock();
+  private final Condition appended = lock.newCondition();
   private final List<RecordedEvent> all = new ArrayList<>();
   private final Map<String, MemoryStream> streams = new HashMap<>();
 
@@ -46,28 +52,33 @@ public final class MemoryEventLog implements EventLog {
   // ---- writing
 
   @Override
-  public synchronized AppendResult append(Append append) {
-    MemoryLimits.check(append);
-    AppendResult before = findDuplicateResult(append.writes());
-    if (before != null) {
-      return before;
-    }
-    List<AppendResult.Violation> violations = new ArrayList<>();
-    for (int i = 0; i < append.writes().size(); i++) {
-      StreamAppend write = append.writes().get(i);
-      MemoryStream stream = stream(write.stream());
-      if (stream.containsAny(write) || !stream.matches(write.expected())) {
-        violations.add(
-            new AppendResult.Violation(i, write.stream(), write.expected(), stream.last()));
+  public AppendResult append(Append append) {
+    lock.lock();
+    try {
+      MemoryLimits.check(append);
+      AppendResult before = findDuplicateResult(append.writes());
+      if (before != null) {
+        return before;
       }
+      List<AppendResult.Violation> violations = new ArrayList<>();
+      for (int i = 0; i < append.writes().size(); i++) {
+        StreamAppend write = append.writes().get(i);
+        MemoryStream stream = stream(write.stream());
+        if (stream.containsAny(write) || !stream.matches(write.expected())) {
+          violations.add(
+              new AppendResult.Violation(i, write.stream(), write.expected(), stream.last()));
+        }
+      }
+      if (!violations.isEmpty()) {
+        return new AppendResult.Refused(violations);
+      }
+      long conflictingPosition = conflictingPosition(append.condition());
+      return conflictingPosition < 0
+          ? record(append.writes())
+          : new AppendResult.ConditionFailed(conflictingPosition);
+    } finally {
+      lock.unlock();
     }
-    if (!violations.isEmpty()) {
-      return new AppendResult.Refused(violations);
-    }
-    long conflictingPosition = conflictingPosition(append.condition());
-    return conflictingPosition < 0
-        ? record(append.writes())
-        : new AppendResult.ConditionFailed(conflictingPosition);
   }
 
   /**
@@ -121,27 +132,37 @@ public final class MemoryEventLog implements EventLog {
       }
       revisions.add(stream(write.stream()).revision());
     }
-    notifyAll();
+    appended.signalAll();
     return new AppendResult.Written(revisions, all.size() - 1L, false);
   }
 
   @Override
-  public synchronized AppendResult delete(String name, ExpectedRevision expected) {
-    MemoryLimits.checkStreamName(name);
-    MemoryStream stream = stream(name);
-    if (!stream.matches(expected)) {
-      return new AppendResult.Refused(
-          List.of(new AppendResult.Violation(0, name, expected, stream.last())));
+  public AppendResult delete(String name, ExpectedRevision expected) {
+    lock.lock();
+    try {
+      MemoryLimits.checkStreamName(name);
+      MemoryStream stream = stream(name);
+      if (!stream.matches(expected)) {
+        return new AppendResult.Refused(
+            List.of(new AppendResult.Violation(0, name, expected, stream.last())));
+      }
+      stream.delete();
+      return new AppendResult.Written(List.of(stream.revision()), all.size() - 1L, false);
+    } finally {
+      lock.unlock();
     }
-    stream.delete();
-    return new AppendResult.Written(List.of(stream.revision()), all.size() - 1L, false);
   }
 
   @Override
-  public synchronized void truncate(String name, long before) {
-    Checks.argument(before >= 0, "the revision to truncate before must not be negative");
-    MemoryLimits.checkStreamName(name);
-    stream(name).truncate(before);
+  public void truncate(String name, long before) {
+    lock.lock();
+    try {
+      Checks.argument(before >= 0, "the revision to truncate before must not be negative");
+      MemoryLimits.checkStreamName(name);
+      stream(name).truncate(before);
+    } finally {
+      lock.unlock();
+    }
   }
 
   private MemoryStream stream(String name) {
@@ -151,18 +172,23 @@ public final class MemoryEventLog implements EventLog {
   // ---- reading
 
   @Override
-  public synchronized Page read(Read read) {
-    return switch (read.selection()) {
-      case Selection.Stream(String name) -> {
-        MemoryStream stream = stream(name);
-        yield page(
-            stream.events(), stream.firstVisibleRevision(), stream.last(), unused -> true, read);
-      }
-      case Selection.Matching(var query) -> {
-        MemoryLimits.check(query);
-        yield page(all, 0, all.size() - 1L, e -> !isSystem(e) && query.matches(e.event()), read);
-      }
-    };
+  public Page read(Read read) {
+    lock.lock();
+    try {
+      return switch (read.selection()) {
+        case Selection.Stream(String name) -> {
+          MemoryStream stream = stream(name);
+          yield page(
+              stream.events(), stream.firstVisibleRevision(), stream.last(), unused -> true, read);
+        }
+        case Selection.Matching(var query) -> {
+          MemoryLimits.check(query);
+          yield page(all, 0, all.size() - 1L, e -> !isSystem(e) && query.matches(e.event()), read);
+        }
+      };
+    } finally {
+      lock.unlock();
+    }
   }
 
   private static boolean isSystem(RecordedEvent event) {
@@ -194,21 +220,27 @@ public final class MemoryEventLog implements EventLog {
   }
 
   @Override
-  public synchronized boolean awaitBeyond(long position, Duration timeout)
-      throws InterruptedException {
-    Checks.argument(!timeout.isNegative(), "the timeout must not be negative");
-    if (Thread.interrupted()) {
-      throw new InterruptedException("interrupted while waiting for events");
-    }
-    long start = System.nanoTime();
-    while (all.size() - 1L <= position) {
-      Duration remaining = timeout.minusNanos(System.nanoTime() - start);
-      if (!remaining.isPositive()) {
-        return false;
+  public boolean awaitBeyond(long position, Duration timeout) throws InterruptedException {
+    lock.lock();
+    try {
+      Checks.argument(!timeout.isNegative(), "the timeout must not be negative");
+      if (Thread.interrupted()) {
+        throw new InterruptedException("interrupted while waiting for events");
       }
-      wait(Math.min(remaining.toSeconds(), MAX_WAIT_SECONDS) * 1000 + remaining.toMillisPart() + 1);
+      long start = System.nanoTime();
+      while (all.size() - 1L <= position) {
+        Duration remaining = timeout.minusNanos(System.nanoTime() - start);
+        if (!remaining.isPositive()) {
+          return false;
+        }
+        appended.await(
+            Math.min(remaining.toSeconds(), MAX_WAIT_SECONDS) * 1000 + remaining.toMillisPart() + 1,
+            TimeUnit.MILLISECONDS);
+      }
+      return true;
+    } finally {
+      lock.unlock();
     }
-    return true;
   }
 
   @Override

@@ -18,6 +18,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(ProcessWorker.class.getName());
 
   private final ProcessDefinition<S, E> definition;
+  private final Lock lock = new ReentrantLock();
   private final EventLog log;
   private final InstantSource clock;
   private final Dispatcher<S, E> dispatcher;
@@ -95,11 +98,16 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   // ---- background thread
 
   /** Starts the worker on a virtual thread, where it runs until it is closed. */
-  public synchronized ProcessWorker<S, E> start() {
-    Checks.argument(thread == null, "this worker has already been started");
-    Checks.argument(!closed, "this worker is closed: create another with EventStore.worker");
-    thread = Thread.ofVirtual().name("process " + definition.name()).start(this::run);
-    return this;
+  public ProcessWorker<S, E> start() {
+    lock.lock();
+    try {
+      Checks.argument(thread == null, "this worker has already been started");
+      Checks.argument(!closed, "this worker is closed: create another with EventStore.worker");
+      thread = Thread.ofVirtual().name("process " + definition.name()).start(this::run);
+      return this;
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Returns whether {@link #start} has been called. */
@@ -245,12 +253,17 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     release();
   }
 
-  private synchronized void release() {
-    reportEnded();
+  private void release() {
+    lock.lock();
     try {
-      lease.release();
-    } catch (EventLogException e) {
-      failure = e; // Another worker takes over when the lease expires.
+      reportEnded();
+      try {
+        lease.release();
+      } catch (EventLogException e) {
+        failure = e; // Another worker takes over when the lease expires.
+      }
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -264,36 +277,46 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    *     another worker is active
    * @throws EventLogException if the store is unavailable; the next call resumes the work
    */
-  public synchronized boolean runOnce(Duration timeout) throws InterruptedException {
-    if (!lease.isHeld()) {
-      upToDate = false;
-      if (!lease.claim()) {
-        reportEnded();
-        return false;
+  public boolean runOnce(Duration timeout) throws InterruptedException {
+    lock.lock();
+    try {
+      if (!lease.isHeld()) {
+        upToDate = false;
+        if (!lease.claim()) {
+          reportEnded();
+          return false;
+        }
       }
+      recover();
+      upToDate = false;
+      Page page = new Subscription(log, query, position).next(untilDue(timeout));
+      for (RecordedEvent event : page.events()) {
+        dispatcher.deliverExpiredDeadlines(event.created(), position);
+        dispatcher.deliver(event, null);
+      }
+      boolean advanced = page.next() > position;
+      position = page.next();
+      end = Math.max(end, page.last() + 1);
+      boolean expired = page.end() && dispatcher.deliverExpiredDeadlines(clock.instant(), position);
+      if (expired || !page.events().isEmpty() || lease.isRenewalDue()) {
+        save();
+      }
+      upToDate = true;
+      reportProgress(page.events().size());
+      return advanced || expired;
+    } finally {
+      lock.unlock();
     }
-    recover();
-    upToDate = false;
-    Page page = new Subscription(log, query, position).next(untilDue(timeout));
-    for (RecordedEvent event : page.events()) {
-      dispatcher.deliverExpiredDeadlines(event.created(), position);
-      dispatcher.deliver(event, null);
-    }
-    boolean advanced = page.next() > position;
-    position = page.next();
-    end = Math.max(end, page.last() + 1);
-    boolean expired = page.end() && dispatcher.deliverExpiredDeadlines(clock.instant(), position);
-    if (expired || !page.events().isEmpty() || lease.isRenewalDue()) {
-      save();
-    }
-    upToDate = true;
-    reportProgress(page.events().size());
-    return advanced || expired;
   }
 
   /** Returns whether this worker is the active worker rather than a standby. */
-  public synchronized boolean isActive() {
-    return lease.isHeld();
+  public boolean isActive() {
+    lock.lock();
+    try {
+      return lease.isHeld();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Same as {@link #isActive}. */
@@ -338,8 +361,13 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * an event or an expired deadline. It then receives no further inputs until it is {@linkplain
    * #retry retried}.
    */
-  public synchronized List<Stuck> stuck() {
-    return dispatcher.stuckProcesses().all();
+  public List<Stuck> stuck() {
+    lock.lock();
+    try {
+      return dispatcher.stuckProcesses().all();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /**
@@ -350,27 +378,32 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * @return whether the process is running again
    * @throws EventLogException if the store is unavailable; the process then remains stuck
    */
-  public synchronized boolean retry(String key) {
-    if (!lease.isHeld()) {
-      return false;
-    }
-    recover();
-    StuckProcesses stuckProcesses = dispatcher.stuckProcesses();
-    Stuck stuck = stuckProcesses.remove(key);
-    if (stuck == null) {
-      return false;
-    }
-    upToDate = false;
+  public boolean retry(String key) {
+    lock.lock();
     try {
-      deliverMissed(stuck);
-      save();
-      upToDate = true;
-    } finally {
-      if (!upToDate) {
-        stuckProcesses.restore(stuck);
+      if (!lease.isHeld()) {
+        return false;
       }
+      recover();
+      StuckProcesses stuckProcesses = dispatcher.stuckProcesses();
+      Stuck stuck = stuckProcesses.remove(key);
+      if (stuck == null) {
+        return false;
+      }
+      upToDate = false;
+      try {
+        deliverMissed(stuck);
+        save();
+        upToDate = true;
+      } finally {
+        if (!upToDate) {
+          stuckProcesses.restore(stuck);
+        }
+      }
+      return !stuckProcesses.contains(key);
+    } finally {
+      lock.unlock();
     }
-    return !stuckProcesses.contains(key);
   }
 
   private void deliverMissed(Stuck stuck) {

@@ -17,6 +17,9 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +50,8 @@ final class AsyncRun implements RunningProjection {
   private static final int START_ATTEMPTS = 3;
 
   private final ProjectionContext context;
+  private final Lock lock = new ReentrantLock();
+  private final Condition progressed = lock.newCondition();
   private final TableGenerations generations;
   private final Projection projection;
   private final int workers;
@@ -299,25 +304,36 @@ final class AsyncRun implements RunningProjection {
         : Optional.of(new ProjectionReport(projection.name(), state, position, quarantined));
   }
 
-  private synchronized void onProgress() {
-    failing = false;
-    if (failure instanceof ProjectionException) {
-      failure = null; // the cause has been fixed, for example by a rebuild
+  private void onProgress() {
+    lock.lock();
+    try {
+      failing = false;
+      if (failure instanceof ProjectionException) {
+        failure = null; // the cause has been fixed, for example by a rebuild
+      }
+      progressed.signalAll();
+    } finally {
+      lock.unlock();
     }
-    notifyAll();
   }
 
   @Override
-  public synchronized boolean await(long position, Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    while (position() <= position) {
-      long remaining = deadline - System.nanoTime();
-      if (remaining <= 0) {
-        return false;
+  public boolean await(long position, Duration timeout) throws InterruptedException {
+    lock.lock();
+    try {
+      long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
+      while (position() <= position) {
+        long remaining = deadline - System.nanoTime();
+        if (remaining <= 0) {
+          return false;
+        }
+        progressed.await(
+            Math.clamp(remaining / 1_000_000, 1, POLL_INTERVAL.toMillis()), TimeUnit.MILLISECONDS);
       }
-      wait(Math.clamp(remaining / 1_000_000, 1, POLL_INTERVAL.toMillis()));
+      return true;
+    } finally {
+      lock.unlock();
     }
-    return true;
   }
 
   /**

@@ -6,6 +6,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Database {
 
   private final DataSource source;
+  private final Lock lock = new ReentrantLock();
   private volatile @Nullable Dialect dialect;
 
   Database(DataSource source) {
@@ -58,23 +61,27 @@ final class Database {
   }
 
   /**
-   * Creates any missing registry tables. The method is synchronized to avoid concurrent schema
-   * changes: if two transactions both read the schema and then change it, SQLite aborts one of
-   * them.
+   * Creates any missing registry tables. The lock prevents concurrent schema changes: if two
+   * transactions both read the schema and then change it, SQLite aborts one of them.
    *
    * @throws ProjectionException if the tables are not visible to another connection, or were
    *     created by a newer release
    */
-  synchronized void prepare() throws SQLException {
-    read(db -> {
-      ProjectionRegistry.create(db, dialect(db));
-      return true;
-    });
-    if (!read(ProjectionRegistry::exists) || !isShared()) {
-      throw new ProjectionException(
-          "this in-memory database is not shared between connections, but projections use several"
-              + " connections: for H2 use jdbc:h2:mem:NAME;DB_CLOSE_DELAY=-1, and for SQLite use a"
-              + " file");
+  void prepare() throws SQLException {
+    lock.lock();
+    try {
+      read(db -> {
+        ProjectionRegistry.create(db, dialect(db));
+        return true;
+      });
+      if (!read(ProjectionRegistry::exists) || !isShared()) {
+        throw new ProjectionException(
+            "this in-memory database is not shared between connections, but projections use several"
+                + " connections: for H2 use jdbc:h2:mem:NAME;DB_CLOSE_DELAY=-1, and for SQLite use a"
+                + " file");
+      }
+    } finally {
+      lock.unlock();
     }
   }
 

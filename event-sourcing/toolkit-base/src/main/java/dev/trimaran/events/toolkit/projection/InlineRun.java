@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class InlineRun implements RunningProjection {
 
   private final ProjectionContext context;
+  private final Lock lock = new ReentrantLock();
   private final TableGenerations generations;
   private final Projection projection;
   private final String id = UUID.randomUUID().toString();
@@ -42,43 +45,54 @@ final class InlineRun implements RunningProjection {
   }
 
   /** Creates the tables if they are missing. If that fails, {@link #await} tries again. */
-  synchronized RunningProjection start() {
+  RunningProjection start() {
+    lock.lock();
     try {
-      generations.current(projection);
-    } catch (SQLException | ProjectionException e) {
-      context.reporter().logFailure(projection.name(), e);
+      try {
+        generations.current(projection);
+      } catch (SQLException | ProjectionException e) {
+        context.reporter().logFailure(projection.name(), e);
+      }
+      return this;
+    } finally {
+      lock.unlock();
     }
-    return this;
   }
 
   @Override
-  public synchronized boolean await(long position, Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    int failures = 0;
-    while (true) {
-      try {
-        PartitionWorker worker = worker();
-        while (worker.position() <= position) {
-          long remaining = deadline - System.nanoTime();
-          if (remaining <= 0) {
-            return false;
+  public boolean await(long position, Duration timeout) throws InterruptedException {
+    lock.lock();
+    try {
+      long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
+      int failures = 0;
+      while (true) {
+        try {
+          PartitionWorker worker = worker();
+          while (worker.position() <= position) {
+            long remaining = deadline - System.nanoTime();
+            if (remaining <= 0) {
+              return false;
+            }
+            report(worker, worker.step(Long.MAX_VALUE, Duration.ofNanos(remaining)));
           }
-          report(worker, worker.step(Long.MAX_VALUE, Duration.ofNanos(remaining)));
+          return true;
+        } catch (FencedException e) {
+          currentWorker = null; // another process has taken over, so take ownership back
+          lastWorker = null;
+        } catch (SQLException e) {
+          failure = e;
+          failing = true;
+          context.reporter().failed(projection.name(), e);
+          if (deadline - System.nanoTime() <= 0) {
+            throw new ProjectionException(
+                "projection %s cannot continue: %s".formatted(projection.name(), e.getMessage()),
+                e);
+          }
+          waits.sleep(Backoff.FOREVER.pause(++failures));
         }
-        return true;
-      } catch (FencedException e) {
-        currentWorker = null; // another process has taken over, so take ownership back
-        lastWorker = null;
-      } catch (SQLException e) {
-        failure = e;
-        failing = true;
-        context.reporter().failed(projection.name(), e);
-        if (deadline - System.nanoTime() <= 0) {
-          throw new ProjectionException(
-              "projection %s cannot continue: %s".formatted(projection.name(), e.getMessage()), e);
-        }
-        waits.sleep(Backoff.FOREVER.pause(++failures));
       }
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -116,22 +130,33 @@ final class InlineRun implements RunningProjection {
   }
 
   @Override
-  public synchronized long position() {
-    return currentWorker == null ? -1 : currentWorker.position();
+  public long position() {
+    lock.lock();
+    try {
+      return currentWorker == null ? -1 : currentWorker.position();
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override
-  public synchronized Optional<Throwable> failure() {
-    Quarantined stream = currentWorker == null ? null : currentWorker.firstQuarantined();
-    return stream == null
-        ? Optional.ofNullable(failure)
-        : Optional.of(new QuarantineException(projection.name(), stream));
+  public Optional<Throwable> failure() {
+    lock.lock();
+    try {
+      Quarantined stream = currentWorker == null ? null : currentWorker.firstQuarantined();
+      return stream == null
+          ? Optional.ofNullable(failure)
+          : Optional.of(new QuarantineException(projection.name(), stream));
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override
   public void close() {
     waits.close();
-    synchronized (this) {
+    lock.lock();
+    try {
       try {
         if (currentWorker != null) {
           currentWorker.close();
@@ -140,6 +165,8 @@ final class InlineRun implements RunningProjection {
         failure = e;
       }
       currentWorker = null;
+    } finally {
+      lock.unlock();
     }
     context.reporter().ended(projection.name());
   }

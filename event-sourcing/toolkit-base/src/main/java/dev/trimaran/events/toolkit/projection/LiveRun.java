@@ -12,6 +12,10 @@ import dev.trimaran.events.toolkit.subscription.Subscription;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +34,8 @@ final class LiveRun implements RunningProjection {
   static final Ownership NO_OWNER = new Ownership("", 0, 0, 0);
 
   private final ProjectionContext context;
+  private final Lock lock = new ReentrantLock();
+  private final Condition progressed = lock.newCondition();
   private final Projection projection;
   private final InterruptibleWaits waits = new InterruptibleWaits();
   private final Thread thread;
@@ -106,22 +112,32 @@ final class LiveRun implements RunningProjection {
     return Optional.of(new ProjectionReport(projection.name(), State.RUNNING, position, 0));
   }
 
-  private synchronized void advanceTo(long next) {
-    position = next;
-    notifyAll();
+  private void advanceTo(long next) {
+    lock.lock();
+    try {
+      position = next;
+      progressed.signalAll();
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override
-  public synchronized boolean await(long target, Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    while (position <= target) {
-      long remaining = deadline - System.nanoTime();
-      if (remaining <= 0) {
-        return false;
+  public boolean await(long target, Duration timeout) throws InterruptedException {
+    lock.lock();
+    try {
+      long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
+      while (position <= target) {
+        long remaining = deadline - System.nanoTime();
+        if (remaining <= 0) {
+          return false;
+        }
+        progressed.await(remaining / 1_000_000 + 1, TimeUnit.MILLISECONDS);
       }
-      wait(remaining / 1_000_000 + 1);
+      return true;
+    } finally {
+      lock.unlock();
     }
-    return true;
   }
 
   @Override
