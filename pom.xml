@@ -46,10 +46,12 @@
     <module>cli</module>
     <module>benchmarks</module>
     <module>build-rules</module>
+    <module>packaging/distribution</module>
   </modules>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <!-- The libraries and the server run on Java 21. The modules of the trimaran command override this. -->
+    <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <!-- By default, only the quick tests run: classes named *Test that are not tagged "slow", "long" or "mutants".
@@ -57,6 +59,9 @@
     <skipTests>false</skipTests>
     <skipITs>true</skipITs>
     <excludedGroups>slow,long,mutants</excludedGroups>
+    <!-- A regular expression for the sources below dev/trimaran that are public API and appear in the Javadoc.
+         The plugin would replace any slash or backslash in it. -->
+    <javadoc.sources>none</javadoc.sources>
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -102,7 +107,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Issues certificates and hashes passwords with bcrypt, neither of which the JDK can do -->
+      <!-- Issues certificates, which the JDK cannot do -->
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bc-jdk18on-bom</artifactId>
@@ -184,6 +189,12 @@
         <artifactId>lua51-platform</artifactId>
         <version>4.0.2</version>
         <classifier>natives-desktop</classifier>
+      </dependency>
+      <!-- Hashes passwords with bcrypt. This jar has no dependencies, not even on Spring. -->
+      <dependency>
+        <groupId>org.springframework.security</groupId>
+        <artifactId>spring-security-crypto</artifactId>
+        <version>7.2.1</version>
       </dependency>
       <!-- Command-line parsing -->
       <dependency>
@@ -314,7 +325,7 @@
         <artifactId>kurrentdb-client</artifactId>
         <version>1.1.0</version>
       </dependency>
-      <!-- The Redis client for the CLI's cache subcommands, the dashboard's cache view, and tests -->
+      <!-- The Redis client for the CLI's cache subcommands and for tests -->
       <dependency>
         <groupId>redis.clients</groupId>
         <artifactId>jedis</artifactId>
@@ -410,24 +421,18 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
-      </resource>
-    </resources>
     <pluginManagement>
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+        </plugin>
+        <!-- Runs the script that creates the distribution archive -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
         </plugin>
         <!-- Generates code from .proto files, and detects the platform without another plugin -->
         <plugin>
@@ -466,6 +471,27 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.5.0</version>
+        <!-- Not a resource directory, because IDEs would make the whole repository part of each module. -->
+        <executions>
+          <execution>
+            <id>license</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -527,6 +553,52 @@
   </build>
 
   <profiles>
+    <!-- Adds a module descriptor to the jar. See "Java versions and modules" in ARCHITECTURE.md. -->
+    <profile>
+      <id>module-descriptor</id>
+      <activation>
+        <file>
+          <exists>src/main/module</exists>
+        </file>
+      </activation>
+      <build>
+        <resources>
+          <resource>
+            <directory>src/main/resources</directory>
+          </resource>
+          <!-- Makes Maven rebuild the jar when only the descriptor has changed. -->
+          <resource>
+            <directory>src/main/module</directory>
+            <targetPath>META-INF/maven/${project.groupId}/${project.artifactId}</targetPath>
+          </resource>
+        </resources>
+        <plugins>
+          <!-- Compiles the descriptor, while the code and its tests stay on the class path -->
+          <plugin>
+            <groupId>org.moditect</groupId>
+            <artifactId>moditect-maven-plugin</artifactId>
+            <version>1.3.0.Final</version>
+            <executions>
+              <execution>
+                <id>module-descriptor</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>add-module-info</goal>
+                </goals>
+                <configuration>
+                  <overwriteExistingFiles>true</overwriteExistingFiles>
+                  <!-- An unchanged jar already has its descriptor. -->
+                  <failOnWarning>false</failOnWarning>
+                  <module>
+                    <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
+                  </module>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Builds source and Javadoc jars. Used by "./build libraries". -->
     <profile>
       <id>libraries</id>
@@ -555,6 +627,20 @@
             <version>3.12.0</version>
             <configuration>
               <doclint>all,-missing</doclint>
+              <sourceFileIncludes>
+                <include>%regex[dev.trimaran.(${javadoc.sources})[.]java]</include>
+              </sourceFileIncludes>
+              <use>false</use>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOptions>
+                <option>-J-XX:TieredStopAtLevel=1</option>
+                <option>-J-XX:+UseSerialGC</option>
+              </additionalJOptions>
+              <additionalOptions>
+                <option>--no-fonts</option>
+                <!-- The documented classes refer to the others. Javadoc runs in target/reports/apidocs. -->
+                <option>-sourcepath ../../../src/main/java${path.separator}../../generated-sources/protobuf</option>
+              </additionalOptions>
               <!-- In module mode, javadoc rejects a module's root package if it has no classes. Legacy mode accepts
                    it. -->
               <legacyMode>true</legacyMode>
@@ -649,6 +735,10 @@
             <version>3.11.0</version>
             <configuration>
               <java>
+                <includes>
+                  <include>src/*/java*/**/*.java</include>
+                  <include>src/main/module/*.java</include>
+                </includes>
                 <googleJavaFormat>
                   <version>2.0.0</version>
                 </googleJavaFormat>

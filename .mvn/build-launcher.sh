@@ -77,8 +77,7 @@ build() {
   latest=$(newer_than "$new/stamp" -exec ls -dt {} + | head -n 1)
   [ -z "$latest" ] || touch -r "$latest" "$new/stamp" || true
   [ ! -t 2 ] || echo "trimaran: building (the first build takes a few minutes) ..." >&2
-  rm -f "$root"/cli/target/trimaran-cli-*.jar # a jar of another version may be left over
-  if ! (cd "$root" && JAVA_HOME=$jdk mvn -q -B -T2 -Dlauncher -Dmaven.test.skip=true \
+  if ! (cd "$root" && JAVA_HOME=$jdk mvn -q -B -T2 -Dmaven.test.skip=true \
     -pl cli -am package) >"$out/build.log" 2>&1 </dev/null; then
     rm -rf "$new"
     grep -v '^\[WARNING\]' "$out/build.log" | tail -n 30 >&2
@@ -96,7 +95,9 @@ build() {
 # who can't read Maven's repository. Third-party jars are shared by the generations.
 collect() {
   mkdir -p "$out/lib"
-  { printf '%s:' "$root"/cli/target/trimaran-cli-*.jar && cat "$root/cli/target/runtime.classpath"; } |
+  # A jar of another version may be left over.
+  own=$(ls -t "$root"/cli/target/trimaran-cli-*.jar | grep -v -e '-sources\.jar$' | head -n 1)
+  { printf '%s:' "$own" && cat "$root/cli/target/runtime.classpath"; } |
     tr ':' '\n' | while IFS= read -r jar || [ -n "$jar" ]; do
     name=${jar##*/}
     case $jar in
@@ -112,6 +113,11 @@ collect() {
   done >"$new/jars"
   # Client subcommands do not log, and they start faster without the logging libraries.
   grep -v -e /logback- -e /slf4j- "$new/jars" >"$new/cli.jars"
+  # A server gets only its own dependencies, in the versions that the whole command uses.
+  { echo /trimaran-server-0 && tr ':' '\n' <"$root/server/target/runtime.classpath"; } |
+    sed 's#.*/#/#; s/-[0-9].*/-[0-9]/' >"$new/server.names"
+  grep -f "$new/server.names" "$new/jars" >"$new/server.jars"
+  rm "$new/server.names"
 }
 
 # Keeps the last three generations, and the jars that they name.

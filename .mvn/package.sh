@@ -67,9 +67,9 @@ fill() {
   cp "$root/trimaran" "$1/bin/"
   cp "$root/.mvn/find-jdk.sh" "$root/.mvn/train.sh" "$1/lib/"
   cp "$root/LICENSE" "$1/"
-  cp -r "$root/cli/src/licenses" "$1/licenses"
+  cp -r "$root/packaging/distribution/licenses" "$1/licenses"
   cp -r "$root/server/src/operating" "$1/share"
-  for list in jars cli.jars; do
+  for list in jars cli.jars server.jars; do
     sed 's#.*/#lib/#' "$out/$generation/$list" >"$1/lib/$list"
   done
   while IFS= read -r jar; do
@@ -88,8 +88,8 @@ has_licence() {
     case $1 in
       $library) return ;;
     esac
-  done <"$root/cli/src/licenses/README"
-  fail "cli/src/licenses/README has no license for $1"
+  done <"$root/packaging/distribution/licenses/README"
+  fail "packaging/distribution/licenses/README has no license for $1"
 }
 
 add_runtime() {

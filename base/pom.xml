@@ -8,10 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-base</artifactId>
+  <name>Trimaran Base</name>
   <description>Value types, codecs and I/O interfaces shared by Trimaran's libraries</description>
 
   <properties>
     <module.name>dev.trimaran.base</module.name>
+    <javadoc.sources>base.(port.|tls.)?[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
   <dependencies>

@@ -8,10 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-benchmarks</artifactId>
+  <name>Trimaran Benchmarks</name>
   <description>Benchmarks that compare Trimaran with other systems</description>
 
   <properties>
     <module.name>dev.trimaran.benchmarks</module.name>
+    <maven.compiler.release>25</maven.compiler.release>
   </properties>
 
   <dependencies>

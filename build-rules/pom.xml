@@ -8,10 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-build-rules</artifactId>
+  <name>Trimaran Build Rules</name>
   <description>Tests that enforce the project's architecture and coding rules</description>
 
   <properties>
     <module.name>dev.trimaran.rules</module.name>
+    <maven.compiler.release>25</maven.compiler.release>
   </properties>
 
   <dependencies>

@@ -8,13 +8,11 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-chaos</artifactId>
+  <name>Trimaran Chaos</name>
   <description>Fault injection for real processes, and checkers for the recorded histories</description>
 
   <properties>
     <module.name>dev.trimaran.chaos</module.name>
-    <!-- No Javadoc or source jars: the libraries' tests use this module, but it is not a library. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>

@@ -8,10 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-io</artifactId>
+  <name>Trimaran I/O</name>
   <description>File, TCP, clock and thread implementations for Trimaran's libraries</description>
 
   <properties>
     <module.name>dev.trimaran.io</module.name>
+    <javadoc.sources>io.([A-Za-z0-9-]+|net.NetworkLimits)</javadoc.sources>
   </properties>
 
   <dependencies>

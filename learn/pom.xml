@@ -8,13 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-learn</artifactId>
+  <name>Trimaran Learn</name>
   <description>The course: exercises, a grader and bug hunts</description>
 
   <properties>
     <module.name>dev.trimaran.learn</module.name>
-    <!-- No Javadoc or source jars, because this module is not a library. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
+    <maven.compiler.release>25</maven.compiler.release>
   </properties>
 
   <dependencies>
@@ -71,42 +70,49 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
-      </resource>
+    <plugins>
       <!-- The manual, the interfaces and the production code that the lessons link to, which `learn init` copies
            into a project. Never include a file that contains a solution. -->
-      <resource>
-        <directory>..</directory>
-        <includes>
-          <include>docs/**</include>
-          <include>learn/src/main/java/dev/trimaran/learn/raft/*.java</include>
-          <include>learn/src/main/java/dev/trimaran/learn/ring/*.java</include>
-          <include>learn/src/main/java/dev/trimaran/learn/gossip/*.java</include>
-          <include>learn/src/main/java/dev/trimaran/learn/quorum/*.java</include>
-          <include>learn/src/main/java/dev/trimaran/learn/store/*.java</include>
-          <include>learn/src/main/java/dev/trimaran/learn/show/*.java</include>
-          <include>learn/src/main/java/dev/trimaran/learn/views/*.java</include>
-          <include>learn/src/main/java/dev/trimaran/learn/parts/*.java</include>
-          <include>learn/src/main/java/dev/trimaran/learn/adapter/package-info.java</include>
-          <include>base/src/main/java/dev/trimaran/base/*.java</include>
-          <include>raft/core/src/main/java/**</include>
-          <include>cache/core/src/main/java/dev/trimaran/cache/core/model/Slots.java</include>
-          <include>cache/cluster/src/main/java/**</include>
-          <include>event-sourcing/core/src/main/java/**</include>
-          <include>event-sourcing/toolkit-base/src/main/java/**</include>
-          <include>event-sourcing/examples/src/main/java/dev/trimaran/events/examples/bank/Account.java</include>
-        </includes>
-        <targetPath>dev/trimaran/learn/project/bundle</targetPath>
-      </resource>
-    </resources>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>project-bundle</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/dev/trimaran/learn/project/bundle</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>..</directory>
+                  <includes>
+                    <include>docs/**</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/raft/*.java</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/ring/*.java</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/gossip/*.java</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/quorum/*.java</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/store/*.java</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/show/*.java</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/views/*.java</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/parts/*.java</include>
+                    <include>learn/src/main/java/dev/trimaran/learn/adapter/package-info.java</include>
+                    <include>base/src/main/java/dev/trimaran/base/*.java</include>
+                    <include>raft/core/src/main/java/**</include>
+                    <include>cache/core/src/main/java/dev/trimaran/cache/core/model/Slots.java</include>
+                    <include>cache/cluster/src/main/java/**</include>
+                    <include>event-sourcing/core/src/main/java/**</include>
+                    <include>event-sourcing/toolkit-base/src/main/java/**</include>
+                    <include>event-sourcing/examples/src/main/java/dev/trimaran/events/examples/bank/Account.java</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -8,10 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-linearizability</artifactId>
+  <name>Trimaran Linearizability</name>
   <description>Records concurrent calls and checks them for linearizability against a model</description>
 
   <properties>
     <module.name>dev.trimaran.linearizability</module.name>
+    <javadoc.sources>.+</javadoc.sources>
   </properties>
 
   <dependencies>

@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-pki</artifactId>
+  <name>Trimaran PKI</name>
   <description>Issues and revokes X.509 certificates</description>
 
   <properties>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>base</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-base</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-base</artifactId>

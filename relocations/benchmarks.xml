@@ -9,6 +9,7 @@
   </parent>
   <artifactId>benchmarks</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-benchmarks</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-benchmarks</artifactId>

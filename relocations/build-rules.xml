@@ -9,6 +9,7 @@
   </parent>
   <artifactId>build-rules</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-build-rules</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-build-rules</artifactId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>cache-core</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-cache-core</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-cache-core</artifactId>

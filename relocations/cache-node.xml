@@ -9,6 +9,7 @@
   </parent>
   <artifactId>cache-node</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-cache-node</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-cache-node</artifactId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>chaos</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-chaos</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-chaos</artifactId>

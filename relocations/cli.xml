@@ -9,6 +9,7 @@
   </parent>
   <artifactId>cli</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-cli</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-cli</artifactId>

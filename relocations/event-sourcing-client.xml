@@ -9,6 +9,7 @@
   </parent>
   <artifactId>event-sourcing-client</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-event-sourcing-client</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-event-sourcing-client</artifactId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>event-sourcing-core</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-event-sourcing-core</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-event-sourcing-core</artifactId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>event-sourcing-embedded</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-event-sourcing-embedded</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-event-sourcing-embedded</artifactId>

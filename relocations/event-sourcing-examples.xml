@@ -9,6 +9,7 @@
   </parent>
   <artifactId>event-sourcing-examples</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-event-sourcing-examples</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-event-sourcing-examples</artifactId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>event-sourcing-node</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-event-sourcing-node</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-event-sourcing-node</artifactId>

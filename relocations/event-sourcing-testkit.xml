@@ -9,6 +9,7 @@
   </parent>
   <artifactId>event-sourcing-testkit</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-event-sourcing-testkit</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-event-sourcing-testkit</artifactId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>event-sourcing-toolkit</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-event-sourcing-toolkit</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-event-sourcing-toolkit</artifactId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>io</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-io</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-io</artifactId>

@@ -9,6 +9,7 @@
   <artifactId>trimaran-relocations</artifactId>
   <version>0.4.0</version>
   <packaging>pom</packaging>
+  <name>Trimaran Relocations</name>
   <description>Redirects the artifact names of Trimaran 0.1.0 to the current names</description>
   <url>https://trimaran.dev</url>
   <licenses>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>raft-client</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-raft-client</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-raft-client</artifactId>

@@ -9,6 +9,7 @@
   </parent>
   <artifactId>raft-core</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-raft-core</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-raft-core</artifactId>

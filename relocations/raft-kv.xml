@@ -9,6 +9,7 @@
   </parent>
   <artifactId>raft-kv</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-raft-kv</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-raft-kv</artifactId>

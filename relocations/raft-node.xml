@@ -9,6 +9,7 @@
   </parent>
   <artifactId>raft-node</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-raft-node</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-raft-node</artifactId>

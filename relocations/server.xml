@@ -9,6 +9,7 @@
   </parent>
   <artifactId>server</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-server</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-server</artifactId>

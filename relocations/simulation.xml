@@ -9,6 +9,7 @@
   </parent>
   <artifactId>simulation</artifactId>
   <packaging>pom</packaging>
+  <name>Relocation to trimaran-simulation</name>
   <distributionManagement>
     <relocation>
       <artifactId>trimaran-simulation</artifactId>

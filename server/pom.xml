@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-server</artifactId>
+  <name>Trimaran Server</name>
   <description>The server, which combines the key-value store, the cache and the event store in one process</description>
 
   <properties>
@@ -141,8 +142,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java-util</artifactId>
+    </dependency>
+    <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.xerial</groupId>
@@ -193,13 +199,6 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
-      </resource>
-      <resource>
         <directory>../dashboard/page</directory>
         <targetPath>dev/trimaran/server/dashboard/page</targetPath>
       </resource>
@@ -211,5 +210,44 @@
         <targetPath>dev/trimaran/server/dashboard/manual</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <!-- Writes the class path to a file, for the launcher and the distribution archive. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>runtime-classpath</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/runtime.classpath</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- One test program calls the kernel through the foreign function API. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>java-25</id>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <testRelease>25</testRelease>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java25</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

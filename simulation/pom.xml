@@ -8,10 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-simulation</artifactId>
+  <name>Trimaran Simulation</name>
   <description>Virtual time, a lossy network and a crashing disk for testing state machines</description>
 
   <properties>
     <module.name>dev.trimaran.simulation</module.name>
+    <javadoc.sources>simulation.[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
   <dependencies>

@@ -8,10 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-spring-boot-starter</artifactId>
+  <name>Trimaran Spring Boot Starter</name>
   <description>Spring Boot auto-configuration for the event store and the cache</description>
 
   <properties>
     <module.name>dev.trimaran.spring</module.name>
+    <javadoc.sources>.+</javadoc.sources>
   </properties>
 
   <!-- The application supplies Spring Boot and the Trimaran libraries that it uses. -->

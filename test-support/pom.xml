@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-test-support</artifactId>
+  <name>Trimaran Test Support</name>
   <description>Code that the tests of Trimaran's modules share. Not for applications</description>
 
   <properties>

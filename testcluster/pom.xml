@@ -8,10 +8,12 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-testcluster</artifactId>
+  <name>Trimaran Test Cluster</name>
   <description>Real nodes inside a test JVM, with fault injection</description>
 
   <properties>
     <module.name>dev.trimaran.testcluster</module.name>
+    <javadoc.sources>testcluster.(model.)?[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
   <!-- The dependencies with the scope "provided" are nested in the jar, and are not on a user's class path. -->
@@ -27,6 +29,32 @@
       <version>${project.version}</version>
       <scope>provided</scope>
       <exclusions>
+        <!-- The nodes have no TLS, so they issue no certificates. -->
+        <exclusion>
+          <groupId>dev.trimaran</groupId>
+          <artifactId>trimaran-pki</artifactId>
+        </exclusion>
+        <!-- Messages and annotations that gRPC depends on, but the nodes never load. -->
+        <exclusion>
+          <groupId>com.google.api.grpc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.android</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.code.findbugs</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
         <!-- The nodes use Java's own transport, log to memory, and have no dashboard. -->
         <exclusion>
           <groupId>org.commonmark</groupId>
@@ -47,18 +75,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-chaos</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <optional>true</optional>
@@ -71,6 +87,11 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-cache-cluster</artifactId>
+  <name>Trimaran Cache Cluster</name>
   <description>The cache cluster's replication, failover, routing and gossip, without I/O</description>
 
   <properties>

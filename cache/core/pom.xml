@@ -8,10 +8,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-cache-core</artifactId>
+  <name>Trimaran Cache Core</name>
   <description>The cache's keys, data types, expiry, eviction and commands, without I/O</description>
 
   <properties>
     <module.name>dev.trimaran.cache.core</module.name>
+    <javadoc.sources>cache.core.notification.Key(Change|Listener)</javadoc.sources>
   </properties>
 
   <dependencies>

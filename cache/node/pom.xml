@@ -8,10 +8,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-cache-node</artifactId>
+  <name>Trimaran Cache Node</name>
   <description>An embeddable cache that can also serve Redis clients</description>
 
   <properties>
     <module.name>dev.trimaran.cache.node</module.name>
+    <javadoc.sources>cache.node.(model.)?[A-Za-z0-9-]+</javadoc.sources>
     <!-- Two test JVMs, because the tests spend most of their time waiting for servers. -->
     <test.jvms>2</test.jvms>
   </properties>

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-client</artifactId>
+  <name>Trimaran Event Sourcing Client</name>
   <description>Java stubs for KurrentDB's protocol and Trimaran's event log API</description>
 
   <properties>
@@ -35,10 +36,6 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-core</artifactId>
+  <name>Trimaran Event Sourcing Core</name>
   <description>The event store's core logic, without I/O</description>
 
   <properties>

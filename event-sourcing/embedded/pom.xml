@@ -8,10 +8,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-embedded</artifactId>
+  <name>Trimaran Event Sourcing Embedded</name>
   <description>An event store that runs inside an application's process</description>
 
   <properties>
     <module.name>dev.trimaran.events.embedded</module.name>
+    <javadoc.sources>.+</javadoc.sources>
   </properties>
 
   <dependencies>

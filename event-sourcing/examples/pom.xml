@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-examples</artifactId>
+  <name>Trimaran Event Sourcing Examples</name>
   <description>Example event-sourced applications</description>
 
   <properties>

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-node</artifactId>
+  <name>Trimaran Event Sourcing Node</name>
   <description>The replicated event store and its KurrentDB-compatible API</description>
 
   <properties>

@@ -8,10 +8,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-testkit</artifactId>
+  <name>Trimaran Event Sourcing Testkit</name>
   <description>Test fixtures for event-sourced applications</description>
 
   <properties>
     <module.name>dev.trimaran.events.testkit</module.name>
+    <javadoc.sources>.+</javadoc.sources>
   </properties>
 
   <dependencies>

@@ -8,10 +8,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-event-sourcing-toolkit</artifactId>
+  <name>Trimaran Event Sourcing Toolkit</name>
   <description>The event sourcing toolkit with a client for Trimaran clusters</description>
 
   <properties>
     <module.name>dev.trimaran.events.toolkit.remote</module.name>
+    <javadoc.sources>.+</javadoc.sources>
   </properties>
 
   <dependencies>

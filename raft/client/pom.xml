@@ -8,10 +8,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-raft-client</artifactId>
+  <name>Trimaran Raft Client</name>
   <description>Java stubs and a small client for the etcd v3 protocol</description>
 
   <properties>
     <module.name>dev.trimaran.raft.client</module.name>
+    <javadoc.sources>raft.client.[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
   <dependencies>
@@ -35,10 +37,6 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>

@@ -8,10 +8,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-raft-core</artifactId>
+  <name>Trimaran Raft Core</name>
   <description>The Raft consensus algorithm as a deterministic state machine, without I/O</description>
 
   <properties>
     <module.name>dev.trimaran.raft.core</module.name>
+    <javadoc.sources>raft.core.model.[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
   <dependencies>

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-raft-kv</artifactId>
+  <name>Trimaran Raft Key-Value Store</name>
   <description>The replicated key-value state machine and its etcd v3 API</description>
 
   <properties>
@@ -40,8 +41,8 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-crypto</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>

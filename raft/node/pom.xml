@@ -8,10 +8,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-raft-node</artifactId>
+  <name>Trimaran Raft Node</name>
   <description>A Raft library for replicated state machines: log, snapshots, sessions, linearizable reads</description>
 
   <properties>
     <module.name>dev.trimaran.raft.node</module.name>
+    <javadoc.sources>raft.node.(model.)?[A-Za-z0-9-]+|raft.node.wal.WalConfig</javadoc.sources>
   </properties>
 
   <dependencies>

@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,17 @@ final class Dependencies {
       }
     }
     return found;
+  }
+
+  /** Returns the Maven dependencies that a page of the manual does not also show for Gradle. */
+  static List<String> withoutGradle(String page) {
+    return Pattern.compile(
+            "<dependency>\\s*<groupId>(.+)</.+\\s*<artifactId>(.+)</.+\\s*<version>(.+)</")
+        .matcher(page)
+        .results()
+        .map(match -> match.group(1) + ":" + match.group(2) + ":" + match.group(3))
+        .filter(coordinates -> !page.contains("(\"" + coordinates + "\")"))
+        .toList();
   }
 
   private static boolean isExplained(Element element) {

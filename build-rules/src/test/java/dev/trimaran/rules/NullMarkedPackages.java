@@ -16,7 +16,7 @@ final class NullMarkedPackages {
   static Set<String> missing(Collection<SourceFile> files) {
     Set<String> packages = new TreeSet<>();
     for (SourceFile file : files) {
-      if (file.path().endsWith(".java")) {
+      if (file.path().endsWith(".java") && file.unit().getModule() == null) {
         packages.add(packageOf(file));
       }
     }

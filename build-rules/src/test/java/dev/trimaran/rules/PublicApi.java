@@ -88,7 +88,8 @@ final class PublicApi {
       if (Files.isDirectory(path)) {
         api.collect(path);
       } else {
-        try (FileSystem jar = FileSystems.newFileSystem(path)) {
+        try (FileSystem jar =
+            FileSystems.newFileSystem(path, Map.of("releaseVersion", "runtime"))) {
           api.collect(jar.getPath("/"));
         }
       }

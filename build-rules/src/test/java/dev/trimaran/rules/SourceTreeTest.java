@@ -101,6 +101,17 @@ class SourceTreeTest {
     assertThat(Dependencies.unexplained(pom)).isEmpty();
   }
 
+  @Test
+  void theManualShowsEveryDependencyForMavenAndGradle() throws IOException {
+    String canary =
+        "<dependency>\n<groupId>g</groupId>\n<artifactId>a</artifactId>\n<version>1</version>";
+    assertThat(Dependencies.withoutGradle(canary)).containsExactly("g:a:1");
+    assertThat(SourceTree.files())
+        .filteredOn(file -> file.toString().endsWith(".md"))
+        .flatMap(page -> Dependencies.withoutGradle(read(page)))
+        .isEmpty();
+  }
+
   private static List<String> violations(SourceRule rule) {
     return sources.stream().flatMap(file -> rule.violations(file).stream()).toList();
   }

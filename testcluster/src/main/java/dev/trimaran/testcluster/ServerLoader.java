@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,18 @@ final class ServerLoader extends URLClassLoader {
 
   /** The servers' logging backend. Under its usual name, this file would apply to the test too. */
   private static final String OWN_LOGGING = "dev/trimaran/testcluster/engine/logging-provider";
+
+  /**
+   * The parent must not be asked for these packages, because it would return the application's
+   * classes.
+   */
+  private static final Set<String> MODULE_PATH_PACKAGES =
+      ModuleLayer.boot().modules().stream()
+          .filter(module ->
+              module.getClassLoader() != null
+                  && module.getClassLoader() != getPlatformClassLoader())
+          .flatMap(module -> module.getPackages().stream())
+          .collect(Collectors.toSet());
 
   private static @Nullable ServerLoader instance;
 
@@ -125,9 +139,16 @@ final class ServerLoader extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    return name.startsWith(PACKAGE + "model.") || name.startsWith(PACKAGE + "spi.")
-        ? Class.forName(name, false, ServerLoader.class.getClassLoader())
-        : super.loadClass(name, resolve);
+    if (name.startsWith(PACKAGE + "model.") || name.startsWith(PACKAGE + "spi.")) {
+      return Class.forName(name, false, ServerLoader.class.getClassLoader());
+    }
+    if (!MODULE_PATH_PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('.'))))) {
+      return super.loadClass(name, resolve);
+    }
+    synchronized (getClassLoadingLock(name)) {
+      Class<?> loaded = findLoadedClass(name);
+      return loaded != null ? loaded : findClass(name);
+    }
   }
 
   @Override

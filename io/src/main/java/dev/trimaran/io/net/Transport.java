@@ -3,13 +3,12 @@ package dev.trimaran.io.net;
 import dev.trimaran.io.loop.EventLoopThreads;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
@@ -26,14 +25,15 @@ record Transport(
     return transport;
   }
 
+  @SuppressWarnings("deprecation") // Applications may have Netty 4.1, which has only these groups.
   private static Transport start(EventLoopThreads threads) {
     return Epoll.isAvailable()
         ? new Transport(
-            new MultiThreadIoEventLoopGroup(1, threads, EpollIoHandler.newFactory()),
+            new EpollEventLoopGroup(1, threads),
             EpollServerSocketChannel.class,
             EpollSocketChannel.class)
         : new Transport(
-            new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory()),
+            new NioEventLoopGroup(1, threads),
             NioServerSocketChannel.class,
             NioSocketChannel.class);
   }

@@ -2,13 +2,16 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.util.RedisInputStream;
-import redis.clients.jedis.util.RedisOutputStream;
 
 /**
  * A RESP2 connection to the cache that keeps only the beginning of each string in a reply. An
@@ -39,13 +42,13 @@ final class CacheConnection implements AutoCloseable {
   record Failure(String message) implements Reply {}
 
   private final Socket socket;
-  private final RedisInputStream in;
-  private final RedisOutputStream out;
+  private final DataInputStream in;
+  private final OutputStream out;
 
   CacheConnection(Socket socket) throws IOException {
     this.socket = socket;
-    this.in = new RedisInputStream(socket.getInputStream());
-    this.out = new RedisOutputStream(socket.getOutputStream());
+    this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+    this.out = new BufferedOutputStream(socket.getOutputStream());
   }
 
   /**
@@ -56,22 +59,40 @@ final class CacheConnection implements AutoCloseable {
    */
   List<Reply> pipeline(List<? extends List<?>> commands, int maxBytes) throws IOException {
     for (List<?> command : commands) {
-      out.write((byte) '*');
-      out.writeIntCrLf(command.size());
+      writeLine(ByteText.utf8("*" + command.size()));
       for (Object word : command) {
         byte[] bytes = word instanceof byte[] raw ? raw : ByteText.utf8(word.toString());
-        out.write((byte) '$');
-        out.writeIntCrLf(bytes.length);
-        out.write(bytes);
-        out.writeCrLf();
+        writeLine(ByteText.utf8("$" + bytes.length));
+        writeLine(bytes);
       }
     }
     out.flush();
     try {
       return readReplies(commands.size(), maxBytes);
-    } catch (JedisConnectionException e) {
-      throw new IOException(e.getMessage(), e);
+    } catch (EOFException e) {
+      throw new IOException("the cache closed the connection", e);
+    } catch (NumberFormatException e) {
+      throw new IOException("the reply is not valid RESP2", e);
     }
+  }
+
+  private void writeLine(byte[] bytes) throws IOException {
+    out.write(bytes);
+    out.write('\r');
+    out.write('\n');
+  }
+
+  private byte[] readLine() throws IOException {
+    var line = new ByteArrayOutputStream();
+    for (byte next = in.readByte(); next != '\r'; next = in.readByte()) {
+      line.write(next);
+    }
+    in.skipNBytes(1);
+    return line.toByteArray();
+  }
+
+  private long readNumber() throws IOException {
+    return Long.parseLong(new String(readLine(), UTF_8));
   }
 
   private List<Reply> readReplies(long count, int maxBytes) throws IOException {
@@ -80,13 +101,13 @@ final class CacheConnection implements AutoCloseable {
       replies.add(
           switch (in.readByte()) {
             case '+' -> {
-              byte[] status = in.readLineBytes();
+              byte[] status = readLine();
               yield new Bulk(status, status.length);
             }
-            case '-' -> new Failure(in.readLine());
-            case ':' -> new Int(in.readLongCrLf());
-            case '*' -> new Array(readReplies(in.readLongCrLf(), maxBytes));
-            case '$' -> readBulk(in.readLongCrLf(), maxBytes);
+            case '-' -> new Failure(new String(readLine(), UTF_8));
+            case ':' -> new Int(readNumber());
+            case '*' -> new Array(readReplies(readNumber(), maxBytes));
+            case '$' -> readBulk(readNumber(), maxBytes);
             default -> throw new IOException("the reply is not valid RESP2");
           });
     }
@@ -97,15 +118,9 @@ final class CacheConnection implements AutoCloseable {
     if (size < 0) {
       return new Bulk(new byte[0], 0);
     }
-    // RedisInputStream blocks in the empty read of readNBytes(int), and its skip() bypasses its
-    // buffer.
     byte[] head = new byte[(int) Math.min(size, maxBytes)];
-    in.readNBytes(head, 0, head.length);
-    long rest = size - head.length + "\r\n".length();
-    byte[] discarded = new byte[(int) Math.min(rest, 64 << 10)];
-    while (rest > 0) {
-      rest -= in.readNBytes(discarded, 0, (int) Math.min(rest, discarded.length));
-    }
+    in.readFully(head);
+    in.skipNBytes(size - head.length + "\r\n".length());
     return new Bulk(head, size);
   }
 

@@ -4,6 +4,7 @@ import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.server.config.ServerConfig;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -17,13 +18,29 @@ final class CustomConsensus {
   private CustomConsensus() {}
 
   /**
+   * Returns the jars of this installation's modules. A learner's factory extends a class of the
+   * course, which is not on a server's class path.
+   */
+  private static List<URL> otherModules() throws IOException {
+    URL self = CustomConsensus.class.getProtectionDomain().getCodeSource().getLocation();
+    List<URL> urls = new ArrayList<>();
+    Path directory = Path.of(URI.create(self.toString()).resolve("."));
+    try (var jars = Files.newDirectoryStream(directory, "trimaran-*.jar")) {
+      for (Path jar : jars) {
+        urls.add(jar.toUri().toURL());
+      }
+    }
+    return urls;
+  }
+
+  /**
    * Loads the class and creates an instance.
    *
    * @throws IOException if the class cannot be loaded or instantiated; the message suggests a
    *     remedy
    */
   static ConsensusFactory load(ServerConfig.Consensus config) throws IOException {
-    List<URL> urls = new ArrayList<>();
+    List<URL> urls = new ArrayList<>(otherModules());
     for (Path entry : config.path()) {
       if (!Files.exists(entry)) {
         throw new IOException("--consensus-path contains " + entry + ", which does not exist");

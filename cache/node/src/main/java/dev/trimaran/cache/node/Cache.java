@@ -112,6 +112,7 @@ public final class Cache<K, V> implements AutoCloseable {
    *     be used
    */
   public static <K, V> Cache<K, V> start(CacheSettings<K, V> settings) throws IOException {
+    checkNettyVersion();
     CacheNode node =
         CacheNode.inside(
             settings.config(),
@@ -120,6 +121,21 @@ public final class Cache<K, V> implements AutoCloseable {
                 new SeededRandomness(new SecureRandom().nextLong()),
                 settings.disk().orElse(null)));
     return on(node, settings);
+  }
+
+  /**
+   * The application chooses Netty's version, and loading {@link CacheNode} would fail with an older
+   * one.
+   */
+  private static void checkNettyVersion() {
+    try {
+      Class.forName("io.netty.channel.IoHandler");
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException(
+          "the cache needs Netty 4.2, but the application has an older version; import"
+              + " version 4.2 of io.netty:netty-bom before other BOMs",
+          e);
+    }
   }
 
   /** Returns database 0 of a running embedded node. */

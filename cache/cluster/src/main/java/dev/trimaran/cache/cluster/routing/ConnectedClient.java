@@ -50,8 +50,8 @@ public final class ConnectedClient extends RoutedClient {
   private boolean readOnly;
 
   ConnectedClient(Router router, Outbox connection, Session.Port port) {
-    this.connection = connection;
     super(router, router.newReply(), router.engine::open);
+    this.connection = connection;
     redirects = port == Session.Port.CLUSTER;
     client.session().port(port);
   }

@@ -2,7 +2,6 @@ package dev.trimaran.events.node.api;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
-import com.google.rpc.Status;
 import dev.trimaran.events.client.errors.NotLeaderNodeErrorDetails;
 import dev.trimaran.events.client.recorderrors.AppendConsistencyViolationErrorDetails;
 import dev.trimaran.events.client.recorderrors.AppendRecordSizeExceededErrorDetails;
@@ -12,6 +11,7 @@ import dev.trimaran.events.client.recorderrors.StreamAlreadyInAppendSessionError
 import dev.trimaran.events.client.recorderrors.StreamDeletedErrorDetails;
 import dev.trimaran.events.client.recorderrors.StreamRevisionConflictErrorDetails;
 import dev.trimaran.events.client.recorderrors.StreamTombstonedErrorDetails;
+import dev.trimaran.events.client.rpc.Status;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamState;
@@ -19,7 +19,6 @@ import dev.trimaran.events.node.model.ClusterView;
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
-import io.grpc.protobuf.StatusProto;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +27,13 @@ import org.jspecify.annotations.Nullable;
  * details message in the {@code grpc-status-details-bin} trailer.
  */
 final class RecordFailures {
+
+  /**
+   * With one details message, KurrentDB's status has the same encoding as {@code
+   * google.rpc.Status}.
+   */
+  private static final Metadata.Key<byte[]> DETAILS =
+      Metadata.Key.of("grpc-status-details-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
   private RecordFailures() {}
 
@@ -39,11 +45,12 @@ final class RecordFailures {
       Code code, String text, Message details, Metadata trailers) {
     Status status =
         Status.newBuilder()
-            .setCode(code.value())
+            .setCodeValue(code.value())
             .setMessage(text)
-            .addDetails(Any.pack(details))
+            .setDetails(Any.pack(details))
             .build();
-    return StatusProto.toStatusRuntimeException(status, trailers);
+    trailers.put(DETAILS, status.toByteArray());
+    return code.toStatus().withDescription(text).asRuntimeException(trailers);
   }
 
   /**

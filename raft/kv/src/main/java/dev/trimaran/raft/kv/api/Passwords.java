@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
  * Hashes and checks passwords with bcrypt, in the format of etcd's snapshots. One hash takes tens
@@ -29,7 +29,7 @@ final class Passwords implements AutoCloseable {
   /** The maximum number of waiting hashes. Further requests fail with "too many requests". */
   static final int MAX_QUEUED = 1024;
 
-  private static final int SALT_BYTES = 16;
+  private static final int RANDOM_PASSWORD_BYTES = 16;
   private static final long IDLE_THREAD_SECONDS = 30;
 
   /** The number of characters that encode the salt and the digest. */
@@ -77,10 +77,9 @@ final class Passwords implements AutoCloseable {
     }
     byte[] secret =
         password.isEmpty()
-            ? Base64.getEncoder().encode(random(SALT_BYTES))
+            ? Base64.getEncoder().encode(random(RANDOM_PASSWORD_BYTES))
             : password.toByteArray();
-    return submit(
-        isCancelled, () -> OpenBSDBCrypt.generate("2a", secret, random(SALT_BYTES), cost));
+    return submit(isCancelled, () -> BCrypt.hashpw(secret, BCrypt.gensalt("$2a", cost)));
   }
 
   /**
@@ -92,10 +91,10 @@ final class Passwords implements AutoCloseable {
   CompletableFuture<Boolean> matches(
       ByteString password, String hash, BooleanSupplier isCancelled) {
     boolean isUsable = AuthUser.isBcryptHash(hash);
-    String expected = isUsable ? hash : placeholder();
+    String expected = isUsable ? withCurrentVersion(hash) : placeholder();
     return submit(
         isCancelled,
-        () -> OpenBSDBCrypt.checkPassword(expected, password.toByteArray()) && isUsable);
+        () -> BCrypt.checkpw(significantBytes(password).toByteArray(), expected) && isUsable);
   }
 
   /**
@@ -105,6 +104,13 @@ final class Passwords implements AutoCloseable {
   static ByteString significantBytes(ByteString password) {
     int length = Math.min(password.size(), AuthConfig.MAX_PASSWORD_BYTES);
     return ByteString.copyFrom(password.substring(0, length).toByteArray());
+  }
+
+  /**
+   * Go's bcrypt computes the same hash for every version, whereas this library imitates their bugs.
+   */
+  private static String withCurrentVersion(String hash) {
+    return "$2b" + hash.substring(hash.indexOf('$', 1));
   }
 
   private String placeholder() {
@@ -128,7 +134,9 @@ final class Passwords implements AutoCloseable {
     return ByteString.copyFrom(random(AuthState.TOKEN_KEY_BYTES));
   }
 
-  /** Returns bytes for a salt or a key. The node's seeded randomness is unsuitable for secrets. */
+  /**
+   * Returns bytes for a password or a key. The node's seeded randomness is unsuitable for secrets.
+   */
   private static byte[] random(int length) {
     byte[] bytes = new byte[length];
     new SecureRandom().nextBytes(bytes);

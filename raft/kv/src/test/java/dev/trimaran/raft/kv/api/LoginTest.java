@@ -248,4 +248,17 @@ class LoginTest {
   private static Token issued(String user, long millis) {
     return Objects.requireNonNull(Token.parse(Token.issue(user, 1, millis, new byte[32])));
   }
+
+  @Test
+  void checksHashesOfEveryBcryptVersion() {
+    try (var passwords = new Passwords(4)) {
+      for (String version : List.of("$2$", "$2a$", "$2b$", "$2x$", "$2y$")) {
+        String hash = FOREIGN_HASH.replace("$2a$", version);
+        assertThat(passwords.matches(ByteString.copyFromUtf8("U*U"), hash, () -> false).join())
+            .as(version)
+            .isTrue();
+        assertThat(passwords.matches(ByteString.EMPTY, hash, () -> false).join()).isFalse();
+      }
+    }
+  }
 }

@@ -1,0 +1,17 @@
+/** Deciders, read models, process managers and snapshots for event-sourced applications. */
+open module dev.trimaran.events.toolkit {
+  requires transitive dev.trimaran.base;
+  requires transitive java.sql;
+  requires transitive tools.jackson.databind;
+
+  exports dev.trimaran.events.toolkit;
+  exports dev.trimaran.events.toolkit.context;
+  exports dev.trimaran.events.toolkit.decider;
+  exports dev.trimaran.events.toolkit.log;
+  exports dev.trimaran.events.toolkit.memory;
+  exports dev.trimaran.events.toolkit.process;
+  exports dev.trimaran.events.toolkit.projection;
+  exports dev.trimaran.events.toolkit.serialization;
+  exports dev.trimaran.events.toolkit.snapshot;
+  exports dev.trimaran.events.toolkit.subscription;
+}
