@@ -106,3 +106,23 @@ pom_value() {
 modules() {
   sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml
 }
+
+# The oldest JDK that the libraries support. .ci/install installs it.
+jdk21=$PWD/target/programs/jdk-21/lib/jvm
+
+# mirror_repository DIRECTORY: mirrors the user's Maven repository with symbolic links, except for Trimaran's artifacts.
+mirror_repository() {
+  local user=$HOME/.m2/repository
+  rm -rf "$1"
+  mkdir -p "$user/dev" "$1/dev"
+  find "$user" -mindepth 1 -maxdepth 1 ! -name dev -exec ln -s {} "$1/" \;
+  find "$user/dev" -mindepth 1 -maxdepth 1 ! -name trimaran -exec ln -s {} "$1/dev/" \;
+}
+
+# extract_files PAGE DIRECTORY: writes each code block that has a title to the file of that name.
+extract_files() {
+  awk -F'"' -v root="$2/" '
+    /^```.* title="/ { file = root $2; system("mkdir -p \"$(dirname \"" file "\")\""); next }
+    /^```/ { file = "" }
+    file { print > file }' "$1"
+}

@@ -20,15 +20,10 @@ build_once() {
   export TRIMARAN_NO_BUILD=1
 }
 
-# Mirrors the user's Maven repository with symbolic links, except for Trimaran's artifacts.
 install_libraries() {
-  local user=$HOME/.m2/repository own=$repository
-  rm -rf "$own"
-  mkdir -p "$user/dev" "$own/dev"
-  find "$user" -mindepth 1 -maxdepth 1 ! -name dev -exec ln -s {} "$own/" \;
-  find "$user/dev" -mindepth 1 -maxdepth 1 ! -name trimaran -exec ln -s {} "$own/dev/" \;
+  mirror_repository "$repository"
   # With a different repository, Maven would compile the classes again.
-  ./build libraries -q -Dmaven.repo.local="$own" -Dmaven.javadoc.skip -Dmaven.main.skip -Dprotobuf.skip
+  ./build libraries -q -Dmaven.repo.local="$repository" -Dmaven.main.skip -Dprotobuf.skip
 }
 
 # modules_with PATTERN: prints each module whose tests contain the extended regular expression.
