@@ -111,8 +111,8 @@ collect() {
     }
     printf '%s\n' "$copy"
   done >"$new/jars"
-  # Client subcommands do not log, and they start faster without the logging libraries.
-  grep -v -e /logback- -e /slf4j- "$new/jars" >"$new/cli.jars"
+  # Client subcommands do not log, and they start faster without a logging backend.
+  grep -v /logback- "$new/jars" >"$new/cli.jars"
   # A server gets only its own dependencies, in the versions that the whole command uses.
   { echo /trimaran-server-0 && tr ':' '\n' <"$root/server/target/runtime.classpath"; } |
     sed 's#.*/#/#; s/-[0-9].*/-[0-9]/' >"$new/server.names"
