@@ -501,6 +501,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     if (process.hasFailed()) {
       throw new UnavailableException(node + " failed while it was leaving:\n" + tail(process));
     }
+    process.awaitExit(spec.timeout()); // Later waits must not take this exit for a crash.
     node.advanceTo(State.REMOVED);
     node.probe().close();
     trace.record(node, "dead", List.of());
