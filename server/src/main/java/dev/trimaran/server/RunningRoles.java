@@ -71,7 +71,7 @@ public final class RunningRoles implements AutoCloseable {
           new Dashboard.Systems(running.store, running.cache, running.events),
           running.host == null ? null : running.host.members());
       return running;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | LinkageError e) {
       // If the node was stopped during its start, the exception is only a symptom of that.
       Optional<Throwable> cause = Optional.ofNullable(running.host).flatMap(RaftHost::failure);
       running.close();

@@ -64,6 +64,9 @@ record ClientLoops(
    */
   Map<ChannelOption<Integer>, Integer> keepAlive() {
     boolean epoll = type.equals(EpollServerSocketChannel.class);
+    if (!epoll && ModuleLayer.boot().findModule("jdk.net").isEmpty()) {
+      return Map.of(); // A modular application that runs a test cluster may lack this module.
+    }
     return Map.of(
         epoll
                 ? EpollChannelOption.TCP_KEEPIDLE
