@@ -30,8 +30,8 @@ public final class ConnectedClient extends RoutedClient {
   final OpenTransaction transaction = new OpenTransaction();
   final WrittenVNodes written = new WrittenVNodes(peers, router.slots.vnodes());
 
-  private final KeylessCommands keyless = new KeylessCommands(this);
-  private final KeyedCommands keyed = new KeyedCommands(this, keyless);
+  private final KeylessCommands keyless;
+  private final KeyedCommands keyed;
   private final Outbox connection;
 
   /** The next request, if it cannot start yet. */
@@ -50,10 +50,13 @@ public final class ConnectedClient extends RoutedClient {
   private boolean readOnly;
 
   ConnectedClient(Router router, Outbox connection, Session.Port port) {
-    super(router, router.newReply(), router.engine::open);
+    super(router, router.newReply());
     this.connection = connection;
     redirects = port == Session.Port.CLUSTER;
+    client = router.engine.open(this);
     client.session().port(port);
+    keyless = new KeylessCommands(this);
+    keyed = new KeyedCommands(this, keyless);
   }
 
   public Client client() {

@@ -34,8 +34,9 @@ final class ProxyClient extends RoutedClient {
   private long usedMs;
 
   ProxyClient(Router router, Peer origin, long id) {
-    super(router, router.newReply(), outbox -> router.routed.openProxy(id, outbox));
+    super(router, router.newReply());
     this.origin = origin;
+    client = router.routed.openProxy(id, this);
   }
 
   /** Handles a {@code REQUEST} message. */

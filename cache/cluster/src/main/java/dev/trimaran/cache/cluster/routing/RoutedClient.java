@@ -13,7 +13,6 @@ import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,13 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   final Router router;
   final Peers peers;
-  final Client client;
+
+  /**
+   * Set once, last in the constructor of a subclass, because the engine calls the outbox of a
+   * client that it opens.
+   */
+  @SuppressWarnings("NullAway.Init")
+  Client client;
 
   /** The buffer that the engine writes to. Its bytes are then sent or moved into the queue. */
   final Reply staged;
@@ -53,12 +58,10 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   /** Not null only while {@link #blocked} is not null. */
   private @Nullable Resolution resolution;
 
-  @SuppressWarnings("NullAway") // The engine does not use the outbox of a client that it opens.
-  RoutedClient(Router router, Reply staged, Function<Outbox, Client> open) {
+  RoutedClient(Router router, Reply staged) {
     this.router = router;
     this.staged = staged;
     peers = router.peers;
-    client = open.apply(this);
   }
 
   /** Sends the staged bytes. The queue is empty. */

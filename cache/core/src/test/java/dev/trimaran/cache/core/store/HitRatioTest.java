@@ -2,6 +2,12 @@ package dev.trimaran.cache.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.benmanes.caffeine.cache.simulator.policy.AccessEvent;
+import com.github.benmanes.caffeine.cache.simulator.policy.Policy;
+import com.github.benmanes.caffeine.cache.simulator.policy.sketch.WindowTinyLfuPolicy;
+import com.github.benmanes.caffeine.cache.simulator.policy.two_queue.S3FifoPolicy;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.trimaran.cache.core.store.eviction.Policy;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -144,6 +150,40 @@ class HitRatioTest {
       }
     } catch (EOFException end) {
       return Arrays.copyOf(all, count);
+    }
+  }
+
+  /**
+   * The policies of Caffeine's simulator, with its defaults. The simulator needs Java 25, so this
+   * class is nested, where test discovery on Java 21 does not load it.
+   */
+  private static final class ReferencePolicies {
+
+    private ReferencePolicies() {}
+
+    /** Hit percentage of S3-FIFO with the given number of entries. */
+    static double s3fifo(long[] trace, int entries) {
+      return hits(new S3FifoPolicy(config(entries)), trace);
+    }
+
+    /** Hit percentage of W-TinyLFU with the given number of entries. */
+    static double windowTinyLfu(long[] trace, int entries) {
+      return hits(WindowTinyLfuPolicy.policies(config(entries)).iterator().next(), trace);
+    }
+
+    private static Config config(int entries) {
+      return ConfigFactory.parseString("caffeine.simulator.maximum-size = " + entries)
+          .withFallback(ConfigFactory.parseResources("reference.conf"))
+          .resolve()
+          .getConfig("caffeine.simulator");
+    }
+
+    private static double hits(Policy policy, long[] trace) {
+      for (long key : trace) {
+        policy.record(AccessEvent.forKey(key));
+      }
+      policy.finished();
+      return 100 * policy.stats().hitRate();
     }
   }
 }
