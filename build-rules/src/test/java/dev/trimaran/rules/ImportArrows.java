@@ -114,7 +114,6 @@ final class ImportArrows {
                   "events.node",
                   "server",
                   "io.loopback",
-                  "chaos",
                   "testcluster")),
           Map.entry(
               "benchmarks",
