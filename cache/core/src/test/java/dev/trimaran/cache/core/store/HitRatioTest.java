@@ -3,7 +3,6 @@ package dev.trimaran.cache.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.simulator.policy.AccessEvent;
-import com.github.benmanes.caffeine.cache.simulator.policy.Policy;
 import com.github.benmanes.caffeine.cache.simulator.policy.sketch.WindowTinyLfuPolicy;
 import com.github.benmanes.caffeine.cache.simulator.policy.two_queue.S3FifoPolicy;
 import com.typesafe.config.Config;
@@ -178,7 +177,8 @@ class HitRatioTest {
           .getConfig("caffeine.simulator");
     }
 
-    private static double hits(Policy policy, long[] trace) {
+    private static double hits(
+        com.github.benmanes.caffeine.cache.simulator.policy.Policy policy, long[] trace) {
       for (long key : trace) {
         policy.record(AccessEvent.forKey(key));
       }
