@@ -16,13 +16,13 @@
   </licenses>
 
   <modules>
-    <module>bom</module>
-    <module>test-support</module>
-    <module>base</module>
-    <module>pki</module>
-    <module>io</module>
-    <module>simulation</module>
-    <module>linearizability</module>
+    <module>packaging/bom</module>
+    <module>testing/test-support</module>
+    <module>platform/base</module>
+    <module>platform/pki</module>
+    <module>platform/io</module>
+    <module>platform/simulation</module>
+    <module>testing/linearizability</module>
     <module>raft/core</module>
     <module>raft/node</module>
     <module>raft/client</module>
@@ -38,14 +38,14 @@
     <module>event-sourcing/testkit</module>
     <module>event-sourcing/embedded</module>
     <module>event-sourcing/examples</module>
-    <module>spring-boot</module>
-    <module>chaos</module>
+    <module>api/spring-boot</module>
+    <module>testing/chaos</module>
     <module>learn</module>
     <module>server</module>
-    <module>testcluster</module>
+    <module>testing/testcluster</module>
     <module>cli</module>
-    <module>benchmarks</module>
-    <module>build-rules</module>
+    <module>testing/benchmarks</module>
+    <module>testing/build-rules</module>
     <module>packaging/distribution</module>
   </modules>
 

@@ -99,7 +99,7 @@
                     <include>learn/src/main/java/dev/trimaran/learn/views/*.java</include>
                     <include>learn/src/main/java/dev/trimaran/learn/parts/*.java</include>
                     <include>learn/src/main/java/dev/trimaran/learn/adapter/package-info.java</include>
-                    <include>base/src/main/java/dev/trimaran/base/*.java</include>
+                    <include>platform/base/src/main/java/dev/trimaran/base/*.java</include>
                     <include>raft/core/src/main/java/**</include>
                     <include>cache/core/src/main/java/dev/trimaran/cache/core/model/Slots.java</include>
                     <include>cache/cluster/src/main/java/**</include>

@@ -13,8 +13,8 @@ fail() {
   exit 1
 }
 
-. "$root/.mvn/build-launcher.sh"
-. "$root/.mvn/package.sh"
+. "$root/packaging/scripts/build-launcher.sh"
+. "$root/packaging/scripts/package.sh"
 mkdir -p "$new"
 collect
 package --no-aot "$root/packaging/distribution/target"

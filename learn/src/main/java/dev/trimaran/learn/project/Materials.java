@@ -27,7 +27,7 @@ final class Materials {
 
   /** The modules whose types appear in the interfaces and the skeletons. */
   private static final List<String> MODULES =
-      List.of("base", "raft/core", "event-sourcing/toolkit-base");
+      List.of("platform/base", "raft/core", "event-sourcing/toolkit-base");
 
   private static final Pattern IMPORT =
       Pattern.compile("import (dev\\.trimaran(?:\\.[a-z]\\w*)*\\.[A-Z]\\w*)");

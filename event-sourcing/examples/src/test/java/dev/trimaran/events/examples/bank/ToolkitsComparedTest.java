@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The page that compares toolkits has the sizes of the bank accounts as they are. */
 class ToolkitsComparedTest {
 
-  private static final Path TOOLKITS = Path.of("../../benchmarks/src/toolkits");
+  private static final Path TOOLKITS = Path.of("../../testing/benchmarks/src/toolkits");
 
   /** What a file imports from a toolkit: one name a line in Java, a list in TypeScript. */
   private static final Pattern NAMES =

@@ -1,0 +1,226 @@
+package dev.trimaran.benchmarks;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
+import dev.trimaran.benchmarks.cache.expiry.ExpiryCommand;
+import dev.trimaran.benchmarks.cache.memory.MemoryCommand;
+import dev.trimaran.benchmarks.cache.throughput.ThroughputCommand;
+import dev.trimaran.benchmarks.events.EventsCommand;
+import dev.trimaran.benchmarks.harness.RunOptions;
+import dev.trimaran.benchmarks.harness.Suite;
+import dev.trimaran.benchmarks.harness.SuiteCommand;
+import dev.trimaran.benchmarks.kv.KvCommand;
+import dev.trimaran.benchmarks.kv.RestartCommand;
+import dev.trimaran.benchmarks.library.EmbeddedCommand;
+import dev.trimaran.benchmarks.library.RaftCommand;
+import dev.trimaran.benchmarks.projections.ProjectionsCommand;
+import dev.trimaran.benchmarks.report.Results;
+import dev.trimaran.benchmarks.report.SuiteResult;
+import dev.trimaran.benchmarks.startup.UpCommand;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code trimaran bench all}, which runs the other subcommands with settings that save time. */
+@Command(
+    name = "all",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Runs every benchmark against the competitors that are installed.",
+      "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
+          + " are memory, expiry, events-bulk, cache-cluster and projections. Unless --suites"
+          + " names them, the additional suites run one round, without the earlier release."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  trimaran bench all --quick",
+      "  trimaran bench all --rounds 5 --released ../old/trimaran --save results.json"
+    })
+final class AllCommand implements Callable<Integer> {
+
+  /** The options that apply to the whole run, and so are not passed on to each suite. */
+  private static final Set<String> OWN_OPTIONS =
+      Set.of(
+          "--against", "--save", "--output", "--details", "--chart", "--dry-run", "--time-limit");
+
+  /**
+   * A suite with its settings.
+   *
+   * @param settings the suite's options, separated by semicolons
+   * @param full further options for a run without {@code --quick}
+   * @param quick further options for a run with {@code --quick}
+   */
+  private record Preset(
+      String name, Supplier<SuiteCommand> command, String settings, String full, String quick) {}
+
+  private static final List<Preset> MAIN =
+      List.of(
+          new Preset("up", UpCommand::new, "", "", ""),
+          new Preset("kv", KvCommand::new, "", "", ""),
+          new Preset(
+              "events",
+              EventsCommand::new,
+              "--rows=read,append 1;--writers=1,64",
+              "--seconds=1.5",
+              ""),
+          new Preset(
+              "cache",
+              ThroughputCommand::new,
+              "--rows=SET,GET,ZADD,SCRIPT;--pipeline=1,16;--pipelined=SET,GET;--value=64",
+              "--first=15;--seconds=1",
+              ""),
+          new Preset("embedded", EmbeddedCommand::new, "", "--first=1.5;--seconds=0.5", ""),
+          new Preset("raft", RaftCommand::new, "", "--first=6;--seconds=1.5", ""),
+          new Preset("restart", RestartCommand::new, "--nodes=1", "", ""));
+
+  private static final List<Preset> ADDITIONAL =
+      List.of(
+          new Preset(
+              "memory",
+              MemoryCommand::new,
+              "--entries=1000000;--ttl=false",
+              "--rest=3",
+              "--rest=0"),
+          new Preset("expiry", ExpiryCommand::new, "--others=100000;--spread=1;--window=3", "", ""),
+          new Preset(
+              "events-bulk",
+              EventsCommand::new,
+              "--rows=append 100,catch_up;--log=50000",
+              "--first=6;--seconds=1",
+              ""),
+          new Preset(
+              "cache-cluster", ClusterCommand::new, "--copies=2", "--first=12;--seconds=1", ""),
+          new Preset(
+              "projections", ProjectionsCommand::new, "--loop-events=2000", "--events=500000", ""));
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private final RunOptions options = new RunOptions();
+
+  @Option(
+      names = "--suites",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Comma-separated list of the suites to run (default: all).")
+  private List<String> names = List.of();
+
+  @Option(
+      names = "--first",
+      paramLabel = "SECONDS",
+      description =
+          "Length of the start-up period in all suites (default: 30 for kv and events, and less for"
+              + " the others, as the report states).")
+  String first = "";
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "SECONDS",
+      description = "Duration of each measurement of the warm state (default: 0.5 to 2).")
+  String seconds = "";
+
+  // The suites define and read the following options. The fields only make them valid here.
+  @Option(names = "--etcd", paramLabel = "PATH", description = "Path of the etcd executable.")
+  String etcd = "";
+
+  @Option(names = "--valkey", paramLabel = "PATH", description = "Path of valkey-server.")
+  String valkey = "";
+
+  @Option(names = "--redis", paramLabel = "PATH", description = "Path of redis-server.")
+  String redis = "";
+
+  @Option(
+      names = "--redis-benchmark",
+      paramLabel = "PATH",
+      description = "Path of redis-benchmark.")
+  String redisBenchmark = "";
+
+  @Option(names = "--memcached", paramLabel = "PATH", description = "Path of memcached.")
+  String memcached = "";
+
+  @Option(
+      names = "--postgres",
+      paramLabel = "DIR",
+      description = "Directory of the PostgreSQL executables.")
+  String postgres = "";
+
+  @Option(names = "--kafka", paramLabel = "DIR", description = "Directory of the Kafka jars.")
+  String kafka = "";
+
+  @Option(
+      names = "--libraries",
+      paramLabel = "DIR",
+      description = "Directory of the jars that testing/benchmarks/competitors builds.")
+  String libraries = "";
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    List<Preset> presets = Stream.concat(MAIN.stream(), ADDITIONAL.stream()).toList();
+    requireKnown("suite", names, presets.stream().map(Preset::name).toList());
+    List<Preset> chosen =
+        presets.stream().filter(each -> names.isEmpty() || names.contains(each.name())).toList();
+    requireKnown(
+        "program",
+        options.against(),
+        chosen.stream()
+            .flatMap(each -> each.command().get().programs().stream())
+            .distinct()
+            .toList());
+    List<Suite> suites = new ArrayList<>();
+    for (Preset preset : chosen) {
+      SuiteCommand command = preset.command().get();
+      List<String> against =
+          options.against().stream().filter(command.programs()::contains).toList();
+      if (options.against().isEmpty() || !against.isEmpty()) {
+        var line = new CommandLine(command).setOverwrittenOptionsAllowed(true);
+        line.parseArgs(arguments(preset, line.getCommandSpec(), against).toArray(String[]::new));
+        suites.add(command.suite(preset.name()));
+      }
+    }
+    return options.run(suites, spec.commandLine(), Results::document);
+  }
+
+  private static void requireKnown(String kind, List<String> given, List<String> known) {
+    for (String name : given) {
+      Checks.argument(
+          known.contains(name),
+          "unknown " + kind + " " + name + "; choose from " + String.join(", ", known));
+    }
+  }
+
+  /** Returns a suite's settings, followed by the options of this command that the suite accepts. */
+  private List<String> arguments(Preset preset, CommandSpec suite, List<String> against) {
+    List<String> arguments = new ArrayList<>();
+    String settings =
+        preset.settings() + ";" + (options.isQuick() ? preset.quick() : preset.full());
+    Stream.of(settings.split(";")).filter(word -> !word.isEmpty()).forEach(arguments::add);
+    against.forEach(name -> arguments.add("--against=" + name));
+    boolean isBrief = names.isEmpty() && ADDITIONAL.contains(preset);
+    SuiteCommand command = (SuiteCommand) suite.userObject();
+    boolean hasRelease =
+        command.programs().contains(SuiteResult.RELEASED)
+            && (!isBrief || against.contains(SuiteResult.RELEASED));
+    for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+      String name = option.longestName();
+      if (suite.findOption(name) != null
+          && !OWN_OPTIONS.contains(name)
+          && (hasRelease || !name.equals("--released"))) {
+        arguments.add(name + "=" + option.<Object>getValue());
+      }
+    }
+    if (isBrief) {
+      arguments.add("--rounds=1");
+    }
+    return arguments;
+  }
+}
