@@ -38,6 +38,8 @@
     <module>event-sourcing/testkit</module>
     <module>event-sourcing/embedded</module>
     <module>event-sourcing/examples</module>
+    <module>api/client</module>
+    <module>api/admin</module>
     <module>api/spring-boot</module>
     <module>testing/chaos</module>
     <module>learn</module>

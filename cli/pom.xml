@@ -21,6 +21,16 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-admin</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-base</artifactId>
       <version>${project.version}</version>
     </dependency>

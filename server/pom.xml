@@ -18,6 +18,18 @@
   </properties>
 
   <dependencies>
+    <!-- Only for the format of the backups that a server restores. -->
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-admin</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.trimaran</groupId>
+          <artifactId>trimaran-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-base</artifactId>

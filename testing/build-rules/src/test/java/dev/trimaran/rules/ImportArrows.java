@@ -75,8 +75,32 @@ final class ImportArrows {
                   "linearizability",
                   "chaos")),
           Map.entry(
+              "client",
+              Set.of(
+                  "base",
+                  "raft.client",
+                  "events.client",
+                  "events.toolkit",
+                  "events.toolkit.remote")),
+          Map.entry("admin.format", Set.of("base", "events.client")),
+          Map.entry(
+              "admin",
+              Set.of(
+                  "admin.format",
+                  "client",
+                  "pki",
+                  "cache.core",
+                  "base",
+                  "raft.client",
+                  "events.client",
+                  "events.toolkit",
+                  "events.toolkit.remote")),
+          Map.entry(
               "cli",
               Set.of(
+                  "admin",
+                  "admin.format",
+                  "client",
                   "base",
                   "pki",
                   "raft.client",
@@ -87,6 +111,7 @@ final class ImportArrows {
           Map.entry(
               "server",
               Set.of(
+                  "admin.format",
                   "base",
                   "pki",
                   "io",

@@ -1,0 +1,47 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.trimaran</groupId>
+    <artifactId>trimaran</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>trimaran-admin</artifactId>
+  <name>Trimaran Admin</name>
+  <description>Backup, restore, import and local clusters</description>
+
+  <properties>
+    <module.name>dev.trimaran.admin</module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-pki</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-cache-core</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-io</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,5 @@
+/** Backup, restore, import and local clusters. */
+@NullMarked
+package dev.trimaran.admin;
+
+import org.jspecify.annotations.NullMarked;
