@@ -1,14 +1,14 @@
 package dev.trimaran.server;
 
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
+import dev.trimaran.server.cache.CacheHeap;
+import dev.trimaran.server.cache.CacheServer;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.events.EventServer;
 import dev.trimaran.server.identity.NodeRemovedException;
-import dev.trimaran.server.node.CacheHeap;
-import dev.trimaran.server.node.CacheServer;
-import dev.trimaran.server.node.EventServer;
-import dev.trimaran.server.node.KvServer;
+import dev.trimaran.server.kv.KvServer;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.io.PrintStream;

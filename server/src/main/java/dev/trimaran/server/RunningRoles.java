@@ -1,17 +1,17 @@
 package dev.trimaran.server;
 
+import dev.trimaran.server.cache.CacheServer;
+import dev.trimaran.server.cache.MemberPort;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.dashboard.Dashboard;
+import dev.trimaran.server.events.EventServer;
+import dev.trimaran.server.host.Instruments;
+import dev.trimaran.server.host.RaftHost;
+import dev.trimaran.server.host.Scrubs;
 import dev.trimaran.server.identity.NodeRemovedException;
-import dev.trimaran.server.node.CacheServer;
-import dev.trimaran.server.node.EventServer;
-import dev.trimaran.server.node.Instruments;
-import dev.trimaran.server.node.KvServer;
-import dev.trimaran.server.node.MemberPort;
-import dev.trimaran.server.node.RaftHost;
-import dev.trimaran.server.node.Scrubs;
+import dev.trimaran.server.kv.KvServer;
 import dev.trimaran.server.tls.ServerTls;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;

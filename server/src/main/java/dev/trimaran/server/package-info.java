@@ -16,6 +16,9 @@
  *                                        └─► Dashboard
  * </pre>
  *
+ * <p>During shutdown, a store first fails its readiness check and stops accepting calls, so that
+ * clients move to other nodes. It then transfers leadership and closes its files.
+ *
  * <p>If any role fails, during startup or later, the whole process exits. No other module depends
  * on this module. See {@code docs/reference/configuration.md} for the settings.
  */

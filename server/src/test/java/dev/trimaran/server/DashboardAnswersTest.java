@@ -13,7 +13,7 @@ import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
-import dev.trimaran.server.node.StartupProbes;
+import dev.trimaran.server.probe.StartupProbes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

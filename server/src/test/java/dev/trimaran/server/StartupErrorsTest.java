@@ -12,7 +12,7 @@ import ch.qos.logback.core.AppenderBase;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.server.node.EventRestore;
+import dev.trimaran.server.restore.EventRestore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -15,7 +15,7 @@ import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.StartupPort;
-import dev.trimaran.server.node.StartupProbes;
+import dev.trimaran.server.probe.StartupProbes;
 import dev.trimaran.testsupport.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.raft.node.trace.FlightRecorder;
 import dev.trimaran.raft.node.trace.TraceLine;
 import dev.trimaran.server.config.HostPort;
-import dev.trimaran.server.node.Instruments;
+import dev.trimaran.server.host.Instruments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -6,7 +6,7 @@ import dev.trimaran.raft.node.model.MemberStatus;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.server.node.MemberStatuses;
+import dev.trimaran.server.member.MemberStatuses;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

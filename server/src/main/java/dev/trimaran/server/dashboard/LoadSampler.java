@@ -1,7 +1,7 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.metrics.RequestCounts;
-import dev.trimaran.server.node.Instruments;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -2,8 +2,8 @@ package dev.trimaran.server.dashboard;
 
 import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.model.CacheStats;
-import dev.trimaran.server.node.CacheServer;
-import dev.trimaran.server.node.EventServer;
+import dev.trimaran.server.cache.CacheServer;
+import dev.trimaran.server.events.EventServer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -16,7 +16,7 @@ import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.model.EventReader;
-import dev.trimaran.server.node.EventServer;
+import dev.trimaran.server.events.EventServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

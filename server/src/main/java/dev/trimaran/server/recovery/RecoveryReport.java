@@ -2,8 +2,8 @@ package dev.trimaran.server.recovery;
 
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.StoredLog;
+import dev.trimaran.server.host.OfflineGroup;
 import dev.trimaran.server.identity.NodeIdentity;
-import dev.trimaran.server.node.OfflineGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,18 +10,19 @@ import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.server.cache.CacheServer;
+import dev.trimaran.server.cache.TableFollower;
 import dev.trimaran.server.cluster.Concurrently;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.server.node.CacheServer;
-import dev.trimaran.server.node.EventServer;
-import dev.trimaran.server.node.Instruments;
-import dev.trimaran.server.node.KvServer;
-import dev.trimaran.server.node.MovedMembers;
-import dev.trimaran.server.node.RaftHost;
+import dev.trimaran.server.events.EventServer;
+import dev.trimaran.server.host.Instruments;
+import dev.trimaran.server.host.MovedMembers;
+import dev.trimaran.server.host.RaftHost;
+import dev.trimaran.server.kv.KvServer;
 import io.grpc.ManagedChannel;
 import io.kurrent.dbclient.KurrentDBClient;
 import io.kurrent.dbclient.KurrentDBConnectionString;
@@ -88,7 +89,7 @@ class ReleasedClusterTest {
       // With this file, the cache would insist on joining its cluster.
       Files.delete(config.cache().directory().resolve("cluster.id"));
       RaftHost host = MovedMembers.open(config, peers);
-      MovedMembers.followTable(host, ReleasedClusterTest::applied);
+      TableFollower.followTable(host, ReleasedClusterTest::applied);
       nodes.add(
           new AllRoles(
               CacheServer.start(config, null, Instruments.NONE),

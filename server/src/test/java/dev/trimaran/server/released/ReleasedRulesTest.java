@@ -17,7 +17,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.server.node.EventServer;
+import dev.trimaran.server.events.EventServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;

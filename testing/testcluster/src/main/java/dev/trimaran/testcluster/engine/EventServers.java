@@ -1,6 +1,6 @@
 package dev.trimaran.testcluster.engine;
 
-import dev.trimaran.server.node.RaftHost;
+import dev.trimaran.server.host.RaftHost;
 import java.util.List;
 import java.util.Objects;
 

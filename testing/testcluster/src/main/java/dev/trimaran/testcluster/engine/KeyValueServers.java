@@ -14,7 +14,7 @@ import dev.trimaran.raft.client.etcd.LeaseRevokeRequest;
 import dev.trimaran.raft.client.etcd.LeaseStatus;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
 import dev.trimaran.raft.client.etcd.PutRequest;
-import dev.trimaran.server.node.RaftHost;
+import dev.trimaran.server.host.RaftHost;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -2,7 +2,7 @@ package dev.trimaran.testcluster.engine;
 
 import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.io.loopback.FreePorts;
-import dev.trimaran.server.node.RaftHost;
+import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.ClusterPlan;
 import dev.trimaran.testcluster.spi.Engine;

@@ -2,7 +2,7 @@ package dev.trimaran.testcluster.engine;
 
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.server.RunningRoles;
-import dev.trimaran.server.node.Instruments;
+import dev.trimaran.server.host.Instruments;
 import dev.trimaran.testcluster.engine.Layout.Port;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptor;

@@ -2,7 +2,7 @@ package dev.trimaran.testcluster.engine;
 
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftNode;
-import dev.trimaran.server.node.RaftHost;
+import dev.trimaran.server.host.RaftHost;
 import io.grpc.ServerInterceptor;
 import java.util.List;
 import java.util.Objects;

@@ -1,0 +1,428 @@
+package dev.trimaran.server.cache;
+
+import dev.trimaran.base.tls.ClientAuth;
+import dev.trimaran.base.tls.ListenerTls;
+import dev.trimaran.base.tls.TlsMode;
+import dev.trimaran.cache.node.CacheNode;
+import dev.trimaran.cache.node.cluster.ClusterSetup;
+import dev.trimaran.cache.node.cluster.RefusedByClusterException;
+import dev.trimaran.cache.node.cluster.RingStatus;
+import dev.trimaran.cache.node.model.CacheStats;
+import dev.trimaran.io.SystemClock;
+import dev.trimaran.io.SystemRandomness;
+import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.host.Instruments;
+import dev.trimaran.server.host.RaftHost;
+import dev.trimaran.server.http.HttpReply;
+import dev.trimaran.server.http.HttpRoutes;
+import dev.trimaran.server.http.PortTls;
+import dev.trimaran.server.metrics.CacheMetrics;
+import dev.trimaran.server.metrics.Exposition;
+import dev.trimaran.server.port.Ports;
+import dev.trimaran.server.tls.ServerTls;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the cache within a server process. This class owns the cache node and its files. If the
+ * cache is the server's only role, it also serves the health probes.
+ *
+ * <p>In a cache cluster, the <em>cluster table</em> records which nodes store which virtual nodes
+ * (shards). The table is replicated by a Raft group, whose members are called <em>voters</em>. On a
+ * voter, this class also runs that group.
+ */
+public final class CacheServer implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CacheServer.class);
+
+  /**
+   * The number of equal parts into which the heap is divided if the process has other roles. The
+   * cache may use two of these parts.
+   */
+  private static final int HEAP_PARTS = 3;
+
+  /** The polling interval while the node joins or leaves its cluster. */
+  private static final long POLL_MS = 20;
+
+  /**
+   * The number of polls between two log messages that explain why the node is not ready. This
+   * corresponds to ten seconds.
+   */
+  private static final int POLLS_PER_WARNING = 500;
+
+  private final FileDisk disk;
+  private final ServerTls tls;
+  private final CacheNode node;
+  private final @Nullable RaftTable table;
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private @Nullable EventLoopGroup probeLoop;
+  private @Nullable Thread closing;
+  private volatile boolean isLeaving;
+
+  private CacheServer(
+      FileDisk disk, ServerTls tls, CacheNode node, @Nullable RaftTable table, boolean isOnlyRole) {
+    this.disk = disk;
+    this.tls = tls;
+    this.node = node;
+    this.table = table;
+    var unusedNode =
+        node.stopped().whenComplete((result, fault) -> onNodeStopped(fault, isOnlyRole));
+    if (table != null) {
+      var unusedTable =
+          table
+              .stopped()
+              .whenComplete((result, fault) -> {
+                if (fault != null) {
+                  stopped.completeExceptionally(fault);
+                }
+              });
+    }
+  }
+
+  private void onNodeStopped(@Nullable Throwable fault, boolean isOnlyRole) {
+    if (fault == null) {
+      // A leaving member keeps running without its cache, because the Raft groups still have to
+      // remove it.
+      if (table == null || !table.isDeparting()) {
+        stopped.complete(null);
+      }
+    } else if (isOnlyRole || fault instanceof RefusedByClusterException) {
+      stopped.completeExceptionally(fault);
+    } else {
+      LOG.error(
+          "the cache stopped because of a fatal error, but the other roles of this process keep"
+              + " running; check the cache's disk and restart the process: {}",
+          fault.toString());
+      if (table != null) {
+        // Stop taking part in the Raft group that manages the cluster table. If this node remained
+        // its leader without a running cache, failed nodes would never be replaced.
+        table.shutdown();
+      }
+    }
+  }
+
+  /**
+   * Starts the cache. A standalone cache is serving clients when this method returns. A cluster
+   * node serves clients once {@link #ready} completes.
+   *
+   * @param host the Raft host, or null if the process runs no Raft group; it must not be null on a
+   *     voter
+   * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
+   *     suggests a remedy
+   */
+  public static CacheServer start(
+      ServerConfig config, @Nullable RaftHost host, Instruments instruments) throws IOException {
+    boolean isOnlyRole = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
+
+    long heap = Runtime.getRuntime().maxMemory();
+    long share = isOnlyRole ? heap : heap / HEAP_PARTS * 2;
+    ServerConfig.Ring ring = config.cache().ring().orElse(null);
+    ServerTls tls = ServerTls.of(config);
+    var encryption = new CacheNode.Encryption(tls.cache().orElse(null), busTls(tls));
+    UnreadCacheFiles.warnings(config.member().dataDir(), config.cache().directory())
+        .forEach(LOG::warn);
+    FileDisk disk = FileDisk.open(config.cache().directory(), "cache");
+    try {
+      var outside =
+          new CacheNode.Outside(
+              new SystemClock(), new SystemRandomness(), instruments.disks().apply(disk));
+      if (ring == null) {
+        CacheNode node = CacheNode.start(config.cache().config(), outside, share, null, encryption);
+        if (host != null) {
+          host.memberService().access().useCache(node::restrictsAccess);
+        }
+        return new CacheServer(disk, tls, node, null, isOnlyRole);
+      }
+      var started = new AtomicReference<@Nullable CacheServer>();
+      if (host != null) {
+        // The gate must exist as soon as the group runs, or a member could leave with its data.
+        host.members()
+            .addGate(member -> {
+              CacheServer running = started.get();
+              return running == null ? "cache: starting" : running.waitsFor(member);
+            });
+      }
+      RaftTable table = host == null ? null : new RaftTable(host, ring.node().rules());
+      ClusterSetup setup =
+          new ClusterSetup(
+              table == null ? ring.node() : ring.node().withFounders(table.voters()),
+              ring.clusterListen().resolve(),
+              ring.busListen().resolve(),
+              ring.secret().value(),
+              table,
+              instruments.faults());
+      CacheServer server =
+          new CacheServer(
+              disk,
+              tls,
+              CacheNode.start(config.cache().config(), outside, share, setup, encryption),
+              table,
+              isOnlyRole);
+      started.set(server);
+      if (host != null) {
+        host.memberService().access().useCache(server.node::restrictsAccess);
+        host.memberService().onLost(server::declareLost);
+      }
+      return server;
+    } catch (IOException | RuntimeException e) {
+      disk.close();
+      throw e;
+    }
+  }
+
+  private static @Nullable ListenerTls busTls(ServerTls tls) {
+    return tls.peers()
+        .map(peers ->
+            new ListenerTls(
+                peers,
+                ClientAuth.REQUIRED,
+                peers.mode() == TlsMode.OPTIONAL,
+                tls.clearConnections(ServerTls.Port.PEER)))
+        .orElse(null);
+  }
+
+  /**
+   * A joining member waits for its share of the data, and a leaving member for its data to move.
+   */
+  private @Nullable String waitsFor(ClusterMember member) {
+    if (table != null && !member.isActive()) {
+      return table.departureWaitsFor(member.name());
+    }
+    String reason = notReadyReason();
+    return reason.isEmpty() ? null : "cache: " + reason;
+  }
+
+  /**
+   * Declares lost the data of which the named member has the only replica, so that a member that
+   * will never return can be removed. Has no effect on a standalone cache.
+   */
+  public CompletableFuture<Void> declareLost(String name) {
+    return table == null ? CompletableFuture.completedFuture(null) : table.declareLost(name);
+  }
+
+  /** Opens a TCP port for health probes and metrics, for a server whose only role is the cache. */
+  public void openProbePort(HostPort address, List<Consumer<PrometheusRegistry>> collectors)
+      throws IOException {
+    EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    probeLoop = loop;
+    Exposition metrics =
+        new Exposition(registry -> collectors.forEach(collector -> collector.accept(registry)));
+    HttpRoutes routes =
+        new HttpRoutes(
+            Map.of(
+                "/livez", query -> CompletableFuture.completedFuture(liveness()),
+                "/readyz", query -> CompletableFuture.completedFuture(readiness()),
+                "/metrics", query -> CompletableFuture.completedFuture(metrics.scrape())));
+    var port = new Ports.Address(address, new PortTls(tls.metrics(address)));
+    Ports.openMetrics(loop, NioServerSocketChannel.class, port, routes);
+  }
+
+  private HttpReply liveness() {
+    boolean running = isRunning();
+    return HttpReply.text(running ? 200 : 503, running ? "ok\n" : "the cache has stopped\n");
+  }
+
+  private HttpReply readiness() {
+    String expired = tls.expiryProblem(Instant.now());
+    String notReadyReason = expired.isEmpty() ? notReadyReason() : expired;
+    return notReadyReason.isEmpty()
+        ? HttpReply.text(200, "ok\n")
+        : HttpReply.text(503, notReadyReason + "\n");
+  }
+
+  /** Returns the reason why the cache is not ready, or an empty string if it is ready. */
+  private String notReadyReason() {
+    if (node.stopped().isDone()) {
+      return "the cache has stopped";
+    }
+    if (isLeaving) {
+      return "the cache is stopping";
+    }
+    String diskProblem = node.diskProblem();
+    return diskProblem.isEmpty() ? node.ring().map(RingStatus::obstacle).orElse("") : diskProblem;
+  }
+
+  /** Returns the checks that the cache adds to the {@code /readyz} endpoints of the other roles. */
+  public Map<String, Supplier<String>> checks() {
+    return Map.of("cache", this::notReadyReason);
+  }
+
+  /**
+   * Returns a future that completes when every key has a primary and this node has received its
+   * share of the data. The future never completes if the cache stops first.
+   */
+  public CompletableFuture<Void> ready() {
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    pollReadiness(ready, 1);
+    return ready;
+  }
+
+  private void pollReadiness(CompletableFuture<Void> ready, long polls) {
+    String notReadyReason = notReadyReason();
+    if (notReadyReason.isEmpty()) {
+      ready.complete(null);
+    } else if (!node.stopped().isDone()) {
+      if (polls % POLLS_PER_WARNING == 0) {
+        LOG.warn("not ready yet: {}", notReadyReason);
+      }
+      CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS)
+          .execute(() -> pollReadiness(ready, polls + 1));
+    }
+  }
+
+  /** Returns the cache's Prometheus metrics. */
+  public CacheMetrics metrics() {
+    return new CacheMetrics(node);
+  }
+
+  /** Returns this node's statistics. */
+  public CacheStats stats() {
+    return node.stats();
+  }
+
+  /**
+   * Returns whether the cache is running. The cache can stop while the other roles of the process
+   * keep running.
+   */
+  public boolean isRunning() {
+    return !node.stopped().isDone();
+  }
+
+  /** Returns the number of cluster nodes that this node considers alive, including itself. */
+  public Optional<Long> ringNodesAlive() {
+    return node.ring().map(ring -> ring.numbers().get("ring_nodes_alive"));
+  }
+
+  /** Returns the state of the cache cluster as this node sees it, or empty if it is standalone. */
+  public Optional<RingStatus> ring() {
+    return node.ring();
+  }
+
+  /**
+   * Stops the cache as a crash would, without a handover or a snapshot. Call {@link #close} next.
+   */
+  public void abort() {
+    node.abort();
+  }
+
+  /** Returns the addresses that Redis clients connect to. */
+  public List<InetSocketAddress> addresses() {
+    return node.addresses();
+  }
+
+  /**
+   * Connects to the cache as an ordinary client, but without TLS.
+   *
+   * @throws IOException if the cache has not accepted the connection within the timeout
+   */
+  public Socket connectLocally(Duration timeout) throws IOException {
+    return node.connectLocally(timeout);
+  }
+
+  /**
+   * Returns a future that completes when the cache has stopped. In the following cases, the future
+   * completes exceptionally and the process exits:
+   *
+   * <ul>
+   *   <li>The cache has a fatal error and is the server's only role.
+   *   <li>The cluster rejects this node.
+   *   <li>The Raft group of the cluster table fails.
+   * </ul>
+   *
+   * <p>After any other fatal error in the cache, the other roles keep running.
+   */
+  public CompletableFuture<Void> stopped() {
+    return stopped;
+  }
+
+  /**
+   * Returns whether {@link #close} is writing the final snapshot. The time that this takes depends
+   * on the amount of data.
+   */
+  public boolean isSaving() {
+    return node.isSaving();
+  }
+
+  /**
+   * Returns whether this node is handing its virtual nodes over to other nodes as part of a
+   * shutdown.
+   */
+  public boolean isLeaving() {
+    return isLeaving;
+  }
+
+  /**
+   * Starts a background thread that hands the virtual nodes over to other nodes and then closes
+   * this node. Does nothing for a standalone cache.
+   */
+  public synchronized void leave() {
+    if (closing == null && node.ring().isPresent()) {
+      isLeaving = true;
+      closing = Thread.ofPlatform().name("cache-close").start(node::close);
+    }
+  }
+
+  /**
+   * Waits until this node has handed over its virtual nodes, and then closes the cluster table's
+   * Raft group. The group must stay open during the handover, because the handover updates the
+   * table. This method does not wait for the cache's final snapshot, which can take a long time.
+   * Closing the group first lets another node become its leader in the meantime.
+   */
+  public synchronized void awaitHandover() {
+    leave();
+    try {
+      while (closing != null && closing.isAlive() && !node.isSaving()) {
+        closing.join(POLL_MS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    isLeaving = false;
+    if (table != null) {
+      table.close();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    awaitHandover();
+    try {
+      if (closing == null) {
+        node.close();
+      } else {
+        closing.join();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    EventLoopGroup loop = probeLoop;
+    if (loop != null) {
+      loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+    disk.close();
+    stopped.complete(null);
+  }
+}

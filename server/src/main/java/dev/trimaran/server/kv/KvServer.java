@@ -1,0 +1,374 @@
+package dev.trimaran.server.kv;
+
+import static io.grpc.protobuf.services.HealthStatusManager.SERVICE_NAME_ALL_SERVICES;
+
+import dev.trimaran.raft.client.etcd.ClusterGrpc;
+import dev.trimaran.raft.client.etcd.Member;
+import dev.trimaran.raft.kv.api.ApiLimits;
+import dev.trimaran.raft.kv.api.AuthConfig;
+import dev.trimaran.raft.kv.api.AuthLayer;
+import dev.trimaran.raft.kv.api.EtcdVersion;
+import dev.trimaran.raft.kv.api.KvApi;
+import dev.trimaran.raft.kv.api.KvApiConfig;
+import dev.trimaran.raft.kv.machine.KvLimits;
+import dev.trimaran.raft.kv.machine.KvMachine;
+import dev.trimaran.raft.kv.machine.KvReader;
+import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.raft.node.model.NodeLimits;
+import dev.trimaran.server.config.SecurityConfig;
+import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.config.TlsConfig;
+import dev.trimaran.server.gateway.JsonGateway;
+import dev.trimaran.server.host.NodeChecks;
+import dev.trimaran.server.host.RaftHost;
+import dev.trimaran.server.host.Topology;
+import dev.trimaran.server.http.HttpGuard;
+import dev.trimaran.server.http.HttpPostHandler;
+import dev.trimaran.server.http.HttpReply;
+import dev.trimaran.server.http.HttpRoute;
+import dev.trimaran.server.http.HttpRoutes;
+import dev.trimaran.server.member.MemberAccess;
+import dev.trimaran.server.member.MemberService;
+import dev.trimaran.server.metrics.CommitMetrics;
+import dev.trimaran.server.metrics.Exposition;
+import dev.trimaran.server.metrics.GrpcMetrics;
+import dev.trimaran.server.metrics.KvMetrics;
+import dev.trimaran.server.metrics.RequestCounts;
+import dev.trimaran.server.metrics.RoundTripMetrics;
+import dev.trimaran.server.port.ClientLoops;
+import dev.trimaran.server.port.Ports;
+import dev.trimaran.server.probe.Health;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.protobuf.services.HealthStatusManager;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the key-value store within a server process, and serves its TCP ports. */
+public final class KvServer implements AutoCloseable {
+
+  /** The etcd version that this server is compatible with. */
+  public static final String ETCD_VERSION = "3.6.14";
+
+  /**
+   * Keys and values may use at most the heap size divided by this number. The log entries since the
+   * last snapshot may need as much again, and the rest of the heap is left for requests.
+   */
+  private static final int HEAP_DIVISOR_ALONE = 3;
+
+  /**
+   * The divisor that replaces {@link #HEAP_DIVISOR_ALONE} if the process has other roles that also
+   * need the heap.
+   */
+  private static final int HEAP_DIVISOR_WITH_OTHER_ROLES = 6;
+
+  private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
+
+  private final RaftNode node;
+  private final KvApi api;
+  private final KvReader reader;
+  private final RoundTripMetrics roundTrips;
+  private final GrpcMetrics calls;
+  private final Health health;
+  private final HealthStatusManager grpcHealth = new HealthStatusManager();
+  private final JsonGateway gateway;
+  private final Ports ports;
+  private final Topology topology;
+  private final ServerConfig config;
+
+  private KvServer(
+      ServerConfig config,
+      RaftHost host,
+      List<Consumer<PrometheusRegistry>> others,
+      Map<String, Supplier<String>> checks)
+      throws IOException {
+    this.config = config;
+    this.topology = host.topology();
+    long quotaBytes = quotaBytes(config);
+    ApiLimits limits = apiLimits(config, quotaBytes);
+    KvMachine machine =
+        new KvMachine(
+            new KvLimits(
+                quotaBytes, KvLimits.DEFAULT.maxLeases(), KvLimits.DEFAULT.compactedPerBatch()));
+    var commits = new CommitMetrics(machine, host.world().clock());
+    this.node = host.groups().start(nodeConfig(config, host, limits), commits);
+    this.reader = machine.reader();
+    snapshotWhenAuthIsEnabled(reader);
+    this.roundTrips = new RoundTripMetrics(node, host.world().clock());
+    String version = config.client().etcdVersion().orElse(ETCD_VERSION);
+    this.api =
+        new KvApi(
+            node,
+            machine,
+            host.world().clock(),
+            host.world().randomness(),
+            new KvApiConfig(
+                topology.clusterId(),
+                topology.self(),
+                host.members(),
+                version,
+                limits,
+                config.store().retention(),
+                authConfig(config)));
+    api.members().usePeerUrls(host.peerUrls());
+    this.health =
+        new Health(node, reader, checks, api.auth()::pendingReason, api.auth()::catchUpReason);
+    checks.values().forEach(api::addStatusCheck);
+    KvMetrics metrics =
+        new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), version);
+    List<ServerServiceDefinition> services = host.instrument(services(host.memberService()));
+    this.calls = new GrpcMetrics(services);
+    Exposition exposition =
+        new Exposition(registry -> {
+          metrics.register(registry);
+          calls.register(registry);
+          commits.register(registry);
+          roundTrips.register(registry);
+          registry.register(host.peers());
+          others.forEach(other -> other.accept(registry));
+        });
+    this.gateway = new JsonGateway(services, calls, limits.maxMessageBytes());
+    Supplier<HttpReply> onClientPort =
+        hidesEventNames(config) ? exposition::scrapeWithoutEventNames : exposition::scrape;
+    try {
+      this.ports =
+          Ports.open(
+              ClientLoops.start(),
+              portOptions(config, limits, calls),
+              services,
+              new HttpRoutes(routes(version, onClientPort), HttpGuard.OPEN, gateway),
+              new HttpRoutes(routes(version, exposition::scrape)));
+    } catch (IOException e) {
+      api.close();
+      node.close();
+      throw e;
+    }
+    roundTrips.start();
+  }
+
+  private Map<String, HttpRoute> routes(String version, Supplier<HttpReply> metrics) {
+    Map<String, HttpRoute> routes = new HashMap<>(health.routes());
+    String versions = new EtcdVersion(version).json();
+    routes.put(
+        "/version", query -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
+    routes.put("/metrics", query -> CompletableFuture.completedFuture(metrics.get()));
+    return routes;
+  }
+
+  /** Returns whether the event store asks for credentials that this store's clients may lack. */
+  private static boolean hidesEventNames(ServerConfig config) {
+    return config.events().authentication()
+        || config.security().events().filter(TlsConfig::authenticates).isPresent();
+  }
+
+  /**
+   * Takes a snapshot whenever authentication is turned on. A node restarts from its latest
+   * snapshot, and may need a quorum to apply the log after it. With an older snapshot, the node
+   * would show its status and members to anonymous clients until then.
+   */
+  private void snapshotWhenAuthIsEnabled(KvReader reader) {
+    var wasEnabled = new AtomicBoolean(reader.auth().isEnabled());
+    reader.onAuthChange(state -> {
+      if (!wasEnabled.getAndSet(state.isEnabled()) && state.isEnabled()) {
+        var unused = node.takeSnapshot();
+      }
+    });
+  }
+
+  /** Returns all gRPC services of the store's port, each behind the permission table. */
+  private List<ServerServiceDefinition> services(MemberService members) {
+    AuthLayer auth = api.auth();
+    members.useClientUrls(id -> api.members().published(id).getClientURLsList());
+    members.access().useStore(auth);
+    List<ServerServiceDefinition> services = new ArrayList<>();
+    for (ServerServiceDefinition service : api.services()) {
+      boolean changesMembers =
+          service.getServiceDescriptor().getName().equals(ClusterGrpc.SERVICE_NAME);
+      services.add(
+          changesMembers ? members.access().guard(service, MemberAccess.Port.STORE) : service);
+    }
+    services.add(auth.guard(members.on(MemberAccess.Port.STORE).bindService()));
+    services.add(auth.guard(grpcHealth.getHealthService().bindService()));
+    grpcHealth.setStatus(SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
+    var unused =
+        auth.ready()
+            .thenRun(() -> grpcHealth.setStatus(SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING));
+    return services;
+  }
+
+  private static AuthConfig authConfig(ServerConfig config) {
+    SecurityConfig.Auth auth = config.security().auth();
+    return new AuthConfig(
+        auth.tokenTtl(),
+        auth.bcryptCost(),
+        auth.certificateUsers(),
+        auth.rootPassword().map(ServerConfig.Secret::value));
+  }
+
+  /**
+   * Returns the effective quota, which is the smaller of the configured quota and the store's share
+   * of the heap. A store that outgrew the heap would crash all nodes at the same time, because they
+   * store the same data.
+   */
+  public static long quotaBytes(ServerConfig config) {
+    long heap = Runtime.getRuntime().maxMemory();
+    long heapShare =
+        heap / (config.roles().size() == 1 ? HEAP_DIVISOR_ALONE : HEAP_DIVISOR_WITH_OTHER_ROLES);
+    long quota = config.store().quotaBytes();
+    if (quota > heapShare) {
+      LOG.info(
+          "the key-value store is limited to {} MiB by the heap size of {} MiB; to raise the limit,"
+              + " enlarge the heap with TRIMARAN_JAVA_OPTS=-Xmx...",
+          heapShare >> 20,
+          heap >> 20);
+    }
+    return Math.min(quota, heapShare);
+  }
+
+  private static Ports.PortOptions portOptions(
+      ServerConfig config, ApiLimits limits, GrpcMetrics calls) throws IOException {
+    return new Ports.PortOptions(
+        "--listen-client",
+        Ports.Address.ofClients(config),
+        Ports.Address.ofMetrics(config),
+        false,
+        limits.maxMessageBytes(),
+        config.client().maxConcurrentStreams(),
+        Optional.of(calls));
+  }
+
+  /**
+   * Starts the store. The store accepts requests when this method returns, but may not have a
+   * leader yet.
+   *
+   * @param others callbacks that register the metrics of the other roles in this process
+   * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
+   *     suggests a remedy
+   */
+  public static KvServer start(
+      RaftHost host, ServerConfig config, List<Consumer<PrometheusRegistry>> others)
+      throws IOException {
+    return start(host, config, others, Map.of());
+  }
+
+  /**
+   * Starts the store with additional readiness checks.
+   *
+   * @param checks the checks for {@code /readyz} by name, each returning a failure reason or an
+   *     empty string
+   */
+  public static KvServer start(
+      RaftHost host,
+      ServerConfig config,
+      List<Consumer<PrometheusRegistry>> others,
+      Map<String, Supplier<String>> checks)
+      throws IOException {
+    return new KvServer(config, host, others, NodeChecks.of(host, config, checks));
+  }
+
+  private static RaftNodeConfig nodeConfig(ServerConfig config, RaftHost host, ApiLimits api) {
+    NodeLimits node = NodeLimits.DEFAULT;
+    return host.nodeConfig()
+        .withLimits(
+            new NodeLimits(
+                Math.max(node.maxCommandBytes(), config.client().maxRequestBytes() + 1024),
+                node.maxInFlight(),
+                node.maxReads(),
+                node.inboxCapacity(),
+                node.maxApplyLag(),
+                node.maxAskBytes(),
+                api.requestTimeout(),
+                node.closeTimeout()));
+  }
+
+  private static ApiLimits apiLimits(ServerConfig config, long quotaBytes) {
+    return new ApiLimits(
+        config.client().maxRequestBytes(),
+        config.client().maxTxnOps(),
+        quotaBytes,
+        config.raft().election(),
+        config.client().progressInterval());
+  }
+
+  /**
+   * Publishes this node's name and addresses to the cluster. The returned future cannot complete
+   * until this node has caught up and, if an initial root password is set, has a root user.
+   */
+  public CompletableFuture<Void> publish() {
+    return api.members()
+        .publish(
+            node,
+            Member.newBuilder()
+                .setID(topology.self().value())
+                .setName(config.member().name())
+                .addAllPeerURLs(topology.selfSpec().peerUrls())
+                .addAllClientURLs(config.client().advertisedUrls())
+                .build())
+        .thenCompose(unused -> api.auth().ready().applyToEither(node.stopped(), done -> done));
+  }
+
+  /** Returns this node's member ID, as shown in response headers and the member list. */
+  public String memberId() {
+    return topology.self().toString();
+  }
+
+  public String clusterId() {
+    return Long.toHexString(topology.clusterId());
+  }
+
+  /** Returns read access to this node's state machine, which checks no permissions by default. */
+  public KvReader reader() {
+    return reader;
+  }
+
+  /** Returns the JSON gateway. */
+  public HttpPostHandler gateway() {
+    return gateway;
+  }
+
+  /** Returns the totals of the completed reads, writes, transactions and compactions. */
+  public RequestCounts requests() {
+    return calls.completedCalls("etcdserverpb.KV");
+  }
+
+  /** Returns the TCP ports that clients can connect to. */
+  public List<Integer> clientPorts() {
+    return ports.clientPorts();
+  }
+
+  /**
+   * Returns a future that completes when the node has stopped, or fails if a fatal error stopped
+   * it.
+   */
+  public CompletableFuture<Void> stopped() {
+    return node.stopped();
+  }
+
+  /**
+   * Shuts down gracefully: fails readiness checks, closes client calls, transfers leadership and
+   * closes the files.
+   */
+  @Override
+  public void close() {
+    roundTrips.close();
+    health.drain();
+    grpcHealth.enterTerminalState();
+    gateway.drain();
+    ports.drain();
+    node.close();
+    ports.close();
+    api.close();
+  }
+}

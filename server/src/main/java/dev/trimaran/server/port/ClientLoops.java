@@ -1,0 +1,99 @@
+package dev.trimaran.server.port;
+
+import dev.trimaran.cache.node.listener.BusyPolling;
+import dev.trimaran.events.node.model.CallThreads;
+import dev.trimaran.io.loop.EventLoopThreads;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event loops that serve client connections.
+ *
+ * @param acceptor the event loop that accepts connections. On a busy loop, a burst of new clients
+ *     would wait too long to be accepted.
+ * @param loopThreads the threads of the event loops
+ * @param type the type of the listening sockets
+ */
+public record ClientLoops(
+    EventLoopGroup group,
+    EventLoopGroup acceptor,
+    EventLoopThreads loopThreads,
+    Class<? extends ServerChannel> type)
+    implements CallThreads, AutoCloseable {
+
+  public static ClientLoops start() {
+    boolean epoll = Epoll.isAvailable();
+    IoHandlerFactory handlers =
+        epoll ? EpollIoHandler.newFactory(0, BusyPolling.factory()) : NioIoHandler.newFactory();
+    // Use half of the processors, and leave the rest for replicating and applying the log.
+    int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    var loopThreads = new EventLoopThreads("clients");
+    var group = new MultiThreadIoEventLoopGroup(threads, loopThreads, handlers);
+    loopThreads.setGroup(group);
+    var acceptor =
+        new MultiThreadIoEventLoopGroup(
+            1,
+            new DefaultThreadFactory("acceptor"),
+            epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    return new ClientLoops(
+        group,
+        acceptor,
+        loopThreads,
+        epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
+  }
+
+  /**
+   * Returns TCP keepalive options that detect a vanished client after five minutes. The first probe
+   * is sent after 30 seconds of silence, and further probes follow every 30 seconds.
+   */
+  Map<ChannelOption<Integer>, Integer> keepAlive() {
+    boolean epoll = type.equals(EpollServerSocketChannel.class);
+    if (!epoll && ModuleLayer.boot().findModule("jdk.net").isEmpty()) {
+      return Map.of(); // A modular application that runs a test cluster may lack this module.
+    }
+    return Map.of(
+        epoll
+                ? EpollChannelOption.TCP_KEEPIDLE
+                : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE),
+            30,
+        epoll
+                ? EpollChannelOption.TCP_KEEPINTVL
+                : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL),
+            30,
+        epoll
+                ? EpollChannelOption.TCP_KEEPCNT
+                : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT),
+            9);
+  }
+
+  /**
+   * Returns the event loop of the calling thread, or null if the thread is not an event loop. A
+   * task submitted to the loop runs after the loop has read all sockets that have data.
+   */
+  @Override
+  public @Nullable Executor current() {
+    return loopThreads.current();
+  }
+
+  @Override
+  public void close() {
+    acceptor.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+  }
+}

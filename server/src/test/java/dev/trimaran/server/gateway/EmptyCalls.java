@@ -1,0 +1,58 @@
+package dev.trimaran.server.gateway;
+
+import dev.trimaran.server.http.HttpPostHandler;
+import dev.trimaran.server.http.HttpReply;
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import java.util.concurrent.CompletableFuture;
+
+/** Calls a gRPC method without a network. */
+public final class EmptyCalls {
+
+  private EmptyCalls() {}
+
+  /** Starts a call without a request, and returns whether it was rejected. */
+  public static <Q, R> boolean isRejected(
+      ServerMethodDefinition<Q, R> method, Attributes connection) {
+    var response = new Response(new CompletableFuture<>());
+    var call =
+        new GatewayCall<>(
+            method.getMethodDescriptor(),
+            response,
+            connection,
+            new ServerStreamTracer() {},
+            Status.OK);
+    method.getServerCallHandler().startCall(call, new Metadata());
+    return response.reply().isDone();
+  }
+
+  /** Captures a response that is sent whole. */
+  public record Response(CompletableFuture<HttpReply> reply)
+      implements HttpPostHandler.ResponseStream {
+
+    @Override
+    public void sendWhole(HttpReply whole) {
+      reply.complete(whole);
+    }
+
+    @Override
+    public void sendChunk(byte[] part) {}
+
+    @Override
+    public void end() {}
+
+    @Override
+    public boolean isReady() {
+      return true;
+    }
+
+    @Override
+    public void onReady(Runnable ready) {}
+
+    @Override
+    public void onDone(Runnable callback) {}
+  }
+}

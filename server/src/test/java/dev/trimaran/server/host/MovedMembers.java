@@ -1,0 +1,59 @@
+package dev.trimaran.server.host;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.raft.node.model.MemberList;
+import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.identity.NodeIdentity;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs the members of a stored cluster on other ports. A member's id is derived from its peer
+ * address, so this cannot be configured, and a test must not use the default ports.
+ */
+public final class MovedMembers {
+
+  private MovedMembers() {}
+
+  /**
+   * @param config names the members with their original addresses
+   * @param addresses where each member listens now, by name
+   */
+  public static RaftHost open(ServerConfig config, Map<String, HostPort> addresses)
+      throws IOException {
+    NodeIdentity original = NodeIdentity.fromFlags(config);
+    List<ClusterMember> moved =
+        original.list().members().stream()
+            .map(member ->
+                member.withAddresses(
+                    List.of(requireNonNull(addresses.get(member.name())).toString())))
+            .toList();
+    // Without the other members in the flags, their original addresses are not tried either.
+    var alone =
+        new ServerConfig.Cluster(
+            List.of(config.selfSpec()),
+            config.cluster().token(),
+            false,
+            config.cluster().start(),
+            List.of());
+    return RaftHost.open(
+        original.withList(MemberList.founding(moved)),
+        new ServerConfig(
+            config.roles(),
+            config.member(),
+            alone,
+            config.client(),
+            config.raft(),
+            config.store(),
+            config.cache(),
+            config.events(),
+            config.log(),
+            config.inspection(),
+            config.security()),
+        Instruments.NONE);
+  }
+}
