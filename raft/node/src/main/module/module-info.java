@@ -8,7 +8,6 @@ open module dev.trimaran.raft.node {
   exports dev.trimaran.raft.node.admission;
   exports dev.trimaran.raft.node.apply;
   exports dev.trimaran.raft.node.driver;
-  exports dev.trimaran.raft.node.fault;
   exports dev.trimaran.raft.node.healing;
   exports dev.trimaran.raft.node.kept;
   exports dev.trimaran.raft.node.logging;

@@ -3,7 +3,7 @@ package dev.trimaran.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.raft.core.cluster.RandomRun;
-import dev.trimaran.raft.core.membership.MembershipBug;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.testsupport.Seeds;
 import dev.trimaran.testsupport.Soak;
@@ -39,13 +39,13 @@ class MembershipChurnTest {
     }
   }
 
-  /** Random runs rarely reach the excluded bug; {@link ReconfigurationTest} has a scenario. */
+  /**
+   * Random runs rarely reach {@code REJOINING_COUNTS_AS_OUTGOING}; {@link ReconfigurationTest} has
+   * a scenario.
+   */
   @ParameterizedTest
-  @EnumSource(
-      value = MembershipBug.class,
-      mode = EnumSource.Mode.EXCLUDE,
-      names = "REJOINING_COUNTS_AS_OUTGOING")
-  void aRandomRunFindsTheBug(MembershipBug bug) {
+  @EnumSource(value = PlantedBug.class, from = "NO_JOINT_STEP", to = "DEMOTED_VOTER_NEVER_STANDS")
+  void aRandomRunFindsTheBug(PlantedBug bug) {
     String found = "";
     for (int i = 0; i < MAX_HUNTED_SEEDS && found.isEmpty(); i++) {
       long seed = recordedSeed(bug) + i;
@@ -60,7 +60,7 @@ class MembershipChurnTest {
   }
 
   /** Returns a seed that finds the bug. The search goes on from there if it no longer does. */
-  private static long recordedSeed(MembershipBug bug) {
+  private static long recordedSeed(PlantedBug bug) {
     return switch (bug) {
       case LEAVING_LEADER_COUNTS_ITSELF -> 14;
       case DEMOTED_VOTER_NEVER_STANDS -> 25;
@@ -68,17 +68,17 @@ class MembershipChurnTest {
     };
   }
 
-  private static String guarantee(MembershipBug bug) {
+  private static String guarantee(PlantedBug bug) {
     return switch (bug) {
       case NO_JOINT_STEP -> "quorums overlap";
-      case IN_FORCE_AT_COMMIT, LEAVING_LEADER_COUNTS_ITSELF, REJOINING_COUNTS_AS_OUTGOING ->
-          "durable on a quorum";
+      case IN_FORCE_AT_COMMIT, LEAVING_LEADER_COUNTS_ITSELF -> "durable on a quorum";
       case SURVIVES_TRUNCATION, SURVIVES_SNAPSHOT -> "latest configuration in its log";
       case DEMOTED_VOTER_NEVER_STANDS -> "a leader emerged";
+      default -> throw new IllegalArgumentException("this test does not cover " + bug);
     };
   }
 
-  private static RandomRun run(long seed, @Nullable MembershipBug bug) {
+  private static RandomRun run(long seed, @Nullable PlantedBug bug) {
     Retention retention = seed % 4 == 0 ? Retention.KEEP : Retention.COMPACT;
     RandomRun run = RandomRun.withChurn(seed, retention, bug);
     run.run(EVENTS);

@@ -14,10 +14,7 @@ class MutantsTest {
   private static final int MAX_SEEDS = 3000;
 
   @ParameterizedTest
-  @EnumSource(
-      value = PlantedBug.class,
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"SNAPSHOT_WITHOUT_LOG_RESET", "ACKNOWLEDGE_BEFORE_FSYNC"})
+  @EnumSource(value = PlantedBug.class, to = "LEASE_READ_BY_LOCAL_TICKS")
   void aRandomRunFindsTheBug(PlantedBug bug) {
     String found = "";
     for (int i = 0; i < MAX_SEEDS && found.isEmpty(); i++) {
@@ -48,7 +45,7 @@ class MutantsTest {
       case APPEND_WITHOUT_LOG_CHECK -> "log matching";
       case READ_WITHOUT_QUORUM, READ_BEFORE_OWN_TERM_COMMIT, LEASE_READ_BY_LOCAL_TICKS ->
           "a read sees what was committed";
-      case SNAPSHOT_WITHOUT_LOG_RESET, ACKNOWLEDGE_BEFORE_FSYNC -> "not of the core";
+      default -> throw new IllegalArgumentException("this test does not cover " + bug);
     };
   }
 

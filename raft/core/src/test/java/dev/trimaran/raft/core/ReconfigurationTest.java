@@ -7,12 +7,12 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.cluster.Invariants;
 import dev.trimaran.raft.core.cluster.TestCluster;
 import dev.trimaran.raft.core.cluster.TestNode;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.MemberChangeException.Reason;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Role;
@@ -27,12 +27,17 @@ import org.junit.jupiter.api.Test;
 /** One scripted scenario for each rule of a membership change. Node 1 is the first leader. */
 class ReconfigurationTest {
 
-  private final Invariants invariants = new Invariants();
-  private final TestCluster cluster;
-  private final TestNode first;
+  private Invariants invariants;
+  private TestCluster cluster;
+  private TestNode first;
 
   ReconfigurationTest() {
-    var settings = new Settings(new RaftLimits(10, 2, 1000, 100, 8, 10_000, 1000, 64), Set.of());
+    start(Set.of());
+  }
+
+  private void start(Set<PlantedBug> bugs) {
+    invariants = new Invariants();
+    var settings = new Settings(new RaftLimits(10, 2, 1000, 100, 8, 10_000, 1000, 64), bugs);
     cluster = new TestCluster(1, settings, Retention.COMPACT, 1, invariants);
     cluster.addEmptyNodes(4);
     invariants.watch(cluster);
@@ -192,7 +197,7 @@ class ReconfigurationTest {
 
   @Test
   void theInvariantsFindARejoiningVoterThatCountsInTheOutgoingHalf() {
-    first.plant(MembershipBug.REJOINING_COUNTS_AS_OUTGOING);
+    start(Set.of(PlantedBug.REJOINING_COUNTS_AS_OUTGOING));
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(this::rejoinDuringJointConsensus)
         .withMessageContaining("durable on a quorum");

@@ -6,6 +6,7 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.engine.RaftCore;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.kept.LogExport;
 import dev.trimaran.raft.node.kept.LogImport;
@@ -53,6 +54,7 @@ public final class RaftGroups implements AutoCloseable {
   private final World world;
   private final SharedNetwork network;
   private final Loops.Loop loop;
+  private final Set<PlantedBug> bugs;
   private final Map<Long, RaftNode> nodes = new ConcurrentSkipListMap<>();
 
   private BiFunction<Long, ConsensusFactory, ConsensusFactory> decorator =
@@ -60,10 +62,11 @@ public final class RaftGroups implements AutoCloseable {
 
   private ScrubPolicy scrubPolicy = ScrubPolicy.DEFAULT;
 
-  private RaftGroups(World world, SharedNetwork network, Loops.Loop loop) {
+  private RaftGroups(World world, SharedNetwork network, Loops.Loop loop, Set<PlantedBug> bugs) {
     this.world = world;
     this.network = network;
     this.loop = loop;
+    this.bugs = bugs;
   }
 
   /**
@@ -83,6 +86,10 @@ public final class RaftGroups implements AutoCloseable {
    *     heartbeats, because a longer delay increases the risk of an unnecessary election.
    */
   public static RaftGroups open(World world, Duration interval) {
+    return open(world, interval, Set.of());
+  }
+
+  static RaftGroups open(World world, Duration interval, Set<PlantedBug> bugs) {
     Checks.argument(interval.isPositive(), "interval must be positive");
     SharedNetwork network = new SharedNetwork(world.network(), Durations.nanos(interval));
     Loops.Loop loop =
@@ -102,7 +109,7 @@ public final class RaftGroups implements AutoCloseable {
       loop.stop();
       throw e;
     }
-    return new RaftGroups(world, network, loop);
+    return new RaftGroups(world, network, loop, bugs);
   }
 
   /**
@@ -142,8 +149,7 @@ public final class RaftGroups implements AutoCloseable {
         previous == null || previous.stopped().isDone(),
         "the group is already running on this node");
     ConsensusFactory decorated = decorator.apply(config.group(), consensus);
-    RaftNode node =
-        RunningNode.start(worldOf(config.group()), config, machine, decorated, Set.of());
+    RaftNode node = RunningNode.start(worldOf(config.group()), config, machine, decorated, bugs);
     if (!scrubPolicy.equals(ScrubPolicy.DEFAULT)) {
       node.healing().schedule(scrubPolicy);
     }
@@ -278,6 +284,10 @@ public final class RaftGroups implements AutoCloseable {
     nodes.values().forEach(node -> ((RunningNode) node).abort());
     loop.stop();
     network.close();
+  }
+
+  Set<PlantedBug> bugs() {
+    return bugs;
   }
 
   World worldOf(long group) {

@@ -2,6 +2,7 @@ package dev.trimaran.raft.node;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.model.NodeLimits;
@@ -75,8 +76,13 @@ public record RaftNodeConfig(
 
   /** Returns these settings in the form that the internal packages read. */
   NodeSettings settings() {
+    return settings(Set.of());
+  }
+
+  NodeSettings settings(Set<PlantedBug> bugs) {
     return new NodeSettings(
-        self, clusterId, group, voters, tick, raft, wal, snapshots, limits, retention, rejoin);
+        self, clusterId, group, voters, tick, raft, wal, snapshots, limits, retention, rejoin,
+        bugs);
   }
 
   /** Returns a copy with the given node ID. */

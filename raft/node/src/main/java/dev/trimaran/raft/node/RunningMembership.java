@@ -78,7 +78,8 @@ final class RunningMembership implements Membership {
         stored,
         new GroupNames(config.groupNames()),
         raft.tick().multipliedBy(raft.raft().electionTicks()),
-        raft.withGroup(MemberList.GROUP).settings().logger());
+        raft.withGroup(MemberList.GROUP).settings().logger(),
+        groups.bugs());
   }
 
   @Override

@@ -58,7 +58,7 @@ sealed class RunningNode implements RaftNode permits KeptNode {
             restored ->
                 factory.create(config.self(), initial, config.raft(), restored, world.randomness()),
             RaftException::of);
-    NodeRuntime runtime = NodeRuntime.start(world, config.settings(), application, bugs);
+    NodeRuntime runtime = NodeRuntime.start(world, config.settings(bugs), application);
     NodeRuntime.KeptFiles kept = runtime.kept();
     return kept == null ? new RunningNode(runtime) : new KeptNode(runtime, kept);
   }

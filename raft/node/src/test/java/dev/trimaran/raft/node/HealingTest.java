@@ -7,10 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.World;
+import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Role;
-import dev.trimaran.raft.node.fault.NodeBug;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.simulation.cluster.FileDamage;
 import dev.trimaran.simulation.DiskFaults;
@@ -44,9 +45,11 @@ class HealingTest {
 
   private SimulatedCluster cluster = new SimulatedCluster(1, 3);
   private final List<String> written = new ArrayList<>();
+  private Set<PlantedBug> bugs = Set.of();
 
   private void start(int size, Retention retention) {
     cluster = new SimulatedCluster(1, size);
+    bugs.forEach(cluster::plant);
     cluster.config = cluster.config.withRetention(retention);
     cluster.startAll();
     written.clear();
@@ -260,10 +263,8 @@ class HealingTest {
 
   @Test
   void movingTheFilesBeforeRejoiningLosesACommittedEntry() {
-    assertThat(
-            NodeBug.FILES_MOVED_BEFORE_REJOINING.plantIn(
-                () -> stepsAfterWhichACommittedEntryIsLost(Retention.KEEP)))
-        .isNotEmpty();
+    bugs = Set.of(PlantedBug.FILES_MOVED_BEFORE_REJOINING);
+    assertThat(stepsAfterWhichACommittedEntryIsLost(Retention.KEEP)).isNotEmpty();
   }
 
   /**
@@ -321,10 +322,12 @@ class HealingTest {
                   }
                 });
     try {
-      RaftNode.start(
+      PlantedNode.start(
           new World(world.clock(), world.randomness(), failing, world.network(), world.loops()),
           cluster.config.withSelf(id),
-          new ListMachine());
+          new ListMachine(),
+          RaftCore::new,
+          bugs);
       return false;
     } catch (PowerFailure e) {
       return true;
@@ -379,8 +382,8 @@ class HealingTest {
 
   @Test
   void withVotersFromTheFlagsTheFounderElectsItselfWithoutAMajority() {
-    assertThat(NodeBug.VOTERS_FROM_FLAGS.plantIn(this::founderLeadsAloneAfterADamagedCheckpoint))
-        .isTrue();
+    bugs = Set.of(PlantedBug.VOTERS_FROM_FLAGS);
+    assertThat(founderLeadsAloneAfterADamagedCheckpoint()).isTrue();
   }
 
   private boolean founderLeadsAloneAfterADamagedCheckpoint() {

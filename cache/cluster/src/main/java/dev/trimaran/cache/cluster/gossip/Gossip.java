@@ -11,6 +11,7 @@ import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumors;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Ping;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.PingRequest;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Push;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -88,13 +89,13 @@ public final class Gossip {
 
   /** Creates a member that does not know any others yet. */
   public Gossip(int self, GossipTimes times, Randomness randomness, Sender sender) {
-    this(self, times, randomness, sender, GossipBug.NONE);
+    this(self, times, randomness, sender, Set.of());
   }
 
-  Gossip(int self, GossipTimes times, Randomness randomness, Sender sender, GossipBug bug) {
+  Gossip(int self, GossipTimes times, Randomness randomness, Sender sender, Set<ClusterBug> bugs) {
     Checks.argument(self >= 0, "the run ID must not be negative");
     this.times = times;
-    view = new GossipView(times, randomness, rumors, bug);
+    view = new GossipView(times, randomness, rumors, bugs);
     outbox = new GossipOutbox(self, sender, view, rumors);
     prober = new Prober(times, view, outbox, localHealth);
     this.self = outbox.self;

@@ -3,6 +3,7 @@ package dev.trimaran.cache.cluster.gossip;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.cluster.gossip.Gossip.Health;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ final class GossipView {
   private final GossipTimes times;
   private final Randomness randomness;
   private final RumorQueue rumors;
-  private final GossipBug bug;
+  private final Set<ClusterBug> bugs;
 
   private final Map<Integer, GossipPeer> byRun = new HashMap<>();
 
@@ -41,11 +42,11 @@ final class GossipView {
   /** The timers of exactly those peers that are suspects, by run ID. */
   private final SortedMap<Integer, Suspicion> suspicions = new TreeMap<>();
 
-  GossipView(GossipTimes times, Randomness randomness, RumorQueue rumors, GossipBug bug) {
+  GossipView(GossipTimes times, Randomness randomness, RumorQueue rumors, Set<ClusterBug> bugs) {
     this.times = times;
     this.randomness = randomness;
     this.rumors = rumors;
-    this.bug = bug;
+    this.bugs = bugs;
   }
 
   /** Replaces the set of members, and returns the members that are new. */
@@ -102,7 +103,8 @@ final class GossipView {
 
   /** Applies a rumor about a peer, and spreads it further if it is new. */
   void hear(GossipPeer peer, Rumor rumor, long nowMs) {
-    boolean revives = bug == GossipBug.STALE_ALIVE_REVIVES && peer.isDead() && !rumor.accuses();
+    boolean revives =
+        bugs.contains(ClusterBug.STALE_ALIVE_REVIVES) && peer.isDead() && !rumor.accuses();
     if (rumor.overrides(peer.state) || revives) {
       set(peer, rumor, nowMs);
       spread(peer, rumor, nowMs);

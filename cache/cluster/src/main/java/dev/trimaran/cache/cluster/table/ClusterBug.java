@@ -60,5 +60,7 @@ public enum ClusterBug {
   /** A member acknowledges although it was fenced. */
   FENCED_ACKNOWLEDGES,
   /** A failover chooses any fenced replica instead of the most advanced one. */
-  ANY_MEMBER_TAKES_OVER
+  ANY_MEMBER_TAKES_OVER,
+  /** Any rumor that a member is alive revives it, regardless of the incarnation number. */
+  STALE_ALIVE_REVIVES
 }

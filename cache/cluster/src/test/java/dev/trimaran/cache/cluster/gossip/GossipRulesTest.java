@@ -18,6 +18,7 @@ import dev.trimaran.cache.cluster.gossip.GossipMessage.OnlyRumors;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Ping;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.PingRequest;
 import dev.trimaran.cache.cluster.gossip.GossipMessage.Push;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,14 +43,14 @@ class GossipRulesTest {
   private final Set<Integer> answering = new HashSet<>(runs(9));
 
   private long nowMs = -5_000;
-  private Gossip gossip = start(9, GossipBug.NONE);
+  private Gossip gossip = start(9, Set.of());
 
   private static Set<Integer> runs(int count) {
     return IntStream.range(0, count).boxed().collect(Collectors.toSet());
   }
 
-  private Gossip start(int members, GossipBug bug) {
-    Gossip started = new Gossip(0, GossipTimes.LAN, new SeededRandomness(1), this::record, bug);
+  private Gossip start(int members, Set<ClusterBug> bugs) {
+    Gossip started = new Gossip(0, GossipTimes.LAN, new SeededRandomness(1), this::record, bugs);
     started.members(runs(members), nowMs);
     return started;
   }
@@ -216,7 +217,7 @@ class GossipRulesTest {
     "100, 2 3 4, 8000"
   })
   void independentAccusersShortenASuspicion(int members, String accusers, long lastsMs) {
-    gossip = start(members, GossipBug.NONE);
+    gossip = start(members, Set.of());
     answering.addAll(runs(members));
     for (String accuser : List.of(accusers.split(" ", -1))) {
       hear(2, Rumor.suspect(1, 0, Integer.parseInt(accuser)));
@@ -254,9 +255,9 @@ class GossipRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"NONE, DEAD", "STALE_ALIVE_REVIVES, ALIVE"})
-  void onlyThePlantedBugLetsAStaleAliveReviveTheDead(GossipBug bug, Health result) {
-    gossip = start(9, bug);
+  @CsvSource({"false, DEAD", "true, ALIVE"})
+  void onlyThePlantedBugLetsAStaleAliveReviveTheDead(boolean planted, Health result) {
+    gossip = start(9, planted ? Set.of(ClusterBug.STALE_ALIVE_REVIVES) : Set.of());
     hear(2, Rumor.alive(1, 3));
     hear(2, Rumor.dead(1, 3));
     hear(4, Rumor.alive(1, 3));
@@ -285,7 +286,7 @@ class GossipRulesTest {
   @ParameterizedTest
   @CsvSource({"9, 4", "10, 8", "100, 12"})
   void aRumorIsSentALimitedNumberOfTimes(int members, int sends) {
-    gossip = start(members, GossipBug.NONE);
+    gossip = start(members, Set.of());
     answering.addAll(runs(members));
     hear(2, Rumor.alive(1, 1));
     pass(1_000);
@@ -296,7 +297,7 @@ class GossipRulesTest {
 
   @Test
   void freshRumorsGoFirstWhenAMessageIsFull() {
-    gossip = start(1_000, GossipBug.NONE);
+    gossip = start(1_000, Set.of());
     IntStream.range(1, 600).forEach(run -> hear(1, Rumor.alive(run, 1)));
     receive(1, new Ping(1, Metadata.NONE));
     assertThat(rumorsSent()).hasSizeBetween(300, 400);
@@ -347,7 +348,7 @@ class GossipRulesTest {
   @ParameterizedTest
   @CsvSource({"9, 80, 80", "81, 3, 20"})
   void deadMembersArePingedLessOftenInALargerCluster(int members, int min, int max) {
-    gossip = start(members, GossipBug.NONE);
+    gossip = start(members, Set.of());
     answering.addAll(runs(members));
     hear(2, Rumor.dead(1, 0));
     pass(80_000);
@@ -398,7 +399,7 @@ class GossipRulesTest {
   @ParameterizedTest
   @CsvSource({"32, 6", "33, 3", "1000, 1"})
   void pushPullIsRarerInLargerClusters(int members, int timesInThreeMinutes) {
-    gossip = start(members, GossipBug.NONE);
+    gossip = start(members, Set.of());
     for (int tick = 0; tick < 900; tick++) {
       nowMs += 200;
       int seen = sent.size();

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.testsupport.Seeds;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,7 +83,7 @@ class GossipSimulationTest {
   @Test
   @Tag("seeded")
   void afterRandomFaultsAllAgreeOnWhoIsAlive() {
-    Seeds.forEach(20, seed -> runWithFaults(seed, GossipBug.NONE));
+    Seeds.forEach(20, seed -> runWithFaults(seed, Set.of()));
   }
 
   @Test
@@ -89,9 +91,7 @@ class GossipSimulationTest {
   void aSeedGivesTheSameRunTwice() {
     Seeds.forEach(
         1,
-        seed ->
-            assertThat(runWithFaults(seed, GossipBug.NONE))
-                .isEqualTo(runWithFaults(seed, GossipBug.NONE)));
+        seed -> assertThat(runWithFaults(seed, Set.of())).isEqualTo(runWithFaults(seed, Set.of())));
   }
 
   @Test
@@ -99,7 +99,7 @@ class GossipSimulationTest {
     assertThatThrownBy(
             () -> {
               for (long seed = 1; seed <= 20; seed++) {
-                runWithFaults(seed, GossipBug.STALE_ALIVE_REVIVES);
+                runWithFaults(seed, Set.of(ClusterBug.STALE_ALIVE_REVIVES));
               }
             })
         .hasMessageContaining("a killed member stays dead");
@@ -109,9 +109,9 @@ class GossipSimulationTest {
    * Kills member 0, which therefore never refutes. Then injects random faults, and finally heals
    * them all.
    */
-  private static List<GossipStats> runWithFaults(long seed, GossipBug bug) {
+  private static List<GossipStats> runWithFaults(long seed, Set<ClusterBug> bugs) {
     Randomness random = new SeededRandomness(~seed);
-    SimulatedGossip cluster = new SimulatedGossip(3 + random.nextInt(10), seed, bug);
+    SimulatedGossip cluster = new SimulatedGossip(3 + random.nextInt(10), seed, bugs);
     cluster.stopped.add(0);
     boolean[] knowsOfDeath = new boolean[64];
     for (int phase = 0; phase < 8; phase++) {

@@ -3,6 +3,7 @@ package dev.trimaran.cache.cluster.gossip;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.cluster.gossip.Gossip.Health;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,7 @@ final class SimulatedGossip {
   private record Packet(long dueMs, long number, int from, int to, byte[] bytes) {}
 
   private final SeededRandomness random;
-  private final GossipBug bug;
+  private final Set<ClusterBug> bugs;
   private final List<Gossip> members = new ArrayList<>();
   private final Set<Integer> table = new TreeSet<>();
   private final PriorityQueue<Packet> packets =
@@ -39,12 +40,12 @@ final class SimulatedGossip {
   long nowMs;
 
   SimulatedGossip(int count, long seed) {
-    this(count, seed, GossipBug.NONE);
+    this(count, seed, Set.of());
   }
 
-  SimulatedGossip(int count, long seed, GossipBug bug) {
+  SimulatedGossip(int count, long seed, Set<ClusterBug> bugs) {
     random = new SeededRandomness(seed);
-    this.bug = bug;
+    this.bugs = bugs;
     join(count);
   }
 
@@ -52,7 +53,7 @@ final class SimulatedGossip {
     for (int i = 0; i < count; i++) {
       int run = members.size();
       Gossip.Sender sender = (to, bytes) -> send(run, to, bytes);
-      members.add(new Gossip(run, GossipTimes.LAN, random.split(), sender, bug));
+      members.add(new Gossip(run, GossipTimes.LAN, random.split(), sender, bugs));
       table.add(run);
     }
     running().forEach(run -> member(run).members(table, nowMs));

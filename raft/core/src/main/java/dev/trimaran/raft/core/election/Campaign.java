@@ -1,8 +1,8 @@
 package dev.trimaran.raft.core.election;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.quorum.VoteResult;
 import dev.trimaran.raft.core.role.PreCandidate;
 import dev.trimaran.raft.core.state.CoreState;
@@ -69,7 +69,7 @@ public final class Campaign {
   private static boolean isDemotionUncommitted(CoreState state) {
     return !state.isConfigurationCommitted()
         && state.membership().previous().isVoter(state.self())
-        && !state.hasBug(MembershipBug.DEMOTED_VOTER_NEVER_STANDS);
+        && !state.hasBug(PlantedBug.DEMOTED_VOTER_NEVER_STANDS);
   }
 
   private static void requestVotes(CoreState state, long term, boolean pre, boolean transfer) {

@@ -4,7 +4,6 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.election.LeadershipTransfer;
 import dev.trimaran.raft.core.election.Timeouts;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
@@ -99,11 +98,6 @@ public final class RaftCore implements Consensus {
    */
   public void shortenFirstElectionTimeout() {
     Timeouts.shortenFirst(state);
-  }
-
-  /** Enables a deliberate bug, so that a test can verify that it detects the bug. Internal. */
-  public void plant(MembershipBug bug) {
-    state.plant(bug);
   }
 
   private void dispatch(Input input) {

@@ -6,6 +6,8 @@ package dev.trimaran.raft.core.model;
  * through a configuration file or flag. Section numbers refer to the Raft paper.
  */
 public enum PlantedBug {
+  // Elections, replication and reads, in the core
+
   /** A message is sent before the term, vote or entries that it depends on are durable. */
   REPLY_BEFORE_PERSIST,
   /** The vote is cleared when a node becomes a follower within the same term. */
@@ -25,14 +27,37 @@ public enum PlantedBug {
    * by its own clock.
    */
   LEASE_READ_BY_LOCAL_TICKS,
-  /**
-   * A snapshot is installed without resetting the log. This bug is implemented in the node module,
-   * not in the core.
-   */
+
+  // Storage, in the node
+
+  /** A snapshot is installed without resetting the log. */
   SNAPSHOT_WITHOUT_LOG_RESET,
-  /**
-   * Writes are acknowledged before they are synced to disk. This bug is implemented in the node
-   * module, not in the core.
-   */
-  ACKNOWLEDGE_BEFORE_FSYNC
+  /** Writes are acknowledged before they are synced to disk. */
+  ACKNOWLEDGE_BEFORE_FSYNC,
+
+  // Membership changes, in the core
+
+  /** The voters change in one step, without joint consensus. */
+  NO_JOINT_STEP,
+  /** A configuration takes effect when it is committed instead of when it is appended. */
+  IN_FORCE_AT_COMMIT,
+  /** A configuration stays in effect after its entry has been truncated. */
+  SURVIVES_TRUNCATION,
+  /** A configuration stays in effect after a snapshot from the leader has replaced the log. */
+  SURVIVES_SNAPSHOT,
+  /** A leader that is no longer a voter counts its own log toward a commit. */
+  LEAVING_LEADER_COUNTS_ITSELF,
+  /** A voter stops standing for election as soon as it has appended its own demotion. */
+  DEMOTED_VOTER_NEVER_STANDS,
+  /** A rejoining node counts toward the majority of the old voters during joint consensus. */
+  REJOINING_COUNTS_AS_OUTGOING,
+
+  // The member list and healing, in the node
+
+  /** The reconciler acts on its local copy of the member list, without a linearizable read. */
+  STALE_LIST,
+  /** After a damaged checkpoint, the voters are taken from the flags instead of from the log. */
+  VOTERS_FROM_FLAGS,
+  /** Damaged files are moved away before the node has durably recorded that it is rejoining. */
+  FILES_MOVED_BEFORE_REJOINING
 }

@@ -2,7 +2,6 @@ package dev.trimaran.raft.core.replication;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.log.RaftLog;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.progress.Progress;
@@ -49,8 +48,8 @@ public final class CommitRule {
     RaftLog log = state.log();
     long durable = log.durable();
     long index = state.quorum().reachedIndex(node -> leader.match(node, durable));
-    if (state.hasBug(MembershipBug.LEAVING_LEADER_COUNTS_ITSELF)
-        || state.hasBug(MembershipBug.REJOINING_COUNTS_AS_OUTGOING)) {
+    if (state.hasBug(PlantedBug.LEAVING_LEADER_COUNTS_ITSELF)
+        || state.hasBug(PlantedBug.REJOINING_COUNTS_AS_OUTGOING)) {
       index = miscountedIndex(state, leader);
     }
     boolean ownTerm =
@@ -68,13 +67,13 @@ public final class CommitRule {
     Configuration current = state.membership().current();
     long durable = state.log().durable();
     ToLongFunction<NodeId> match = node -> leader.match(node, durable);
-    if (state.hasBug(MembershipBug.LEAVING_LEADER_COUNTS_ITSELF) && !leader.isVoter()) {
+    if (state.hasBug(PlantedBug.LEAVING_LEADER_COUNTS_ITSELF) && !leader.isVoter()) {
       NodeId slowest = Collections.min(current.voters(), Comparator.comparingLong(match));
       return state
           .quorum()
           .reachedIndex(node -> node.equals(slowest) ? durable : match.applyAsLong(node));
     }
-    if (state.hasBug(MembershipBug.REJOINING_COUNTS_AS_OUTGOING) && current.joint()) {
+    if (state.hasBug(PlantedBug.REJOINING_COUNTS_AS_OUTGOING) && current.joint()) {
       ToLongFunction<NodeId> unfiltered =
           node -> {
             Progress progress = leader.follower(node);

@@ -2,13 +2,13 @@ package dev.trimaran.raft.core.replication;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.membership.ConfigurationCodec;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.MemberChangeException.Reason;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.core.progress.Progress;
 import dev.trimaran.raft.core.read.LeaderReads;
@@ -89,7 +89,7 @@ public final class Reconfiguration {
     }
     checkNewVoters(state, leader, target.voters());
     var joint = new Configuration(target.voters(), current.voters(), target.learners());
-    append(state, leader, state.hasBug(MembershipBug.NO_JOINT_STEP) ? target : joint);
+    append(state, leader, state.hasBug(PlantedBug.NO_JOINT_STEP) ? target : joint);
   }
 
   private static void checkTarget(Configuration target) {

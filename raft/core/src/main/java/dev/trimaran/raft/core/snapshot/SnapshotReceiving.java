@@ -3,10 +3,10 @@ package dev.trimaran.raft.core.snapshot;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.log.RaftLog;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.IncomingSnapshot;
@@ -110,7 +110,7 @@ public final class SnapshotReceiving {
     NodeId leader = incomingSnapshot.leader();
     incomingSnapshot.end();
     state.log().reset(meta);
-    boolean keepOld = state.hasBug(MembershipBug.SURVIVES_SNAPSHOT);
+    boolean keepOld = state.hasBug(PlantedBug.SURVIVES_SNAPSHOT);
     state
         .membership()
         .reset(meta.index(), keepOld ? state.membership().current() : meta.configuration());

@@ -5,7 +5,6 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.raft.core.membership.Membership;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
@@ -46,7 +45,6 @@ public final class CoreState {
   private RoleState role;
   private @Nullable PendingTransfer transfer;
   private long readContext;
-  private @Nullable MembershipBug membershipBug;
 
   public CoreState(
       NodeId self,
@@ -105,7 +103,7 @@ public final class CoreState {
   }
 
   public Quorum quorum() {
-    if (hasBug(MembershipBug.IN_FORCE_AT_COMMIT)) {
+    if (hasBug(PlantedBug.IN_FORCE_AT_COMMIT)) {
       return Quorum.of(membership.at(log.knownCommit()));
     }
     return membership.quorum();
@@ -155,14 +153,6 @@ public final class CoreState {
 
   public boolean hasBug(PlantedBug bug) {
     return bugs.contains(bug);
-  }
-
-  public boolean hasBug(MembershipBug bug) {
-    return membershipBug == bug;
-  }
-
-  public void plant(MembershipBug bug) {
-    membershipBug = bug;
   }
 
   /**
@@ -220,7 +210,7 @@ public final class CoreState {
     log.truncateFrom(index);
     Configuration truncated = membership.current();
     membership.truncatedFrom(index);
-    if (hasBug(MembershipBug.SURVIVES_TRUNCATION)) {
+    if (hasBug(PlantedBug.SURVIVES_TRUNCATION)) {
       membership.reset(index - 1, truncated);
     }
   }

@@ -3,7 +3,6 @@ package dev.trimaran.raft.core.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.PlantedBug;
@@ -41,13 +40,10 @@ public final class RandomRun {
   }
 
   /** Returns a run on five nodes, one to three of them first voters, whose members change. */
-  public static RandomRun withChurn(long seed, Retention retention, @Nullable MembershipBug bug) {
+  public static RandomRun withChurn(long seed, Retention retention, @Nullable PlantedBug bug) {
     int founders = 1 + (int) (seed % 3);
-    var run = new RandomRun(seed, founders, Set.of(), retention);
+    var run = new RandomRun(seed, founders, bug == null ? Set.of() : Set.of(bug), retention);
     run.cluster.addEmptyNodes(5 - founders);
-    if (bug != null) {
-      run.cluster.nodes().forEach(node -> node.plant(bug));
-    }
     run.churn = new Churn(run.cluster, run.invariants, run.random);
     return run;
   }

@@ -5,7 +5,6 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.membership.ConfigurationCodec;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
@@ -41,7 +40,6 @@ public final class TestNode {
   private ByteBuffer pending = ByteBuffer.allocate(0);
   private TestDisk disk;
   private RaftCore core;
-  private @Nullable MembershipBug bug;
   private @Nullable RejoinGate gate;
   private Configuration appliedConfiguration;
   private long applied;
@@ -114,11 +112,6 @@ public final class TestNode {
     if (gate != null && gate.isPassed(core.view())) {
       gate = null;
     }
-  }
-
-  public void plant(MembershipBug planted) {
-    bug = planted;
-    core.plant(planted);
   }
 
   /** Replaces the disk with an empty one. The node then has to rejoin. */
@@ -304,9 +297,6 @@ public final class TestNode {
     digest = meta == null ? 0 : disk.snapshotDigest();
     core = new RaftCore(id, initial, settings, restored, randomness);
     appliedConfiguration = meta == null ? initial : meta.configuration();
-    if (bug != null) {
-      core.plant(bug);
-    }
     observer.restarted(this);
   }
 

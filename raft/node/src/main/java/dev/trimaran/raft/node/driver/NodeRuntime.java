@@ -49,7 +49,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -89,7 +88,7 @@ public final class NodeRuntime {
     this.context = context;
     NodeSettings config = context.config();
     World world = context.world();
-    var loaded = SelfRepair.load(world, config, application.machine(), context.bugs());
+    var loaded = SelfRepair.load(world, config, application.machine());
     StoredState stored = loaded.stored();
     StartingMember member = StartingMember.read(world, config, stored);
     this.codec = new FrameCodec(config.group(), member.initial().storageId());
@@ -175,7 +174,8 @@ public final class NodeRuntime {
 
   private Wal openLog(StoredState stored) throws IOException {
     NodeSettings config = context.config();
-    boolean acknowledgeEarly = context.bugs().contains(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC);
+    boolean acknowledgeEarly =
+        context.config().bugs().contains(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC);
     var walContext =
         new Wal.Context(
             context.world(), config.wal(), config.identity(), context.inbox(), acknowledgeEarly);
@@ -202,8 +202,7 @@ public final class NodeRuntime {
   }
 
   /** Starts a node from the state on its disk. */
-  public static NodeRuntime start(
-      World world, NodeSettings config, Application application, Set<PlantedBug> bugs)
+  public static NodeRuntime start(World world, NodeSettings config, Application application)
       throws IOException {
     Proposals proposals =
         new Proposals(
@@ -215,7 +214,7 @@ public final class NodeRuntime {
     Inbox<Event> inbox = new Inbox<>(config.limits().inboxCapacity());
     Reads reads = new Reads(config.limits(), world.clock(), application.failures());
     NodeContext context =
-        new NodeContext(world, config, bugs, inbox, proposals, reads, application.failures());
+        new NodeContext(world, config, inbox, proposals, reads, application.failures());
     NodeRuntime runtime = new NodeRuntime(context, application);
     View found = runtime.driver.view();
     config
@@ -466,7 +465,7 @@ public final class NodeRuntime {
           .inbox()
           .execute(() -> {
             Runnable restore = () -> applier.inbox().add(new Applier.Restore(meta, path));
-            if (context.bugs().contains(PlantedBug.SNAPSHOT_WITHOUT_LOG_RESET)) {
+            if (context.config().bugs().contains(PlantedBug.SNAPSHOT_WITHOUT_LOG_RESET)) {
               restore.run();
             } else {
               wal.reset(meta, restore);

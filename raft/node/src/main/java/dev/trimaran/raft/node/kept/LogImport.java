@@ -20,7 +20,6 @@ import dev.trimaran.raft.node.wal.Wal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -63,7 +62,7 @@ public final class LogImport implements Poller, Wal.Listener, SnapshotStore.List
 
   private LogImport(World world, NodeSettings config, Machine machine, Source source)
       throws IOException {
-    StoredState stored = StoredState.read(world, config, Set.of());
+    StoredState stored = StoredState.read(world, config);
     if (!stored.isEmpty() || MemberFile.read(world.disk(), config.identity()) != null) {
       throw new IOException(
           "group "

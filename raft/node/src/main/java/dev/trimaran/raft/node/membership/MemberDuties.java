@@ -6,9 +6,9 @@ import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.MemberChangeException;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
-import dev.trimaran.raft.node.fault.NodeBug;
 import dev.trimaran.raft.node.member.list.ListChanges;
 import dev.trimaran.raft.node.member.list.Reconciler;
 import dev.trimaran.raft.node.model.ClusterMember;
@@ -196,7 +196,9 @@ final class MemberDuties {
       return completedFuture(null);
     }
     CompletableFuture<MemberList> read =
-        NodeBug.STALE_LIST.isPlanted() ? completedFuture(localCopy) : replicated.read();
+        settings.bugs().contains(PlantedBug.STALE_LIST)
+            ? completedFuture(localCopy)
+            : replicated.read();
     return read.thenCompose(list -> {
       Configuration next = Reconciler.next(list, seen);
       CompletableFuture<Void> committed = loop.resume(group.changeMembers(seen, next));

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.membership;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.node.logging.GroupLog;
 import dev.trimaran.raft.node.member.list.GroupNames;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param name the name to report, or empty to keep the listed name
  * @param groups the groups that this node runs, without the list's own group
  * @param storedGroups the groups that had files on this node when it started
+ * @param bugs the planted bugs; empty except in tests
  */
 public record MemberSettings(
     NodeId self,
@@ -20,7 +22,8 @@ public record MemberSettings(
     Set<Long> storedGroups,
     GroupNames groupNames,
     Duration electionTimeout,
-    GroupLog logger) {
+    GroupLog logger,
+    Set<PlantedBug> bugs) {
 
   /** Returns the time between two comparisons of the list with this node's state. */
   Duration checkInterval() {

@@ -42,7 +42,7 @@ public record Survivor(NodeSettings config, StoredState stored, @Nullable Member
 
   /** Reads the files without changing them. This method blocks. */
   public static Survivor read(World world, NodeSettings config) throws IOException {
-    StoredState stored = StoredState.read(world, config, Set.of());
+    StoredState stored = StoredState.read(world, config);
     try {
       return new Survivor(config, stored, MemberFile.read(world.disk(), config.identity()));
     } catch (DamagedFileException e) {

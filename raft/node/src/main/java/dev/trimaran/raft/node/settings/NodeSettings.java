@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.settings;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.logging.GroupLog;
@@ -16,6 +17,7 @@ import java.util.Set;
  * and documents the values.
  *
  * @param voters the first voters of the group; the log determines the current voters
+ * @param bugs the planted bugs; empty except in tests
  */
 public record NodeSettings(
     NodeId self,
@@ -28,7 +30,8 @@ public record NodeSettings(
     SnapshotPolicy snapshots,
     NodeLimits limits,
     Retention retention,
-    boolean rejoin) {
+    boolean rejoin,
+    Set<PlantedBug> bugs) {
 
   /** Returns the cluster, group and node IDs, which are stored in each of this node's files. */
   public StorageIdentity identity() {

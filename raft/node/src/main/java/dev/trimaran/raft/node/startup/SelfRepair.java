@@ -5,7 +5,6 @@ import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.apply.Machine;
-import dev.trimaran.raft.node.fault.NodeBug;
 import dev.trimaran.raft.node.healing.BlockingDisk;
 import dev.trimaran.raft.node.healing.Discard;
 import dev.trimaran.raft.node.healing.LastDiscard;
@@ -13,7 +12,6 @@ import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.settings.NodeSettings;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Set;
 
 /**
  * Loads a node's state at startup, and discards what is damaged if the peers can replace it. The
@@ -51,13 +49,11 @@ public final class SelfRepair {
   private final World world;
   private final Disk disk;
   private final NodeSettings config;
-  private final Set<PlantedBug> bugs;
 
-  private SelfRepair(World world, NodeSettings config, Set<PlantedBug> bugs) {
+  private SelfRepair(World world, NodeSettings config) {
     this.world = world;
     this.disk = world.disk();
     this.config = config;
-    this.bugs = bugs;
   }
 
   /**
@@ -66,16 +62,15 @@ public final class SelfRepair {
    * @throws DamagedFileException with instructions for the operator, if the node cannot repair the
    *     damage
    */
-  public static Loaded load(World world, NodeSettings config, Machine machine, Set<PlantedBug> bugs)
-      throws IOException {
-    return new SelfRepair(world, config, bugs).load(machine);
+  public static Loaded load(World world, NodeSettings config, Machine machine) throws IOException {
+    return new SelfRepair(world, config).load(machine);
   }
 
   private Loaded load(Machine machine) throws IOException {
     for (int cuts = 0; ; cuts++) {
       StoredState stored;
       try {
-        stored = StoredState.load(world, config, bugs);
+        stored = StoredState.load(world, config);
       } catch (DamagedFileException damage) {
         discard(damage, cuts);
         continue;
@@ -97,7 +92,7 @@ public final class SelfRepair {
   }
 
   private void discard(DamagedFileException damage, int earlierCuts) throws IOException {
-    boolean movesFirst = NodeBug.FILES_MOVED_BEFORE_REJOINING.isPlanted();
+    boolean movesFirst = config.bugs().contains(PlantedBug.FILES_MOVED_BEFORE_REJOINING);
     if (earlierCuts > MAX_CUTS) {
       throw damage.on(disk);
     }

@@ -13,7 +13,6 @@ import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.SnapshotMeta;
-import dev.trimaran.raft.node.fault.NodeBug;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.settings.NodeSettings;
@@ -57,11 +56,10 @@ public record StoredState(
    *
    * @throws DamagedFileException with instructions for the operator, if a file is damaged
    */
-  public static StoredState read(World world, NodeSettings config, Set<PlantedBug> bugs)
-      throws IOException {
+  public static StoredState read(World world, NodeSettings config) throws IOException {
     StoredState stored;
     try {
-      stored = load(world, config, bugs);
+      stored = load(world, config);
     } catch (DamagedFileException e) {
       throw Remedy.find(world.disk(), config).addInstructions(e);
     }
@@ -81,12 +79,11 @@ public record StoredState(
   }
 
   /** Like {@link #read}, but accepts a truncated log, and adds no instructions to an error. */
-  static StoredState load(World world, NodeSettings config, Set<PlantedBug> bugs)
-      throws IOException {
+  static StoredState load(World world, NodeSettings config) throws IOException {
     FoundSnapshot found = FoundSnapshot.read(world.disk(), config.identity());
     StoredState stored =
         switch (config.retention()) {
-          case COMPACT -> readCompacted(world, config.identity(), found, bugs);
+          case COMPACT -> readCompacted(world, config.identity(), found, config.bugs());
           case KEEP -> readKept(world, config, found);
         };
     FoundSnapshot.Damaged damaged = found.damaged();
@@ -124,7 +121,7 @@ public record StoredState(
     if (damaged != null) {
       requireFirst(entries, from, damaged.term());
       Configuration configuration =
-          NodeBug.VOTERS_FROM_FLAGS.isPlanted()
+          config.bugs().contains(PlantedBug.VOTERS_FROM_FLAGS)
               ? Configuration.of(config.voters())
               : configurationAt(from, world.disk(), config, requireNonNull(log.kept()));
       snapshot =

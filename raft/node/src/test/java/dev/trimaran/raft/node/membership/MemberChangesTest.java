@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.node.RaftNode;
-import dev.trimaran.raft.node.fault.NodeBug;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.ClusterMember.State;
 import dev.trimaran.raft.node.model.MemberList;
@@ -272,11 +272,11 @@ class MemberChangesTest {
   @Tag("slow")
   void aLeaderWithAStaleListDoesNotUndoARemoval() {
     assertThat(staleLeaderRestoresAVoter()).isFalse();
-    assertThat(NodeBug.STALE_LIST.plantIn(MemberChangesTest::staleLeaderRestoresAVoter)).isTrue();
+    assertThat(staleLeaderRestoresAVoter(PlantedBug.STALE_LIST)).isTrue();
   }
 
-  private static boolean staleLeaderRestoresAVoter() {
-    var cluster = started(4);
+  private static boolean staleLeaderRestoresAVoter(PlantedBug... bugs) {
+    var cluster = SimulatedMembers.started(new Simulation(1), 4, bugs);
     cluster.members.values().forEach(node -> node.addGate(member -> "the end of the test"));
     cluster.cutOffFromList.add(id(3));
     cluster.simulation.run(Duration.ofSeconds(3));

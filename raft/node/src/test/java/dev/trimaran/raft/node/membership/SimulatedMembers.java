@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.MembershipConfig;
+import dev.trimaran.raft.node.PlantedNode;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
@@ -60,8 +62,10 @@ final class SimulatedMembers {
   final Set<NodeId> cutOffFromList = new HashSet<>();
 
   private final Map<NodeId, RaftGroups> hosts = new TreeMap<>();
+  private final Set<PlantedBug> bugs;
 
-  SimulatedMembers(Simulation simulation, int size) {
+  SimulatedMembers(Simulation simulation, int size, PlantedBug... bugs) {
+    this.bugs = Set.of(bugs);
     this.simulation = simulation;
     this.founders =
         MemberList.founding(
@@ -71,8 +75,8 @@ final class SimulatedMembers {
   }
 
   /** Returns a running cluster in which every founder has reported. */
-  static SimulatedMembers started(Simulation simulation, int size) {
-    var cluster = new SimulatedMembers(simulation, size);
+  static SimulatedMembers started(Simulation simulation, int size, PlantedBug... bugs) {
+    var cluster = new SimulatedMembers(simulation, size, bugs);
     cluster.founders.voters().forEach(cluster::start);
     cluster.runUntil(() ->
         cluster.members.values().stream()
@@ -151,8 +155,10 @@ final class SimulatedMembers {
     World world = simulation.world(id);
     Network network = new ObservedNetwork(id, world.network());
     RaftGroups host =
-        RaftGroups.open(
-            new World(world.clock(), world.randomness(), world.disk(), network, world.loops()));
+        PlantedNode.openGroups(
+            new World(world.clock(), world.randomness(), world.disk(), network, world.loops()),
+            Duration.ofMillis(100),
+            bugs);
     hosts.put(id, host);
     return host;
   }

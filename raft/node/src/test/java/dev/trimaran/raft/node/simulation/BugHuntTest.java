@@ -52,7 +52,7 @@ class BugHuntTest {
   private record Catch(long seed, long virtualNanos, String detector, String what) {}
 
   @ParameterizedTest
-  @EnumSource(PlantedBug.class)
+  @EnumSource(value = PlantedBug.class, to = "ACKNOWLEDGE_BEFORE_FSYNC")
   void isFound(PlantedBug bug) {
     List<Catch> catches = new ArrayList<>();
     List<Integer> tries = new ArrayList<>();
@@ -90,6 +90,7 @@ class BugHuntTest {
       case READ_WITHOUT_QUORUM, READ_BEFORE_OWN_TERM_COMMIT, LEASE_READ_BY_LOCAL_TICKS ->
           "is not linearizable";
       case SNAPSHOT_WITHOUT_LOG_RESET, ACKNOWLEDGE_BEFORE_FSYNC -> "durable is restored";
+      default -> throw new IllegalArgumentException("this test does not cover " + bug);
     };
   }
 
@@ -138,6 +139,7 @@ class BugHuntTest {
       case ACKNOWLEDGE_BEFORE_FSYNC ->
           Hunt.with(Fault.POWER_LOSS, Fault.KILL)
               .and(options -> options.with(DiskSettings.HEALTHY.slower(20).withSurvival(0)));
+      default -> throw new IllegalArgumentException("this test does not cover " + bug);
     };
   }
 

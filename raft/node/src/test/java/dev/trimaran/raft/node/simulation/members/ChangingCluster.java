@@ -3,8 +3,8 @@ package dev.trimaran.raft.node.simulation.members;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.raft.core.membership.MembershipBug;
 import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -42,7 +41,7 @@ public final class ChangingCluster {
   private static final Duration POLL = Duration.ofMillis(250);
 
   private final Cluster cluster;
-  private final @Nullable MembershipBug bug;
+  private final @Nullable PlantedBug bug;
   private final Map<Long, InvariantChecker> checkers = new TreeMap<>();
   private final Map<Long, ConfigurationSafety> configurations = new TreeMap<>();
   private final Map<NodeId, Machine> machines = new TreeMap<>();
@@ -50,7 +49,7 @@ public final class ChangingCluster {
   private final List<String> notes = new ArrayList<>();
   private MemberList list;
 
-  public ChangingCluster(Simulation simulation, Options options, @Nullable MembershipBug bug) {
+  public ChangingCluster(Simulation simulation, Options options, @Nullable PlantedBug bug) {
     this.bug = bug;
     cluster = new Cluster(simulation, options, start -> machine(start.id()).start(start));
     List<ClusterMember> founders = new ArrayList<>();
@@ -127,8 +126,8 @@ public final class ChangingCluster {
     return (simulation().seed() + group) % 2 == 0 ? Retention.KEEP : Retention.COMPACT;
   }
 
-  Optional<MembershipBug> bug() {
-    return Optional.ofNullable(bug);
+  Set<PlantedBug> bugs() {
+    return bug == null ? Set.of() : Set.of(bug);
   }
 
   /** Returns whether every configuration that any group may still need satisfies the test. */

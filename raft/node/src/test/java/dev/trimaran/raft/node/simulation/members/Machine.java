@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.RaftLimits;
+import dev.trimaran.raft.core.model.Settings;
 import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.MembershipConfig;
+import dev.trimaran.raft.node.PlantedNode;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
@@ -121,7 +123,7 @@ public final class Machine {
             .withWal(new WalConfig(64 << 10, 8192, 1, 0))
             .withSnapshots(new SnapshotPolicy(every, Long.MAX_VALUE, every / 4))
             .withRejoin(wiped);
-    RaftGroups groups = RaftGroups.open(start.world(), TICK.multipliedBy(2));
+    RaftGroups groups = PlantedNode.openGroups(start.world(), TICK.multipliedBy(2), cluster.bugs());
     groups.decorate((group, factory) -> observed(group));
     Membership membership =
         Membership.start(groups, MembershipConfig.of(config, known).withGroups(Set.of(1L, 2L)));
@@ -137,8 +139,8 @@ public final class Machine {
 
   private ConsensusFactory observed(long group) {
     return (self, initial, limits, restored, randomness) -> {
-      var core = new RaftCore(self, initial, limits, restored, randomness);
-      cluster.bug().ifPresent(core::plant);
+      var core =
+          new RaftCore(self, initial, new Settings(limits, cluster.bugs()), restored, randomness);
       return cluster.checker(group).follow(self, restored, core);
     };
   }

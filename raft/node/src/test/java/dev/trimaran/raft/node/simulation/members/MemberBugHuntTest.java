@@ -2,11 +2,9 @@ package dev.trimaran.raft.node.simulation.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.raft.core.membership.MembershipBug;
-import dev.trimaran.raft.node.fault.NodeBug;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.node.simulation.model.Invariant;
 import dev.trimaran.simulation.Simulation;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,22 +24,11 @@ class MemberBugHuntTest {
     "NO_JOINT_STEP, 1, overlapping quorums",
     "IN_FORCE_AT_COMMIT, 1, committed is durable",
     "SURVIVES_SNAPSHOT, 2, latest configuration",
-  })
-  void aBugInTheCoreIsFound(MembershipBug bug, long firstSeed, String invariant) {
-    hunt(firstSeed, invariant, seed -> brokenBy(seed, bug));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
     "STALE_LIST, 27, no member comes back",
   })
-  void aBugInTheNodeIsFound(NodeBug bug, long firstSeed, String invariant) {
-    hunt(firstSeed, invariant, seed -> bug.plantIn(() -> brokenBy(seed, null)));
-  }
-
-  private static void hunt(long firstSeed, String invariant, LongFunction<String> planted) {
+  void aRandomRunFindsTheBug(PlantedBug bug, long firstSeed, String invariant) {
     long seed = firstSeed;
-    while (seed < firstSeed + BUDGET && !planted.apply(seed).equals(invariant)) {
+    while (seed < firstSeed + BUDGET && !brokenBy(seed, bug).equals(invariant)) {
       seed++;
     }
     assertThat(seed).as("a seed breaks '%s'", invariant).isLessThan(firstSeed + BUDGET);
@@ -49,7 +36,7 @@ class MemberBugHuntTest {
   }
 
   /** Returns the name of the invariant that a run breaks, or an empty string. */
-  private static String brokenBy(long seed, @Nullable MembershipBug bug) {
+  private static String brokenBy(long seed, @Nullable PlantedBug bug) {
     try {
       MemberRun.drawn(new Simulation(seed), bug).run();
       return "";

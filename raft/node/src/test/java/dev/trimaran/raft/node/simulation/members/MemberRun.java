@@ -1,7 +1,7 @@
 package dev.trimaran.raft.node.simulation.members;
 
 import dev.trimaran.chaos.history.Command;
-import dev.trimaran.raft.core.membership.MembershipBug;
+import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.node.simulation.cluster.Clients;
 import dev.trimaran.raft.node.simulation.cluster.Cluster;
 import dev.trimaran.raft.node.simulation.cluster.Member;
@@ -35,7 +35,7 @@ public final class MemberRun {
   private final Clients clients;
   private boolean loaded = true;
 
-  public MemberRun(Simulation simulation, Options options, @Nullable MembershipBug bug) {
+  public MemberRun(Simulation simulation, Options options, @Nullable PlantedBug bug) {
     this.simulation = simulation;
     this.members = new ChangingCluster(simulation, options, bug);
     this.cluster = members.cluster();
@@ -43,7 +43,7 @@ public final class MemberRun {
   }
 
   /** Returns a run with one to five founders and with faults that are drawn from the seed. */
-  public static MemberRun drawn(Simulation simulation, @Nullable MembershipBug bug) {
+  public static MemberRun drawn(Simulation simulation, @Nullable PlantedBug bug) {
     int founders = List.of(3, 1, 3, 2, 3, 5, 4).get((int) (simulation.seed() % 7));
     Options options =
         Options.draw(simulation.randomness(), founders, FAULTY)
