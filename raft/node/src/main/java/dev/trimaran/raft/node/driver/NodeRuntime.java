@@ -230,11 +230,12 @@ public final class NodeRuntime {
 
   private void run() {
     World world = context.world();
-    world.network().open(new FrameReceiver());
     if (admission.isStorageIdPending()) {
       peerRequests.hold();
     }
     context.inbox().execute(() -> admission.start(peerRequests::release));
+    // The network opens afterwards, so that no frame precedes the start in the inbox.
+    world.network().open(new FrameReceiver());
     synchronized (loops) {
       Loops.Loop applying = world.loops().start("apply", applier, this::failed);
       applier.inbox().setLoop(applying);
