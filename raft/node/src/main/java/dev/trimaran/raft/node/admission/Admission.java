@@ -7,6 +7,15 @@ import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.admission.State.Announcing;
+import dev.trimaran.raft.node.admission.State.Checking;
+import dev.trimaran.raft.node.admission.State.CreatingId;
+import dev.trimaran.raft.node.admission.State.Member;
+import dev.trimaran.raft.node.admission.State.Newborn;
+import dev.trimaran.raft.node.admission.State.Origin;
+import dev.trimaran.raft.node.admission.State.Participating;
+import dev.trimaran.raft.node.admission.State.Rejoining;
+import dev.trimaran.raft.node.admission.State.ReplacingId;
 import dev.trimaran.raft.node.member.Fence;
 import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.member.MemberRecord;
@@ -27,24 +36,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine that decides whether this node participates in its group, and which frames
- * reach the consensus core. The package documentation has its diagram. The rules are:
+ * reach the consensus core. {@link State} has the diagram. The rules, each with the failure that it
+ * prevents:
  *
  * <ol>
- *   <li>A frame whose storage ID differs from the recorded one is rejected, because its sender may
- *       have forgotten votes and acknowledgments. Only a rejoin handshake replaces the record.
- *   <li>A new directory votes without a barrier only under the rules of {@link Founding}. If the
- *       node is not a first voter, or a peer reports that the members have changed, the peers that
- *       knew an earlier directory may be gone, so the node enters through a {@link Barrier}.
- *   <li>A node that has passed a barrier repeats its handshake until every member has recorded its
- *       storage ID, even after a restart. Until then it ignores rejections, except during the
- *       startup check.
- *   <li>A member that restarts runs the {@link OlderCopyCheck} before it participates.
- *   <li>A node that knows of no membership change takes requests from a node outside the first
- *       voters only after that node has confirmed its storage ID. First voters that lost their
- *       directories may have founded a second group, whose log must not mix with the original.
- *   <li>The only voter of a group stops if another node proves to be a leader. Its directory is
- *       then not the one with which the group grew.
- *   <li>A node on which the group was recovered rejects the former members (see {@link Fence}).
+ *   <li>Reject a frame whose storage ID differs from the recorded one, until a rejoin handshake
+ *       replaces the record. Otherwise a node that has lost its directory could vote twice in a
+ *       term.
+ *   <li>Let a new directory vote without a {@link Barrier} only under the rules of {@link
+ *       Founding}, as a first voter of a group whose members have never changed. Otherwise a wiped
+ *       voter would pass as new once the peers that knew its earlier directory have been removed.
+ *   <li>After a barrier, repeat the handshake until every member has recorded the storage ID, even
+ *       after a restart. Ignore rejections of that ID, except during the startup check. Otherwise a
+ *       member that was down during the rejoin would stop this node under rule 1.
+ *   <li>After a restart, run the {@link OlderCopyCheck} before participating. Otherwise an older
+ *       copy, which has the right storage ID, could help to elect a leader that lacks committed
+ *       entries.
+ *   <li>While no membership change is known, take requests from a node outside the first voters
+ *       only after that node has confirmed this node's storage ID. Otherwise the log of a second
+ *       group, founded by wiped first voters, would mix with the original log.
+ *   <li>As the only voter, stop if another node proves to be a leader. Otherwise a directory other
+ *       than the one with which the group grew would keep committing a second history.
+ *   <li>After a recovery, reject the former members (see {@link Fence}). Otherwise they could elect
+ *       a leader and overwrite the survivor's log.
+ *   <li>Send no handshake until a new storage ID is durable. Otherwise the node could crash,
+ *       restart with another ID, and be rejected under rule 1.
+ *   <li>Start participating only once the member file records it. Otherwise a node could vote,
+ *       crash, and restart as a node that has never been admitted.
  * </ol>
  */
 public final class Admission {
@@ -68,44 +86,20 @@ public final class Admission {
       Consumer<IOException> stop,
       BooleanSupplier isDirectoryInUse) {}
 
-  /** How this node came by its storage ID since it started. */
-  private enum Origin {
-    /** The directory was empty, and the node has not needed a barrier. */
-    NEW,
-    /** The member file has the ID. */
-    STORED,
-    /** The directory has a log, but had no member file. */
-    RECREATED,
-    /** The node announces the ID with rejoin handshakes (rule 3). */
-    ANNOUNCED
-  }
-
   private final NodeSettings config;
   private final Context context;
   private final OwnRecord record;
   private final KnownMembers members;
   private final PeerDirectories directories;
   private final Founding founding;
-  private final Barrier barrier = new Barrier();
   private final PastPromises promises = new PastPromises();
   private final QuorumLoss quorumLoss;
 
   /** The peers that have confirmed the current storage ID since this node started. */
   private final Set<NodeId> confirmed = new TreeSet<>();
 
-  /**
-   * The state on which this node acts. Invariant: it permits voting only if the durable member file
-   * does, or will before anything is sent.
-   */
-  private MemberState state;
-
-  private Origin origin;
-
-  /** Whether the storage ID is not durable yet, so that no peer may learn it. */
-  private boolean storageIdPending;
-
-  /** The startup check, or null if it has finished or is not needed. */
-  private @Nullable OlderCopyCheck olderCopyCheck;
+  /** Changed only by {@link #become}. {@link #check} relates it to the member file. */
+  private State state;
 
   private View view;
   private long ticks;
@@ -129,48 +123,51 @@ public final class Admission {
     this.founding =
         new Founding(config.voters(), config.raft().electionTicks(), isNewGroupInUsedDirectory);
     this.quorumLoss = new QuorumLoss(config);
-    this.state = startState.state();
-    this.storageIdPending = state == MemberState.NEWBORN;
-    this.origin =
-        switch (state) {
-          case NEWBORN -> Origin.NEW;
-          case MEMBER -> file.exists() ? Origin.STORED : Origin.RECREATED;
-          case REJOINING, REJOINED -> Origin.ANNOUNCED;
+    this.state =
+        switch (startState.state()) {
+          case NEWBORN -> new CreatingId();
+          case REJOINING -> new Rejoining(new Barrier());
+          case REJOINED -> afterStartupCheck(new Announcing());
+          case MEMBER ->
+              afterStartupCheck(new Member(file.exists() ? Origin.STORED : Origin.RECREATED));
         };
-    if (state.participates() && !members.peers().isEmpty()) {
-      long startId = context.randomness().nextLong();
-      olderCopyCheck =
-          new OlderCopyCheck(members.peers(), startId, log, config.raft().electionTicks());
-      if (members.isOnlyVoter()) {
-        olderCopyCheck.startTimeout();
-      }
+  }
+
+  /** Rule 4. */
+  private State afterStartupCheck(Participating next) {
+    if (members.peers().isEmpty()) {
+      return next;
     }
+    long startId = context.randomness().nextLong();
+    var check = new OlderCopyCheck(members.peers(), startId, view, config.raft().electionTicks());
+    if (members.isOnlyVoter()) {
+      check.startTimeout();
+    }
+    return new Checking(check, next);
   }
 
   /**
-   * Writes the member file, sends the first handshakes and then runs the callback. Called once, at
-   * startup.
+   * Writes the member file, sends the first handshakes and then runs the callback. Called once,
+   * before any frame is handled.
    */
   public void start(Runnable callback) {
-    if (state == MemberState.NEWBORN && !members.isFirstVoter(config.self())) {
+    if (state instanceof CreatingId && !members.isFirstVoter(config.self())) {
       config.logger().info("this node is not one of the first voters; it waits to be added");
     }
     record.save(
         record.latest(),
         () -> {
-          storageIdPending = storageIdPending && state != MemberState.NEWBORN;
+          if (state instanceof CreatingId) {
+            become(new Newborn());
+          }
           sendHandshakes();
           callback.run();
         });
   }
 
-  /**
-   * Returns true while a new storage ID is not yet durable. Peers must not learn the ID during this
-   * time. If the node crashed before the ID was durable, it would restart with a different ID, and
-   * peers that had recorded the first ID would reject the node.
-   */
+  /** Returns whether a new storage ID is not durable yet, so that no peer may learn it (rule 8). */
   public boolean isStorageIdPending() {
-    return storageIdPending;
+    return state instanceof CreatingId || state instanceof ReplacingId;
   }
 
   /**
@@ -178,12 +175,12 @@ public final class Admission {
    * no clock ticks and therefore never starts an election.
    */
   public boolean participates() {
-    return state.participates() && olderCopyCheck == null;
+    return state instanceof Participating;
   }
 
   /** Returns whether this node has yet to pass a barrier. */
   public boolean isRejoining() {
-    return state == MemberState.REJOINING;
+    return state instanceof ReplacingId || state instanceof Rejoining;
   }
 
   /**
@@ -207,20 +204,21 @@ public final class Admission {
   }
 
   public void tick() {
-    if (storageIdPending) {
+    if (isStorageIdPending()) {
       return;
     }
     ticks++;
     members.tick();
     founding.tick();
     quorumLoss.tick(members.configuration(), isRejoining(), view.leader() != null);
-    OlderCopyCheck check = olderCopyCheck;
-    if (check != null) {
-      check.tick();
-      olderCopyCheck = check.isFinished() ? null : check;
+    if (state instanceof Checking checking) {
+      checking.check().tick();
+      if (checking.check().isFinished()) {
+        become(checking.next());
+      }
     }
-    if (state == MemberState.REJOINED && participates() && confirmed.containsAll(members.peers())) {
-      enter(MemberState.MEMBER);
+    if (state instanceof Announcing && confirmed.containsAll(members.peers())) {
+      becomeDurably(new Member(Origin.ANNOUNCED)); // rule 3
     }
     if (ticks % HANDSHAKE_TICKS == 0) {
       sendHandshakes();
@@ -236,15 +234,6 @@ public final class Admission {
     check();
   }
 
-  private void check() {
-    Checks.that(olderCopyCheck == null || state.participates(), "only a member is checked");
-    Checks.that(!storageIdPending || !state.participates(), "a voter's storage ID is durable");
-    Checks.that(
-        (state != MemberState.REJOINING && state != MemberState.REJOINED)
-            || origin == Origin.ANNOUNCED,
-        "a rejoining node announces its storage ID");
-  }
-
   /**
    * Returns whether to accept a frame that carries the given storage ID. Also records the ID if the
    * sender is unknown, or if the frame is a rejoin handshake that announces a new ID.
@@ -257,8 +246,8 @@ public final class Admission {
     }
     return switch (directories.onFrame(from, storage)) {
       case SAME -> {
-        if (olderCopyCheck != null) {
-          olderCopyCheck.onFrame(from);
+        if (state instanceof Checking checking) {
+          checking.check().onFrame(from);
         }
         yield true;
       }
@@ -291,7 +280,7 @@ public final class Admission {
     } else if (frame instanceof Frame.HandshakeResponse response
         && response.members() == Frame.Members.RECOVERED) {
       return true; // the survivor of a recovery cannot announce its ID to the nodes that it rejects
-    } else if (olderCopyCheck != null && !(frame instanceof Frame.Handshake)) {
+    } else if (state instanceof Checking && !(frame instanceof Frame.Handshake)) {
       // If this node's directory turns out to be an older copy, the recorded IDs may be outdated
       // too, so do not send a rejection yet.
       return frame instanceof Frame.StartCheckReply response && response.hasLostData();
@@ -306,7 +295,7 @@ public final class Admission {
    * not announce their new storage IDs to it.
    */
   private boolean isJoining() {
-    return !state.participates() && !members.isFirstVoter(config.self());
+    return !state.stored().participates() && !members.isFirstVoter(config.self());
   }
 
   private void recordPeer(NodeId from, long storage, Frame frame) {
@@ -338,9 +327,9 @@ public final class Admission {
       return;
     }
     confirmed.add(from);
-    if (state == MemberState.NEWBORN
+    if (state.stored() == MemberState.NEWBORN
         && (response.members() != Frame.Members.FIRST || isJoining())) {
-      enter(MemberState.REJOINING); // rule 2
+      becomeDurably(new Rejoining(new Barrier())); // rule 2
     } else {
       founding.onConfirmed(from, response.newborn());
       admitFounder();
@@ -352,16 +341,19 @@ public final class Admission {
       context.stop().accept(new RemovedByRecoveryException(config.self(), from));
       return;
     }
+    boolean isChecking = state instanceof Checking;
     // Rule 3. The only voter could not pass another barrier, so it also continues during the check.
     boolean isAnnouncing =
-        origin == Origin.ANNOUNCED && (olderCopyCheck == null || members.isOnlyVoter());
+        state.origin() == Origin.ANNOUNCED && (!isChecking || members.isOnlyVoter());
     if (isAnnouncing || !members.isCurrent(from)) {
       return;
     }
     // Rule 5. A node of a second group must not rejoin by itself, because it would keep its log.
     boolean mayBeSecondGroup =
-        origin == Origin.STORED && theirs == Frame.Members.CHANGED && !members.haveChanged();
-    if (olderCopyCheck == null || mayBeSecondGroup) {
+        state.origin() == Origin.STORED
+            && theirs == Frame.Members.CHANGED
+            && !members.haveChanged();
+    if (!isChecking || mayBeSecondGroup) {
       context.stop().accept(new LostDirectoryException(config.self(), from));
       return;
     }
@@ -386,12 +378,10 @@ public final class Admission {
 
   /** Handles a peer's response to this node's startup check. */
   public void onStartCheckReply(NodeId from, Frame.StartCheckReply response) {
-    OlderCopyCheck check = olderCopyCheck;
-    Boolean hasLostData = check == null ? null : check.onResponse(from, response);
-    if (hasLostData == null || check == null) {
+    if (!(state instanceof Checking checking) || !checking.check().onResponse(from, response)) {
       return;
     }
-    if (hasLostData) {
+    if (response.hasLostData()) {
       config
           .logger()
           .warn(
@@ -400,23 +390,20 @@ public final class Admission {
                   + " vote until it has caught up with the leader",
               from);
       rejoin();
-    } else if (check.isFinished()) {
-      olderCopyCheck = null;
+    } else if (checking.check().isFinished()) {
+      become(checking.next());
     }
   }
 
   /** Makes this node a rejoining node with a new storage ID. The existing log is kept. */
   private void rejoin() {
-    olderCopyCheck = null;
-    origin = Origin.ANNOUNCED;
-    state = MemberState.REJOINING;
-    storageIdPending = true;
+    become(new ReplacingId());
     confirmed.clear();
     long storage = context.randomness().nextLong() | 1;
     record.save(
         record.latest().rejoining(storage).withPeers(Map.of()),
         () -> {
-          storageIdPending = false;
+          become(new Rejoining(new Barrier()));
           context.codec().storageId(storage);
           sendHandshakes();
         });
@@ -430,11 +417,9 @@ public final class Admission {
     if (isRequest(message) && !mayTakeRequest(from, message)) {
       return false;
     }
-    return switch (state) {
-      case MEMBER, REJOINED -> olderCopyCheck == null;
-      case NEWBORN -> false;
-      case REJOINING -> !storageIdPending && shouldDeliverWhileRejoining(from, message);
-    };
+    return state instanceof Rejoining rejoining
+        ? shouldDeliverWhileRejoining(rejoining.barrier(), from, message)
+        : participates();
   }
 
   /** Returns whether only a leader or a candidate sends this kind of message. */
@@ -468,7 +453,7 @@ public final class Admission {
     return !members.haveChanged() && !members.isFirstVoter(node) && !confirmed.contains(node);
   }
 
-  private boolean shouldDeliverWhileRejoining(NodeId from, Message message) {
+  private boolean shouldDeliverWhileRejoining(Barrier barrier, NodeId from, Message message) {
     if (message instanceof Message.RejoinResponse response) {
       if (barrier.onResponse(from, response) && isJoining()) {
         directories.drop(node -> !node.equals(from));
@@ -491,55 +476,75 @@ public final class Admission {
    */
   @SuppressWarnings("ReferenceEquality") // spares the comparison of three sets in each iteration
   public void observe(View current) {
-    boolean passed = isRejoining() && barrier.isPassed(current);
+    boolean passed = state instanceof Rejoining rejoining && rejoining.barrier().isPassed(current);
     if (passed || current.configuration() != view.configuration()) {
-      members.follow(current.configuration(), passed || state.participates());
+      members.follow(current.configuration(), passed || state.stored().participates());
     }
     view = current;
     if (passed) {
-      enter(MemberState.REJOINED);
+      becomeDurably(new Announcing());
     }
   }
 
   private void admitFounder() {
     if (record.latest().state() == MemberState.NEWBORN && !isJoining() && founding.admits()) {
-      enter(MemberState.MEMBER);
+      becomeDurably(new Member(Origin.NEW)); // rule 2
     }
   }
 
-  /** Acts on a new state once it is durable, unless another state has been chosen meanwhile. */
-  private void enter(MemberState next) {
-    if (record.latest().state() == next) {
+  /** Enters a state once it is durable (rule 9), unless another state has been chosen meanwhile. */
+  private void becomeDurably(State next) {
+    MemberState stored = next.stored();
+    if (record.latest().state() == stored) {
       return;
     }
     record.save(
-        record.latest().with(next),
+        record.latest().with(stored),
         () -> {
-          if (record.latest().state() == next) {
-            config.logger().info("member state changed from {} to {}", state, next);
-            state = next;
-            origin = next == MemberState.REJOINING ? Origin.ANNOUNCED : origin;
-            members.follow(view.configuration(), next.participates());
+          if (record.latest().state() == stored) {
+            config.logger().info("member state changed from {} to {}", state.stored(), stored);
+            become(next);
+            members.follow(view.configuration(), stored.participates());
           }
         });
   }
 
+  private void become(State next) {
+    Checks.that(state.leadsTo(next), "the transition is in the state diagram");
+    state = next;
+  }
+
+  /** Verifies after each tick that the latest content of the member file fits the state. */
+  private void check() {
+    MemberState latest = record.latest().state();
+    boolean isWritingNextState =
+        switch (latest) {
+          case NEWBORN -> false;
+          case REJOINING -> state instanceof Newborn;
+          case REJOINED -> state instanceof Rejoining;
+          case MEMBER -> state instanceof Newborn || state instanceof Announcing;
+        };
+    Checks.that(
+        latest == state.stored() || isWritingNextState,
+        "the member file has the current state or the next one");
+  }
+
   private void sendHandshakes() {
-    OlderCopyCheck check = olderCopyCheck;
-    if (check != null) {
+    if (state instanceof Checking checking) {
+      OlderCopyCheck check = checking.check();
       for (NodeId peer : check.pendingPeers()) {
         context.network().send(peer, context.codec().encode(check.request()));
       }
     }
     for (NodeId peer : members.peersAndVisitors()) {
       boolean isDue =
-          switch (state) {
+          switch (state.stored()) {
             case NEWBORN, REJOINING -> true;
             case REJOINED -> !confirmed.contains(peer);
             case MEMBER -> needsConfirmation(peer);
           };
-      if (isDue && !storageIdPending) {
-        var handshake = new Frame.Handshake(origin == Origin.ANNOUNCED);
+      if (isDue && !isStorageIdPending()) {
+        var handshake = new Frame.Handshake(state.origin() == Origin.ANNOUNCED);
         context.network().send(peer, context.codec().encode(handshake));
       }
     }
@@ -559,7 +564,8 @@ public final class Admission {
   }
 
   private void respond(NodeId to, long storageId, boolean refused, Frame.Members known) {
-    var response = new Frame.HandshakeResponse(storageId, refused, origin == Origin.NEW, known);
+    var response =
+        new Frame.HandshakeResponse(storageId, refused, state.origin() == Origin.NEW, known);
     context.network().send(to, context.codec().encode(response));
   }
 }

@@ -5,7 +5,6 @@ import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.wire.Frame;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The startup check that detects whether a data directory was restored from an older copy. A
@@ -69,19 +68,14 @@ final class OlderCopyCheck {
     ticks += ticks > 0 ? 1 : 0;
   }
 
-  /**
-   * Handles a peer's response.
-   *
-   * @return true if this node has lost a vote or an acknowledgment that it sent to the peer, false
-   *     if the peer knows of no such loss, or null if the response belongs to an earlier startup
-   */
-  @Nullable Boolean onResponse(NodeId from, Frame.StartCheckReply response) {
+  /** Records a peer's response, or returns false if it belongs to an earlier startup. */
+  boolean onResponse(NodeId from, Frame.StartCheckReply response) {
     if (response.startId() != request.startId()) {
-      return null;
+      return false;
     }
     pendingPeers.remove(from);
     answered.add(from);
-    return response.hasLostData();
+    return true;
   }
 
   boolean isFinished() {

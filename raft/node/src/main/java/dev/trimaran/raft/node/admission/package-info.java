@@ -8,30 +8,16 @@
  * <p>Each data directory has a random <em>storage ID</em>, which the node sends with every frame.
  * Peers record it, so they notice when a node returns with another directory.
  *
- * <pre>{@code
- * empty directory            the founding rules
- *      |        +---------+ ------------------------------------------> +--------+
- *      +------> | NEWBORN |                                             | MEMBER |
- *      |        +---------+ --- a peer knows another ID ---> stops      +--------+
- *      |             | not a first voter,                                |     ^
- *      |             | or the members have changed                       |     | all members
- *      |             v                                                   |     | know the ID
- *      | rejoin +-----------+ <--------- the startup check fails --------+     |
- *      +------> | REJOINING |                                           +----------+
- *               +-----------+ ---------- the barrier is committed ----> | REJOINED |
- *                                                                       +----------+
- * }</pre>
- *
  * <p><b>Joining is rejoining.</b> Only the first voters of an unchanged group may start with an
  * empty log and vote at once ({@code Founding}). Every other node enters through a barrier ({@code
  * Barrier}), whose safety does not depend on which nodes know the node's earlier directory, and
  * therefore not on a fixed set of voters.
  *
- * <p>{@link dev.trimaran.raft.node.admission.Admission} is the state machine above. {@code
- * KnownMembers} follows the log's configuration, {@code PeerDirectories} keeps the peers' storage
- * IDs, {@code OlderCopyCheck} and {@code PastPromises} are the two sides of the startup check, and
- * {@code QuorumLoss} reports a group in which too many voters are rejoining. Everything runs on the
- * node's main event loop.
+ * <p>{@link dev.trimaran.raft.node.admission.Admission} has the rules, and {@code State} has the
+ * state diagram. {@code KnownMembers} follows the log's configuration, {@code PeerDirectories}
+ * keeps the peers' storage IDs, {@code OlderCopyCheck} and {@code PastPromises} are the two sides
+ * of the startup check, and {@code QuorumLoss} reports a group in which too many voters are
+ * rejoining. Everything runs on the node's main event loop.
  */
 @NullMarked
 package dev.trimaran.raft.node.admission;
