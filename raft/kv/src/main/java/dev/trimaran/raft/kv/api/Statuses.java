@@ -50,6 +50,12 @@ final class Statuses {
     return exception == null ? new Stackless(asStatus(error)) : exception;
   }
 
+  /** Returns whether a call within this node failed with the given error. */
+  @SuppressWarnings("ReferenceEquality") // each error has one shared exception
+  static boolean is(StatusRuntimeException failure, KvError error) {
+    return failure == EXCEPTIONS.get(error);
+  }
+
   /** Converts the exception of a failed future to a gRPC status exception. */
   static StatusRuntimeException of(Throwable failure) {
     Throwable cause =

@@ -152,9 +152,9 @@ final class WaitQueue {
       try {
         return store.txn(request);
       } catch (StatusRuntimeException e) {
-        if (!hasError(e, KvError.TIMEOUT)
-            && !hasError(e, KvError.LEADER_CHANGED)
-            && !hasError(e, KvError.TOO_MANY_REQUESTS)) {
+        if (!Statuses.is(e, KvError.TIMEOUT)
+            && !Statuses.is(e, KvError.LEADER_CHANGED)
+            && !Statuses.is(e, KvError.TOO_MANY_REQUESTS)) {
           throw e;
         }
         LockSupport.parkNanos(RETRY_PAUSE.toNanos());
@@ -190,7 +190,7 @@ final class WaitQueue {
           .setHeader(atRevision.getHeader().toBuilder().setRevision(revision))
           .build();
     } catch (StatusRuntimeException e) {
-      if (!hasError(e, KvError.COMPACTED)) {
+      if (!Statuses.is(e, KvError.COMPACTED)) {
         throw e;
       }
       return store.range(first(SortOrder.ASCEND).setSerializable(true).build());
@@ -204,10 +204,6 @@ final class WaitQueue {
         .setSortTarget(SortTarget.CREATE)
         .setSortOrder(byCreateRevision)
         .setLimit(1);
-  }
-
-  private static boolean hasError(StatusRuntimeException failure, KvError error) {
-    return error.text().equals(failure.getStatus().getDescription());
   }
 
   private static WatchSpec deletion(KeyValue key, long fromRevision) {
