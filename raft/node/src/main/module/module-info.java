@@ -7,6 +7,7 @@ open module dev.trimaran.raft.node {
   exports dev.trimaran.raft.node;
   exports dev.trimaran.raft.node.admission;
   exports dev.trimaran.raft.node.apply;
+  exports dev.trimaran.raft.node.disk;
   exports dev.trimaran.raft.node.driver;
   exports dev.trimaran.raft.node.healing;
   exports dev.trimaran.raft.node.kept;

@@ -2,6 +2,7 @@ package dev.trimaran.raft.node.healing;
 
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
+import dev.trimaran.raft.node.disk.BlockingDisk;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.snapshot.SnapshotFile;
 import dev.trimaran.raft.node.wal.LogSalvage;

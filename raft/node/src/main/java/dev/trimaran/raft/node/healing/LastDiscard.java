@@ -2,6 +2,7 @@ package dev.trimaran.raft.node.healing;
 
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
+import dev.trimaran.raft.node.disk.BlockingDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

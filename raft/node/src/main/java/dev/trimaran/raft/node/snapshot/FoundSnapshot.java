@@ -1,12 +1,12 @@
 package dev.trimaran.raft.node.snapshot;
 
 import dev.trimaran.base.port.Disk;
+import dev.trimaran.raft.node.disk.BlockingDisk;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,10 @@ public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Dam
       if (Format.isSnapshot(name)) {
         paths.add(path);
       } else if (name.endsWith(".tmp")) {
-        deleteNow(disk, path);
+        // A late deletion could remove the next snapshot's temporary file. A failed one is
+        // harmless.
+        new BlockingDisk(disk)
+            .await(done -> disk.delete(path, Disk.IoQueue.BULK, ignored -> done.done(null)));
       }
     }
     Damaged damaged = null;
@@ -55,13 +58,5 @@ public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Dam
       }
     }
     return new FoundSnapshot(null, damaged);
-  }
-
-  /** Waits for the deletion, which could otherwise remove the next snapshot's temporary file. */
-  private static void deleteNow(Disk disk, String path) {
-    var deleted = new CompletableFuture<Void>();
-    disk.delete(path, Disk.IoQueue.BULK, failure -> deleted.complete(null));
-    disk.beforeBlocking();
-    deleted.join();
   }
 }

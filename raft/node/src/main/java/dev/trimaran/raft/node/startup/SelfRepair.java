@@ -5,7 +5,7 @@ import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.apply.Machine;
-import dev.trimaran.raft.node.healing.BlockingDisk;
+import dev.trimaran.raft.node.disk.BlockingDisk;
 import dev.trimaran.raft.node.healing.Discard;
 import dev.trimaran.raft.node.healing.LastDiscard;
 import dev.trimaran.raft.node.model.DamagedFileException;

@@ -1,4 +1,4 @@
-package dev.trimaran.raft.node.healing;
+package dev.trimaran.raft.node.disk;
 
 import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
@@ -13,11 +13,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs disk operations to completion, for the steps of a repair that precede the node's start. */
+/** Runs disk operations to completion, for the steps that precede the node's start. */
 public record BlockingDisk(Disk disk) {
 
   /** Starts an operation and waits for it. */
-  void await(Consumer<Completion> operation) throws IOException {
+  public void await(Consumer<Completion> operation) throws IOException {
     CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
     operation.accept(outcome::complete);
     disk.beforeBlocking();
@@ -31,14 +31,14 @@ public record BlockingDisk(Disk disk) {
    * Renames a file durably. The old name is synced before the rename, because its creation may not
    * be durable yet. Afterwards the new name is synced first, so that a crash cannot lose the file.
    */
-  void rename(String from, String to) throws IOException {
+  public void rename(String from, String to) throws IOException {
     syncDirectoryOf(from);
     await(done -> disk.rename(from, to, Disk.IoQueue.BULK, done));
     syncDirectoryOf(to);
     syncDirectoryOf(from);
   }
 
-  void syncDirectoryOf(String path) throws IOException {
+  public void syncDirectoryOf(String path) throws IOException {
     String directory = path.substring(0, path.lastIndexOf('/'));
     await(done -> disk.syncDirectory(directory, Disk.IoQueue.BULK, done));
   }
