@@ -63,10 +63,6 @@ public final class EffectQueue {
     return lastIssuedSequence;
   }
 
-  boolean isAllDurable() {
-    return lastIssuedSequence == durable;
-  }
-
   long issueNext() {
     return ++lastIssuedSequence;
   }
