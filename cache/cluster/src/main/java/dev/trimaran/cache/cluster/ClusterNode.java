@@ -57,7 +57,7 @@ public final class ClusterNode {
   private final Router router;
   private final Controller controller;
   private final WaitReports waits;
-  private final Membership membership;
+  private final NodeLifecycle lifecycle;
   private final Randomness randomness;
   private final RingView view;
   private @Nullable Gossip gossip;
@@ -76,13 +76,13 @@ public final class ClusterNode {
     RoutedEngine routed = engine.routed();
     replicaStore = new ReplicaStore(store.vnodes(), routed, host, settings.rules().backlogBytes());
 
-    membership = new Membership(this, effects, peers, host, randomness.nextLong());
+    lifecycle = new NodeLifecycle(this, effects, peers, host, randomness.nextLong());
     primaries =
         new Primaries(
             peers,
             replicaStore,
             parts.snapshots(),
-            new Primaries.Context(membership::propose, this::isDead, this::primaryLost, effects));
+            new Primaries.Context(lifecycle::propose, this::isDead, this::primaryLost, effects));
     journal.to(primaries.units());
     receiver = new ReplicaReceiver(peers, replicaStore, primaries, effects);
     router =
@@ -95,9 +95,9 @@ public final class ClusterNode {
                 settings.defaultConsistency(),
                 randomness,
                 host::newReply,
-                membership::propose,
+                lifecycle::propose,
                 effects));
-    controller = new Controller(peers, membership::propose, this::isDead, effects);
+    controller = new Controller(peers, lifecycle::propose, this::isDead, effects);
     waits = new WaitReports(peers, effects);
     view = new RingView(this, peers, store, waits);
     peers.listen(receiver, router, this::received);
@@ -158,7 +158,7 @@ public final class ClusterNode {
   }
 
   boolean isAdmitted() {
-    return membership.isAdmitted();
+    return lifecycle.isAdmitted();
   }
 
   @Nullable Gossip gossip() {
@@ -189,28 +189,28 @@ public final class ClusterNode {
    */
   public List<Effect> step(Input input) {
     switch (input) {
-      case Input.Started(long clusterId) -> membership.started(clusterId);
+      case Input.Started(long clusterId) -> lifecycle.started(clusterId);
       case Input.Loaded ignored -> loaded();
       case Input.Received(String address, byte[] frame) -> received(address, frame);
       case Input.Unreachable(String address) -> unreachable(address);
       case Input.TableChanged(OwnershipTable table) -> table(table);
       case Input.LeadershipChanged(boolean isLeader) -> controller.leads(isLeader);
-      case Input.ProposalRejected(byte[] command) -> membership.relay(command);
+      case Input.ProposalRejected(byte[] command) -> lifecycle.relay(command);
       case Input.Tick ignored -> tick();
-      case Input.Stopping ignored -> membership.leave();
+      case Input.Stopping ignored -> lifecycle.leave();
       case Input.Flush ignored -> flush();
     }
     return effects.drain();
   }
 
   private void loaded() {
-    membership.loaded();
+    lifecycle.loaded();
     advanceMembership(true);
   }
 
   private void received(String address, byte[] frame) {
     try {
-      if (!membership.isOver()) {
+      if (!lifecycle.isOver()) {
         peers.received(address, frame);
       }
     } catch (DecodeException e) {
@@ -239,7 +239,7 @@ public final class ClusterNode {
       case Message.DiskReport report -> from.diskReported(report.disk());
       case Message.Missing report -> controller.missing(report);
       case Message.Fence fence -> {
-        if (!membership.isWithheld()) {
+        if (!lifecycle.isWithheld()) {
           receiver.fenced(from, fence);
         }
       }
@@ -288,8 +288,8 @@ public final class ClusterNode {
     if (next.version() <= before.version() || (before.id() != 0 && next.id() != before.id())) {
       return;
     }
-    Member self = membership.find(next);
-    if (membership.isOver()) {
+    Member self = lifecycle.find(next);
+    if (lifecycle.isOver()) {
       return;
     }
     peers.table(next, self);
@@ -314,9 +314,9 @@ public final class ClusterNode {
   }
 
   private void advanceMembership(boolean isNew) {
-    boolean was = membership.isAdmitted();
-    membership.step(isNew);
-    if (membership.isAdmitted() && (isNew || !was)) {
+    boolean was = lifecycle.isAdmitted();
+    lifecycle.step(isNew);
+    if (lifecycle.isAdmitted() && (isNew || !was)) {
       receiver.loaded();
       primaries.tableChanged();
       router.tableChanged();
@@ -346,7 +346,7 @@ public final class ClusterNode {
         }
       }
     }
-    if (membership.isAdmitted()) {
+    if (lifecycle.isAdmitted()) {
       primaries.tick();
       receiver.tick();
     }
@@ -370,7 +370,7 @@ public final class ClusterNode {
    * then repeated.
    */
   private void flush() {
-    if (membership.isOver()) {
+    if (lifecycle.isOver()) {
       return;
     }
     boolean hasMore = true;
@@ -399,6 +399,6 @@ public final class ClusterNode {
 
   /** Returns whether the node may exit after {@link Input.Stopping}. */
   public boolean hasLeft() {
-    return membership.hasLeft();
+    return lifecycle.hasLeft();
   }
 }

@@ -13,9 +13,9 @@
  * <p>A configuration is stored in a log entry, so all nodes agree on its position. A node must use
  * the configuration without waiting for the entry to be committed, because committing the entry
  * already requires a majority of the new voters. An uncommitted entry can still be overwritten, so
- * {@link dev.trimaran.raft.core.membership.Membership} keeps every configuration that could take
- * effect again after a truncation. The other configurations are discarded whenever a snapshot is
- * taken.
+ * {@link dev.trimaran.raft.core.membership.ConfigurationHistory} keeps every configuration that
+ * could take effect again after a truncation. The other configurations are discarded whenever a
+ * snapshot is taken.
  *
  * <p>{@link dev.trimaran.raft.core.quorum.Quorum} computes majorities for the current
  * configuration, and {@code replication.Reconfiguration} lists the rules for changing it. See

@@ -4,7 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.log.RaftLog;
-import dev.trimaran.raft.core.membership.Membership;
+import dev.trimaran.raft.core.membership.ConfigurationHistory;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
@@ -35,7 +35,7 @@ public final class CoreState {
   private final Randomness randomness;
   private final Set<PlantedBug> bugs;
   private final RaftLog log;
-  private final Membership membership;
+  private final ConfigurationHistory membership;
   private final EffectQueue out;
   private final IncomingSnapshot incomingSnapshot = new IncomingSnapshot();
   private long term;
@@ -61,7 +61,8 @@ public final class CoreState {
     log = new RaftLog(restored);
     SnapshotMeta snapshot = restored.snapshot();
     membership =
-        new Membership(log.snapshotIndex(), snapshot == null ? initial : snapshot.configuration());
+        new ConfigurationHistory(
+            log.snapshotIndex(), snapshot == null ? initial : snapshot.configuration());
     for (long index = log.snapshotIndex() + 1; index <= log.lastIndex(); index++) {
       membership.appended(log.entry(index));
     }
@@ -98,7 +99,7 @@ public final class CoreState {
     return log;
   }
 
-  public Membership membership() {
+  public ConfigurationHistory membership() {
     return membership;
   }
 

@@ -29,7 +29,7 @@ import java.util.OptionalLong;
  *
  * <p>Loading the files overlaps with joining, and a planned stop can begin in any state.
  */
-final class Membership {
+final class NodeLifecycle {
 
   /** How many failure timeouts a stopping node waits for the table to record the stop. */
   private static final int ANNOUNCE_STOP_TIMEOUTS = 2;
@@ -62,7 +62,7 @@ final class Membership {
   private long actedMs = Long.MIN_VALUE / 2;
   private int nextVoter;
 
-  Membership(ClusterNode node, Effects effects, Peers peers, DataFiles files, long nonce) {
+  NodeLifecycle(ClusterNode node, Effects effects, Peers peers, DataFiles files, long nonce) {
     settings = node.settings();
     this.effects = effects;
     this.peers = peers;

@@ -12,7 +12,7 @@ import java.util.ArrayDeque;
  * is committed (Raft paper, section 6). If the entry with that configuration is truncated, the
  * previous configuration takes effect again.
  */
-public final class Membership {
+public final class ConfigurationHistory {
 
   /** A configuration and the index of the entry or snapshot that contains it. */
   private record IndexedConfiguration(long index, Configuration configuration) {}
@@ -25,7 +25,7 @@ public final class Membership {
    *
    * @param index the log index from which {@code base} is in effect
    */
-  public Membership(long index, Configuration base) {
+  public ConfigurationHistory(long index, Configuration base) {
     configurations.addLast(new IndexedConfiguration(index, base));
     quorum = Quorum.of(base);
   }

@@ -9,14 +9,14 @@ import dev.trimaran.raft.core.model.EntryKind;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class MembershipTest {
+class ConfigurationHistoryTest {
 
   private static final Configuration OLD = Configuration.of(nodes(1, 2, 3));
   private static final Configuration JOINT =
       new Configuration(nodes(1, 4), nodes(1, 2, 3), nodes(9));
   private static final Configuration NEW = Configuration.of(nodes(1, 4));
 
-  private final Membership membership = new Membership(0, OLD);
+  private final ConfigurationHistory membership = new ConfigurationHistory(0, OLD);
 
   @Test
   void aConfigurationIsInForceOnceAppended() {
