@@ -26,6 +26,11 @@
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-io</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-cache-core</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -75,12 +80,6 @@
     <dependency>
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-simulation</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-io</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

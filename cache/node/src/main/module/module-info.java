@@ -3,6 +3,7 @@ open module dev.trimaran.cache.node {
   requires transitive dev.trimaran.base;
   requires transitive dev.trimaran.cache.core;
   requires dev.trimaran.cache.cluster;
+  requires dev.trimaran.io;
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.common;
@@ -22,5 +23,4 @@ open module dev.trimaran.cache.node {
   exports dev.trimaran.cache.node.model;
   exports dev.trimaran.cache.node.persistence;
   exports dev.trimaran.cache.node.shell;
-  exports dev.trimaran.cache.node.tls;
 }

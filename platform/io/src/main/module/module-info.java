@@ -15,4 +15,5 @@ open module dev.trimaran.io {
   exports dev.trimaran.io.loop;
   exports dev.trimaran.io.loopback;
   exports dev.trimaran.io.net;
+  exports dev.trimaran.io.tls;
 }

@@ -1,7 +1,7 @@
 package dev.trimaran.server.http;
 
 import dev.trimaran.base.tls.ListenerTls;
-import dev.trimaran.cache.node.tls.TlsAcceptor;
+import dev.trimaran.io.tls.TlsAcceptor;
 import io.netty.channel.Channel;
 import java.util.List;
 import java.util.Optional;

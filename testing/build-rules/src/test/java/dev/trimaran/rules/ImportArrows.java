@@ -31,7 +31,7 @@ final class ImportArrows {
           Map.entry("raft.kv", Set.of("base", "raft.core", "raft.node", "raft.client")),
           Map.entry("cache.core", Set.of("base")),
           Map.entry("cache.cluster", Set.of("base", "cache.core")),
-          Map.entry("cache.node", Set.of("base", "cache.core", "cache.cluster")),
+          Map.entry("cache.node", Set.of("base", "io", "cache.core", "cache.cluster")),
           Map.entry("events.client", Set.of("base")),
           Map.entry("events.core", Set.of("base")),
           Map.entry(

@@ -22,7 +22,7 @@ import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.cache.node.shell.EngineLoop;
 import dev.trimaran.cache.node.shell.TcpBusPort;
-import dev.trimaran.cache.node.tls.TlsAcceptor;
+import dev.trimaran.io.tls.TlsAcceptor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

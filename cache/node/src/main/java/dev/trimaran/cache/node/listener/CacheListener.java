@@ -4,7 +4,7 @@ import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cache.core.protocol.resp.Input;
 import dev.trimaran.cache.core.protocol.resp.Lookahead;
-import dev.trimaran.cache.node.tls.TlsAcceptor;
+import dev.trimaran.io.tls.TlsAcceptor;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

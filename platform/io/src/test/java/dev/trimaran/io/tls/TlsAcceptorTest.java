@@ -1,4 +1,4 @@
-package dev.trimaran.cache.node.tls;
+package dev.trimaran.io.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

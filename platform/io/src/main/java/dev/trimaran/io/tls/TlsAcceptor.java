@@ -1,4 +1,4 @@
-package dev.trimaran.cache.node.tls;
+package dev.trimaran.io.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;

@@ -1,8 +1,7 @@
 /**
- * Accepts TLS connections with Netty. Every port for clients uses {@code TlsAcceptor}: the cache's
- * ports, and the gRPC and HTTP ports of the server program. The class is in this module because the
- * embeddable cache needs it, and {@code base}, which decides whom to trust, does not depend on
- * Netty.
+ * TLS for Netty's connections. {@code base} decides whom to trust, and does not depend on Netty.
+ *
+ * <p>Connections between nodes use {@code TlsSession}. Every port for clients uses {@code TlsAcceptor}: the cache's ports, and the gRPC and HTTP ports of the server program. The acceptor has these states:
  *
  * <pre>
  *                        TLS record               verified
@@ -35,6 +34,6 @@
  * </ol>
  */
 @NullMarked
-package dev.trimaran.cache.node.tls;
+package dev.trimaran.io.tls;
 
 import org.jspecify.annotations.NullMarked;
