@@ -2,6 +2,7 @@ package dev.trimaran.io.net;
 
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.tls.Tls;
+import dev.trimaran.io.tls.TlsSession;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -121,15 +122,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
           "the other side uses TLS, but this node has no peer certificate; enable TLS between nodes"
               + " on all nodes or on none, or if it is a client, connect it to a client port");
     }
-    session = TlsSession.accept(network, tls, context.channel());
+    session = TlsSession.accept(network.tlsWarnings(), tls, context.channel());
     context.pipeline().fireChannelRead(bytes);
-  }
-
-  @Override
-  public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (session != null) {
-      session.handleEvent(event);
-    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
+import dev.trimaran.io.tls.TlsSession;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -320,7 +321,10 @@ public final class TcpNetwork implements Network, Closeable {
             new Connection(
                 this,
                 peer,
-                withTls && tls != null ? TlsSession.dial(this, tls, channel, peer, address) : null);
+                withTls && tls != null
+                    ? TlsSession.dial(
+                        tlsWarnings(), tls, channel, address, "node " + peer.id + " at ")
+                    : null);
     return new Bootstrap()
         .group(loop)
         .channel(transport.client())
@@ -372,6 +376,10 @@ public final class TcpNetwork implements Network, Closeable {
 
   boolean allowsClearText() {
     return tls == null || tls.mode() == TlsMode.OPTIONAL;
+  }
+
+  TlsSession.Warnings tlsWarnings() {
+    return new TlsSession.Warnings("connection", "TLS handshake", allowsClearText(), this::warn);
   }
 
   /** A TLS handshake gets more time, because the first one in a JVM can take seconds under load. */

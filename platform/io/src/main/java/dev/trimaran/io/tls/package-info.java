@@ -1,7 +1,9 @@
 /**
  * TLS for Netty's connections. {@code base} decides whom to trust, and does not depend on Netty.
  *
- * <p>Connections between nodes use {@code TlsSession}. Every port for clients uses {@code TlsAcceptor}: the cache's ports, and the gRPC and HTTP ports of the server program. The acceptor has these states:
+ * <p>Connections between nodes use {@code TlsSession}. Every port for clients uses {@code
+ * TlsAcceptor}: the cache's ports, and the gRPC and HTTP ports of the server program. The acceptor
+ * has these states:
  *
  * <pre>
  *                        TLS record               verified

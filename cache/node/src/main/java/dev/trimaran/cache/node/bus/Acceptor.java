@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.tls.Tls;
+import dev.trimaran.io.tls.TlsSession;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 
@@ -53,7 +54,7 @@ final class Acceptor extends BusFrames {
       return;
     }
     handshake = new Handshake(bus.identity.secret());
-    TlsSession accepted = TlsSession.accept(bus, bus.tls, context.channel());
+    TlsSession accepted = TlsSession.accept(bus.tlsWarnings(), bus.tls, context.channel());
     useTls(accepted);
     accepted.onHandshake(() -> send(context.channel(), handshake.challenge()));
     context.pipeline().fireChannelRead(bytes);

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.bus;
 
+import dev.trimaran.io.tls.TlsSession;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

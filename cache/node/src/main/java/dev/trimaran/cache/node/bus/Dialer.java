@@ -1,6 +1,8 @@
 package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.io.tls.TlsSession;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -227,7 +229,8 @@ final class Dialer {
         warnOfOtherProtocol();
         close(context);
       } else if (wantsTls && !hasTls()) {
-        useTls(TlsSession.dial(bus, Objects.requireNonNull(bus.tls), context.channel(), to));
+        Tls tls = Objects.requireNonNull(bus.tls);
+        useTls(TlsSession.dial(bus.tlsWarnings(), tls, context.channel(), to, ""));
       } else {
         answered = true;
         send(context.channel(), answer);

@@ -6,6 +6,7 @@ import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.node.listener.Transport;
+import dev.trimaran.io.tls.TlsSession;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -192,6 +193,11 @@ public final class TcpBus implements Bus {
 
   boolean allowsClearText() {
     return identity.tls() == null || identity.tls().acceptsClearText();
+  }
+
+  TlsSession.Warnings tlsWarnings() {
+    return new TlsSession.Warnings(
+        "bus connection", "TLS handshake on the bus", allowsClearText(), this::warnNow);
   }
 
   /** Counts and logs the rejection of a clear-text connection. */

@@ -1,4 +1,4 @@
-package dev.trimaran.io.net;
+package dev.trimaran.io.tls;
 
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
