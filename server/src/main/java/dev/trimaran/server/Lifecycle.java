@@ -9,6 +9,7 @@ import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.events.EventServer;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.kv.KvServer;
+import dev.trimaran.server.tls.ServerTls;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,7 +39,7 @@ final class Lifecycle {
    * @return false if the server could not be started
    */
   static boolean start(
-      ServerConfig config, Dialect dialect, List<String> warnings, PrintStream out) {
+      ServerConfig config, ServerTls tls, Dialect dialect, List<String> warnings, PrintStream out) {
     warnings.forEach(LOG::warn);
     disableLeakDetection();
     if (config.roles().equals(Set.of(ServerConfig.Role.CACHE))) {
@@ -47,7 +48,7 @@ final class Lifecycle {
     String name = config.member().name();
     RunningRoles node;
     try {
-      node = RunningRoles.start(config);
+      node = RunningRoles.start(config, tls);
     } catch (NodeRemovedException e) {
       logRemoval(config);
       Thread.ofPlatform().start(() -> System.exit(0));

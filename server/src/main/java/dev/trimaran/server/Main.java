@@ -170,20 +170,20 @@ public final class Main {
       PrintStream out) {
     ServerTls tls;
     try {
-      tls = ServerTls.of(config);
+      tls = ServerTls.load(config);
     } catch (IOException e) {
       LoggerFactory.getLogger("trimaran")
           .error("{} cannot start: {}", config.member().name(), e.getMessage());
       return false;
     }
     // Open the probe endpoints first, so that /livez responds as early as possible.
-    try (var unused = StartupProbes.open(config)) {
+    try (var unused = StartupProbes.open(config, tls)) {
       // A node may wait a long time to be added to its cluster, and its certificate may be
       // corrected in the meantime.
       tls.startReloading();
       List<String> all = Stream.concat(warnings.stream(), tls.warnings().stream()).toList();
-      return RecoverMode.beforeStart(config, forceNewCluster)
-          && Lifecycle.start(config, dialect, all, out);
+      return RecoverMode.beforeStart(config, tls, forceNewCluster)
+          && Lifecycle.start(config, tls, dialect, all, out);
     }
   }
 }

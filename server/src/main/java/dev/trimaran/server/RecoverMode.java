@@ -5,6 +5,7 @@ import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.RestoreOptions;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.recovery.ClusterRecovery;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -34,9 +35,9 @@ record RecoverMode(boolean confirmed, long revisionBump) {
   }
 
   /** Calls {@link ClusterRecovery#beforeStart}, and returns whether the server may start. */
-  static boolean beforeStart(ServerConfig config, boolean forceNewCluster) {
+  static boolean beforeStart(ServerConfig config, ServerTls tls, boolean forceNewCluster) {
     try {
-      ClusterRecovery.beforeStart(config, forceNewCluster);
+      ClusterRecovery.beforeStart(config, tls, forceNewCluster);
       return true;
     } catch (IOException e) {
       LoggerFactory.getLogger("trimaran")

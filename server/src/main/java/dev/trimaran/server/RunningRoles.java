@@ -37,8 +37,10 @@ public final class RunningRoles implements AutoCloseable {
   private CompletableFuture<Void> membershipEnded = new CompletableFuture<>();
 
   private final Dashboard dashboard;
+  private final ServerTls tls;
 
-  private RunningRoles(ServerConfig config) {
+  private RunningRoles(ServerConfig config, ServerTls tls) {
+    this.tls = tls;
     dashboard = new Dashboard(config);
   }
 
@@ -49,8 +51,8 @@ public final class RunningRoles implements AutoCloseable {
    * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
    *     suggests a remedy
    */
-  static RunningRoles start(ServerConfig config) throws IOException {
-    RunningRoles running = new RunningRoles(config);
+  static RunningRoles start(ServerConfig config, ServerTls tls) throws IOException {
+    RunningRoles running = new RunningRoles(config, tls);
     return start(running, config, running.dashboard.instruments());
   }
 
@@ -60,7 +62,7 @@ public final class RunningRoles implements AutoCloseable {
    */
   public static RunningRoles start(ServerConfig config, Instruments instruments)
       throws IOException {
-    return start(new RunningRoles(config), config, instruments);
+    return start(new RunningRoles(config, ServerTls.load(config)), config, instruments);
   }
 
   private static RunningRoles start(
@@ -69,7 +71,8 @@ public final class RunningRoles implements AutoCloseable {
       running.startAll(config, instruments);
       running.dashboard.serve(
           new Dashboard.Systems(running.store, running.cache, running.events),
-          running.host == null ? null : running.host.members());
+          running.host == null ? null : running.host.members(),
+          running.tls);
       return running;
     } catch (IOException | RuntimeException | LinkageError e) {
       // If the node was stopped during its start, the exception is only a symptom of that.
@@ -87,11 +90,11 @@ public final class RunningRoles implements AutoCloseable {
 
   private void startAll(ServerConfig config, Instruments instruments) throws IOException {
     List<Consumer<PrometheusRegistry>> metrics = new ArrayList<>();
-    metrics.add(ServerTls.of(config)::register);
+    metrics.add(tls::register);
     Map<String, Supplier<String>> checks = Map.of();
     // Open the Raft host first. It detects a data directory that belongs to another node, and this
     // must happen before the cache creates files there.
-    RaftHost opened = config.runsRaftGroup() ? RaftHost.open(config, instruments) : null;
+    RaftHost opened = config.runsRaftGroup() ? RaftHost.open(config, tls, instruments) : null;
     host = opened;
     if (opened != null) {
       membershipEnded = opened.ended();
@@ -99,7 +102,7 @@ public final class RunningRoles implements AutoCloseable {
       metrics.add(Scrubs.metrics(opened));
     }
     if (config.roles().contains(Role.CACHE)) {
-      CacheServer started = CacheServer.start(config, opened, instruments);
+      CacheServer started = CacheServer.start(config, tls, opened, instruments);
       cache = started;
       metrics.add(started.metrics()::register);
       checks = started.checks();

@@ -173,7 +173,7 @@ class ClientPortsTlsTest {
   }
 
   /** Revokes one of two connected clients, and replaces the server's certificate. */
-  private void assertReloadApplies(ServerConfig config, Set<Port> checked) throws IOException {
+  private void assertReloadApplies(RunningRoles node, Set<Port> checked) throws IOException {
     Tls staying = as(alice);
     Tls leaving = as(bob);
     Map<Port, List<Socket>> open = new EnumMap<>(Port.class);
@@ -185,7 +185,7 @@ class ClientPortsTlsTest {
     }
     ca.writeRevocationList(directory.resolve("ca.crl"), bob.certificate());
     ca.issue(CertificateRequest.node("second", "127.0.0.1")).write(directory, "node");
-    ServerTls.of(config).reload(Instant.now());
+    requireNonNull(node.host()).tls().reload(Instant.now());
     for (Port port : checked) {
       try (Socket kept = requireNonNull(open.get(port)).getFirst();
           Socket closed = requireNonNull(open.get(port)).getLast();
@@ -201,11 +201,11 @@ class ClientPortsTlsTest {
   @Test
   void everyPortRejectsUntrustedClientsAndFollowsAReload() throws IOException {
     ServerConfig config = config();
-    try (var unused = StartupProbes.open(config)) {
+    try (var unused = StartupProbes.open(config, ServerTls.load(config))) {
       assertOnlyTrustedClientsAreServed(EnumSet.range(Port.CLIENT, Port.DASHBOARD));
-      try (var ignored = startReady(config)) {
+      try (var node = startReady(config)) {
         assertOnlyTrustedClientsAreServed(ALL);
-        assertReloadApplies(config, ALL);
+        assertReloadApplies(node, ALL);
       }
     }
   }
@@ -213,9 +213,9 @@ class ClientPortsTlsTest {
   @Test
   void theMemberPortAndTheProbePortOfACacheNodeDoTheSame() throws IOException {
     ServerConfig config = config("--roles=cache");
-    try (var unused = startReady(config)) {
+    try (var node = startReady(config)) {
       assertOnlyTrustedClientsAreServed(EnumSet.of(Port.CLIENT, Port.METRICS));
-      assertReloadApplies(config, EnumSet.of(Port.CLIENT, Port.METRICS));
+      assertReloadApplies(node, EnumSet.of(Port.CLIENT, Port.METRICS));
     }
   }
 
@@ -223,15 +223,18 @@ class ClientPortsTlsTest {
   void optionalModeServesBothKindsAndCountsClearText() throws IOException {
     ServerConfig config = config("--tls-mode=optional");
     Tls trusted = as(alice);
-    try (var unused = StartupProbes.open(config);
+    try (var unused = StartupProbes.open(config, ServerTls.load(config));
         Socket early = clear(Port.CLIENT)) {
       assertThat(ask(early, Port.CLIENT)).matches(SERVED);
       assertThat(askOnce(Port.CLIENT, trusted)).matches(SERVED);
     }
-    try (var unused = startReady(config)) {
+    try (var node = startReady(config)) {
       for (Port port : ALL) {
         if (port != Port.CACHE_CLUSTER) { // That port shares the gauge of CACHE.
-          var gauge = ServerTls.of(config).clearConnections(ServerTls.Port.valueOf(port.name()));
+          var gauge =
+              requireNonNull(node.host())
+                  .tls()
+                  .clearConnections(ServerTls.Port.valueOf(port.name()));
           try (Socket encrypted = connect(port, trusted);
               Socket plain = clear(port)) {
             assertThat(ask(encrypted, port)).matches(SERVED);

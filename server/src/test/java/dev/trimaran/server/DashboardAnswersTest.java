@@ -14,6 +14,7 @@ import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.probe.StartupProbes;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -78,7 +79,7 @@ class DashboardAnswersTest {
     String other = "127.0.0.1:" + ports.getLast();
     List<String> words = List.of("--roles=cache", "--dashboard-listen=" + other);
     var loading = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    try (var unused = StartupProbes.open(loading);
+    try (var unused = StartupProbes.open(loading, ServerTls.load(loading));
         var ignored = start("--roles=cache", "--dashboard-nodes=n2=" + other)) {
       first("feed", line -> line.at("/contacts/n2/health").asString("").equals("starting"));
     }

@@ -44,7 +44,7 @@ class DashboardLoadTest {
             "--chaos",
             "--chaos-cluster=" + directory,
             "--dashboard-listen=127.0.0.1:" + port);
-    try (var node = RunningRoles.start(config);
+    try (var node = InProcessCluster.launch(config);
         var kv =
             KvClient.connect(
                 List.of("127.0.0.1:" + requireNonNull(node.store()).clientPorts().getFirst()));

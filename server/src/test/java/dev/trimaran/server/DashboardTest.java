@@ -61,7 +61,7 @@ class DashboardTest {
   @Test
   void itServesItsOwnPagesAndNoOtherSite() throws IOException {
     Path file = directory.resolve("trace.ndjson");
-    try (var node = RunningRoles.start(config(Map.of(), "--trace-file=" + file))) {
+    try (var node = InProcessCluster.launch(config(Map.of(), "--trace-file=" + file))) {
       node.ready().join();
       String put = "{\"key\":\"grün\",\"value\":\"v\"}";
       assertThat(ask("POST /api/keys", put, "Origin: http://example.org")).contains(" 403 ");
@@ -84,11 +84,11 @@ class DashboardTest {
   void itIsNoWayRoundALogin() throws IOException {
     Map<String, String> secrets = new HashMap<>(Map.of("TRIMARAN_CACHE_PASSWORD", "of the cache"));
     String set = "{\"key\":\"k\",\"value\":\"v\"}";
-    try (var unused = RunningRoles.start(config(secrets, "--roles=cache"))) {
+    try (var unused = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
       assertThat(ask("POST /api/cache", set)).contains(" 403 ", "--dashboard-password-file");
     }
     secrets.put("TRIMARAN_DASHBOARD_PASSWORD", "sesame");
-    try (var unused = RunningRoles.start(config(secrets, "--roles=cache"))) {
+    try (var unused = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
       assertThat(ask("POST /api/cache", set)).contains(" 401 ");
       for (String wrong : List.of("Ondyb25n", "c2VzYW1l", "c2VzYW1lOg==", "?")) {
         assertThat(ask("GET /api/feed", "", "Authorization: Basic " + wrong)).contains(" 401 ");
@@ -104,7 +104,8 @@ class DashboardTest {
   @Tag("slow")
   void parkedMessagesAreCountedAndReplayed() throws Exception {
     try (var node =
-        RunningRoles.start(config(Map.of(), "--roles=events", "--events-listen=127.0.0.1:0"))) {
+        InProcessCluster.launch(
+            config(Map.of(), "--roles=events", "--events-listen=127.0.0.1:0"))) {
       node.ready().join();
       String url = "kurrentdb://" + requireNonNull(node.events()).address() + "?tls=false";
       var client =
@@ -143,7 +144,7 @@ class DashboardTest {
   @Test
   void idleCallersCannotUseUpTheFiles() throws IOException {
     List<Socket> idle = new ArrayList<>();
-    try (var unused = RunningRoles.start(config(Map.of(), "--roles=cache"))) {
+    try (var unused = InProcessCluster.launch(config(Map.of(), "--roles=cache"))) {
       for (int i = 0; i < 256; i++) {
         idle.add(new Socket("127.0.0.1", port));
       }
@@ -167,7 +168,8 @@ class DashboardTest {
     assertThatThrownBy(() -> config(Map.of(), "--dashboard-listen=0.0.0.0:7070"))
         .hasMessageContaining("other machines can reach");
     assertThatThrownBy(() -> config(Map.of(), "--trace-bytes=5")).hasMessageContaining("128kb");
-    assertThatThrownBy(() -> RunningRoles.start(config(Map.of(), "--consensus=java.lang.String")))
+    assertThatThrownBy(
+            () -> InProcessCluster.launch(config(Map.of(), "--consensus=java.lang.String")))
         .hasMessageContaining("specify a public ConsensusFactory");
   }
 }

@@ -11,6 +11,7 @@ import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.server.kv.KvServer;
+import dev.trimaran.server.tls.ServerTls;
 import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -67,7 +68,7 @@ public final class InProcessCluster implements AutoCloseable {
 
   /** Starts a server without waiting until it is ready. */
   public static RunningRoles launch(ServerConfig config) throws IOException {
-    return RunningRoles.start(config);
+    return RunningRoles.start(config, ServerTls.load(config));
   }
 
   /** Starts a server and waits until all of its roles are ready. */

@@ -28,20 +28,20 @@ class RunningRolesTest {
   @Tag("slow")
   void anExistingClusterNeedsTheDataOfItsStoresWhateverACacheHasLeft() throws IOException {
     ServerConfig existing = config("--roles=kv,cache", "--initial-cluster-state=existing");
-    assertThatThrownBy(() -> RunningRoles.start(existing).close())
+    assertThatThrownBy(() -> InProcessCluster.launch(existing).close())
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is empty, but --initial-cluster-state is existing");
     assertThat(directory.resolve("n1")).doesNotExist();
 
-    RunningRoles.start(config("--roles=cache")).close();
+    InProcessCluster.launch(config("--roles=cache")).close();
     assertThat(Files.list(directory.resolve("n1"))).isNotEmpty();
-    assertThatThrownBy(() -> RunningRoles.start(existing).close())
+    assertThatThrownBy(() -> InProcessCluster.launch(existing).close())
         .hasMessageContaining("is empty, but --initial-cluster-state is existing");
 
-    try (RunningRoles first = RunningRoles.start(config("--roles=kv,cache"))) {
+    try (RunningRoles first = InProcessCluster.launch(config("--roles=kv,cache"))) {
       join(first.ready());
     }
-    RunningRoles.start(existing).close();
+    InProcessCluster.launch(existing).close();
   }
 
   @Test
@@ -49,7 +49,7 @@ class RunningRolesTest {
   void aNodeThatStopsBeforeItServesIsNeverReady() throws IOException {
     ServerConfig alone = new InProcessCluster(directory, 2).config(1);
     CompletableFuture<Void> ready;
-    try (RunningRoles one = RunningRoles.start(alone)) {
+    try (RunningRoles one = InProcessCluster.launch(alone)) {
       ready = one.ready();
     }
     assertThat(ready)

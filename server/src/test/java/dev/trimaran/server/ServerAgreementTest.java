@@ -12,6 +12,7 @@ import dev.trimaran.server.cluster.Concurrently;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.recovery.ClusterRecovery;
+import dev.trimaran.server.tls.ServerTls;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +90,7 @@ class ServerAgreementTest {
     try (InProcessCluster cluster = cluster(2, "kv").startAll()) {
       Concurrently.forEach(List.of(1, 2), cluster::stop);
       for (ServerConfig config : cluster.configs()) {
-        ClusterRecovery.beforeStart(config, true);
+        ClusterRecovery.beforeStart(config, ServerTls.load(config), true);
       }
       var stopped = new CompletableFuture<Integer>();
       Concurrently.forEach(

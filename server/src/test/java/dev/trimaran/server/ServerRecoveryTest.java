@@ -15,6 +15,7 @@ import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.ClusterFile;
 import dev.trimaran.server.recovery.ClusterRecovery;
+import dev.trimaran.server.tls.ServerTls;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,21 +117,21 @@ class ServerRecoveryTest {
     cluster.stop(1);
     ServerConfig config = cluster.config(1);
     long original = listVersion(1);
-    ClusterRecovery.beforeStart(config, true);
+    ClusterRecovery.beforeStart(config, ServerTls.load(config), true);
     long once = listVersion(1);
     assertThat(once).isGreaterThan(original);
-    ClusterRecovery.beforeStart(config, true);
+    ClusterRecovery.beforeStart(config, ServerTls.load(config), true);
     assertThat(listVersion(1)).isEqualTo(once);
 
     Files.createFile(root.resolve("n1/recovery.unfinished"));
-    assertThatThrownBy(() -> ClusterRecovery.beforeStart(config, false))
+    assertThatThrownBy(() -> ClusterRecovery.beforeStart(config, ServerTls.load(config), false))
         .hasMessageContaining("--recover --yes");
-    ClusterRecovery.beforeStart(config, true);
+    ClusterRecovery.beforeStart(config, ServerTls.load(config), true);
     long finished = listVersion(1);
     assertThat(finished).isGreaterThan(once);
 
-    ClusterRecovery.beforeStart(config, false);
-    ClusterRecovery.beforeStart(config, true);
+    ClusterRecovery.beforeStart(config, ServerTls.load(config), false);
+    ClusterRecovery.beforeStart(config, ServerTls.load(config), true);
     assertThat(listVersion(1)).isGreaterThan(finished);
     join(cluster.start(1).ready());
   }
@@ -142,7 +143,8 @@ class ServerRecoveryTest {
     join(members(1).await(list -> list.group(1).isPresent()));
     cluster.stop(1);
     Files.move(root.resolve("n1/wal"), root.resolve("lost"));
-    assertThatThrownBy(() -> ClusterRecovery.beforeStart(cluster.config(1), true))
+    assertThatThrownBy(() ->
+            ClusterRecovery.beforeStart(cluster.config(1), ServerTls.load(cluster.config(1)), true))
         .hasMessageContainingAll("these groups: kv.", "--recover --yes");
     assertThat(root.resolve("n1/recovery.unfinished")).doesNotExist();
     assertThat(recover(1, true)).contains("the group kv is missing on this node, so ALL");

@@ -35,7 +35,8 @@ class StartupErrorsTest {
   }
 
   private static String errorOf(ServerConfig config) {
-    return StartupErrors.explain(config, catchException(() -> RunningRoles.start(config).close()));
+    return StartupErrors.explain(
+        config, catchException(() -> InProcessCluster.launch(config).close()));
   }
 
   private static void startAndStop(ServerConfig config) throws IOException {

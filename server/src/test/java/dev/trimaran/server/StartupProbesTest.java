@@ -16,6 +16,7 @@ import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.StartupPort;
 import dev.trimaran.server.probe.StartupProbes;
+import dev.trimaran.server.tls.ServerTls;
 import dev.trimaran.testsupport.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -53,6 +54,10 @@ class StartupProbesTest {
     return ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
   }
 
+  private static StartupProbes openProbes(ServerConfig config) throws IOException {
+    return StartupProbes.open(config, ServerTls.load(config));
+  }
+
   private static String ask(int port, String request) throws IOException {
     try (var socket = new Socket("127.0.0.1", port)) {
       socket.getOutputStream().write((request + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));
@@ -71,7 +76,7 @@ class StartupProbesTest {
   @Test
   void aLoadingNodeIsAliveAndNotReadyOnEveryPortThatHasProbes() throws Exception {
     ServerConfig config = config("--roles=kv,events");
-    try (var unused = StartupProbes.open(config)) {
+    try (var unused = openProbes(config)) {
       for (int port : ports) {
         assertThat(healthCheck(port, "/livez")).isEqualTo("0 healthy");
         assertThat(healthCheck(port, "/readyz")).startsWith("1 ").contains("503", "is starting");
@@ -81,7 +86,7 @@ class StartupProbesTest {
       assertThat(ask(events, "GET /livez?liveCode=200")).contains(" 200 ");
       assertThat(ask(events, "GET /health/live")).contains(" 503 ");
 
-      try (RunningRoles node = RunningRoles.start(config)) {
+      try (RunningRoles node = InProcessCluster.launch(config)) {
         node.ready().join();
         for (int port : ports) {
           assertThat(healthCheck(port, "/readyz")).isEqualTo("0 healthy");
@@ -93,7 +98,7 @@ class StartupProbesTest {
   @Test
   void connectionsBeyondTheLimitAreClosed() throws IOException {
     List<Socket> idle = new ArrayList<>();
-    try (var unused = StartupProbes.open(config())) {
+    try (var unused = openProbes(config())) {
       while (idle.size() <= StartupPort.MAX_CONNECTIONS) {
         idle.add(new Socket("127.0.0.1", client));
       }
@@ -109,8 +114,9 @@ class StartupProbesTest {
 
   @Test
   void aWriteMovesOnFromALoadingNodeToOneThatServes() throws IOException {
-    try (var unused = StartupProbes.open(config());
-        var node = RunningRoles.start(config("--listen-client=127.0.0.1:0", "--listen-metrics="))) {
+    try (var unused = openProbes(config());
+        var node =
+            InProcessCluster.launch(config("--listen-client=127.0.0.1:0", "--listen-metrics="))) {
       node.ready().join();
       int serving = requireNonNull(node.store()).clientPorts().getFirst();
       List<String> endpoints = List.of("127.0.0.1:" + client, "127.0.0.1:" + serving);
@@ -122,8 +128,8 @@ class StartupProbesTest {
   }
 
   @Test
-  void portsThatNoRoleTookOverAreFreed() {
-    StartupProbes.open(config("--roles=kv,events")).close();
+  void portsThatNoRoleTookOverAreFreed() throws IOException {
+    openProbes(config("--roles=kv,events")).close();
     for (int port : ports) {
       assertThatThrownBy(() -> ask(port, "GET /livez")).isInstanceOf(ConnectException.class);
     }
@@ -134,7 +140,7 @@ class StartupProbesTest {
   void aTakenMetricsPortIsReportedUnderItsOwnFlag() throws IOException {
     try (var unused = new ServerSocket(metrics, 1, InetAddress.getLoopbackAddress())) {
       for (String role : List.of("kv", "cache")) {
-        assertThatThrownBy(() -> RunningRoles.start(config("--roles=" + role)))
+        assertThatThrownBy(() -> InProcessCluster.launch(config("--roles=" + role)))
             .hasMessageContainingAll("metrics on 127.0.0.1:" + metrics, "--listen-metrics");
       }
     }
@@ -150,7 +156,7 @@ class StartupProbesTest {
 
   @Test
   void aCacheExportsTheMemoryLimitInForce() throws IOException {
-    try (var node = RunningRoles.start(config("--roles=cache", "--cache-max-memory=1000gb"))) {
+    try (var node = InProcessCluster.launch(config("--roles=cache", "--cache-max-memory=1000gb"))) {
       long limit = limitOf(node);
       assertThat(limit).isBetween(1L, Runtime.getRuntime().maxMemory());
       assertThat(ask(metrics, "GET /metrics").lines())
@@ -159,7 +165,7 @@ class StartupProbesTest {
               "trimaran_cache_max_bytes " + (double) limit,
               "redis_config_maxmemory " + (double) (1000L << 30));
     }
-    try (var node = RunningRoles.start(config("--roles=cache"))) {
+    try (var node = InProcessCluster.launch(config("--roles=cache"))) {
       assertThat(limitOf(node)).isPositive();
     }
   }

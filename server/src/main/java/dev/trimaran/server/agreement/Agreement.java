@@ -9,6 +9,7 @@ import dev.trimaran.server.identity.NodeIdentity;
 import dev.trimaran.server.identity.PeerAnswers;
 import dev.trimaran.server.identity.PeerAnswers.Answer;
 import dev.trimaran.server.identity.Profile;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ public final class Agreement implements AutoCloseable {
   private static final int GRACE_ROUNDS = 6;
 
   private final ServerConfig config;
+  private final ServerTls tls;
   private final Supplier<NodeIdentity> identity;
   private final List<SharedSetting> settings;
   private final boolean isNew;
@@ -76,9 +78,14 @@ public final class Agreement implements AutoCloseable {
    * @param foundsCache whether this node may be the one that creates the cache's ownership table
    */
   public Agreement(
-      ServerConfig config, Supplier<NodeIdentity> identity, boolean isNew, boolean foundsCache) {
+      ServerConfig config,
+      ServerTls tls,
+      Supplier<NodeIdentity> identity,
+      boolean isNew,
+      boolean foundsCache) {
     this.isNew = isNew;
     this.config = config;
+    this.tls = tls;
     this.identity = identity;
     this.settings = SharedSetting.of(config, foundsCache);
   }
@@ -87,12 +94,13 @@ public final class Agreement implements AutoCloseable {
    * Rejects a node whose cluster has been rebuilt on another node too. Call this method before the
    * peer port opens, where a recovered node would report to the other node that it was removed.
    */
-  public static void requireNoSplit(ServerConfig config, NodeIdentity self) throws IOException {
+  public static void requireNoSplit(ServerConfig config, ServerTls tls, NodeIdentity self)
+      throws IOException {
     var marker = new SplitMarker(config);
     marker.requireAbsent();
     var check = new SplitCheck(self, false, Profile.NOT_SERVING, config.otherPeers());
     if (check.applies()
-        && check.verdict(PeerAnswers.askProfiles(addresses(config, self, true), config).members())
+        && check.verdict(PeerAnswers.askProfiles(addresses(config, self, true), tls).members())
             instanceof Verdict.Stop(String reason)) {
       throw marker.create(reason);
     }
@@ -169,7 +177,7 @@ public final class Agreement implements AutoCloseable {
   private Round ask() throws IOException {
     SplitCheck split = splitCheck();
     Set<HostPort> addresses = addresses(config, split.self(), split.applies());
-    PeerAnswers answers = PeerAnswers.askProfiles(addresses, config);
+    PeerAnswers answers = PeerAnswers.askProfiles(addresses, tls);
     Verdict verdict = split.verdict(answers.members());
     if (verdict instanceof Verdict.Stop(String reason) && closed.getCount() > 0) {
       throw new SplitMarker(config).create(reason);

@@ -134,13 +134,13 @@ public final class CacheServer implements AutoCloseable {
    *     suggests a remedy
    */
   public static CacheServer start(
-      ServerConfig config, @Nullable RaftHost host, Instruments instruments) throws IOException {
+      ServerConfig config, ServerTls tls, @Nullable RaftHost host, Instruments instruments)
+      throws IOException {
     boolean isOnlyRole = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
 
     long heap = Runtime.getRuntime().maxMemory();
     long share = isOnlyRole ? heap : heap / HEAP_PARTS * 2;
     ServerConfig.Ring ring = config.cache().ring().orElse(null);
-    ServerTls tls = ServerTls.of(config);
     var encryption = new CacheNode.Encryption(tls.cache().orElse(null), busTls(tls));
     UnreadCacheFiles.warnings(config.member().dataDir(), config.cache().directory())
         .forEach(LOG::warn);

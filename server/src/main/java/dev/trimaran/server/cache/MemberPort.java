@@ -30,7 +30,7 @@ public final class MemberPort implements AutoCloseable {
    * @throws IOException if a TCP port cannot be bound; the message suggests a remedy
    */
   public static MemberPort open(RaftHost host, ServerConfig config) throws IOException {
-    List<Ports.Address> addresses = Ports.Address.ofClients(config);
+    List<Ports.Address> addresses = Ports.Address.ofClients(config, host.tls());
     return new MemberPort(
         Ports.open(
             ClientLoops.start(),

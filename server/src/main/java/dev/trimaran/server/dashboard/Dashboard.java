@@ -63,7 +63,8 @@ public final class Dashboard implements AutoCloseable {
    * @param membership the member list, or null if this node runs no Raft group
    * @throws IOException if either cannot be opened; the message suggests a remedy
    */
-  public void serve(Systems systems, @Nullable Membership membership) throws IOException {
+  public void serve(Systems systems, @Nullable Membership membership, ServerTls certificates)
+      throws IOException {
     Path path = config.inspection().traceFile().orElse(null);
     if (path != null && recorder != null) {
       file = new TraceFile(recorder, path);
@@ -71,7 +72,6 @@ public final class Dashboard implements AutoCloseable {
     ServerConfig.Dashboard given = config.inspection().dashboard().orElse(null);
     if (given != null) {
       var nodes = new DashboardNodes(given, config.member().name(), membership);
-      ServerTls certificates = ServerTls.of(config);
       var tls = new PortTls(certificates.dashboard());
       var dialer = new DashboardDialer(given.password(), tls, certificates.dashboardDialer());
       sampler = new LoadSampler(systems);

@@ -50,7 +50,6 @@ import dev.trimaran.server.metrics.RequestCounts;
 import dev.trimaran.server.port.ClientLoops;
 import dev.trimaran.server.port.Ports;
 import dev.trimaran.server.probe.EventProbes;
-import dev.trimaran.server.tls.ServerTls;
 import io.grpc.BindableService;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -129,7 +128,7 @@ public final class EventServer implements AutoCloseable {
       Map<String, Supplier<String>> checks)
       throws IOException {
     this.config = config.events();
-    PortTls tls = new PortTls(ServerTls.of(config).events());
+    PortTls tls = new PortTls(host.tls().events());
     HostPort advertised = config.events().advertise();
     this.node =
         EventNode.start(
@@ -144,7 +143,7 @@ public final class EventServer implements AutoCloseable {
             : new DecryptingReader(node.reader(), node.links(), node.queries(), vault);
     this.mayHaveKeys = mayHaveKeys(host.members().list());
     this.checks = withKeyCheck(checks, host.members());
-    this.probes = new EventProbes(node, NodeChecks.of(host, config, this.checks).values());
+    this.probes = new EventProbes(node, NodeChecks.of(host, this.checks).values());
     this.members =
         new MemberDiscovery(node.raft(), new NodeAddress(advertised.host(), advertised.port()));
     ClientLoops loops = ClientLoops.start();
@@ -173,7 +172,7 @@ public final class EventServer implements AutoCloseable {
               new Ports.PortOptions(
                   "--events-listen",
                   List.of(new Ports.Address(config.events().listen(), tls)),
-                  ownsMetricsPort ? Ports.Address.ofMetrics(config) : Optional.empty(),
+                  ownsMetricsPort ? Ports.Address.ofMetrics(config, host.tls()) : Optional.empty(),
                   config.events().authentication() || vault != null,
                   config.events().limits().appendBytes() + MESSAGE_MARGIN_BYTES,
                   MAX_CALLS,
@@ -339,20 +338,10 @@ public final class EventServer implements AutoCloseable {
    * leader yet.
    *
    * @param others callbacks that register the metrics of the other roles in this process
+   * @param checks additional checks for {@code /readyz} by name, each returning a failure reason or
+   *     an empty string
    * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
    *     suggests a remedy
-   */
-  public static EventServer start(
-      RaftHost host, ServerConfig config, List<Consumer<PrometheusRegistry>> others)
-      throws IOException {
-    return start(host, config, others, Map.of());
-  }
-
-  /**
-   * Starts the event store with additional readiness checks.
-   *
-   * @param checks the checks for {@code /readyz} by name, each returning a failure reason or an
-   *     empty string
    */
   public static EventServer start(
       RaftHost host,

@@ -1,8 +1,5 @@
 package dev.trimaran.server.host;
 
-import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.server.tls.ServerTls;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,10 +17,10 @@ public final class NodeChecks {
    * @param others the checks of the other roles in this process
    */
   public static Map<String, Supplier<String>> of(
-      RaftHost host, ServerConfig config, Map<String, Supplier<String>> others) throws IOException {
-    ServerTls tls = ServerTls.of(config);
+      RaftHost host, Map<String, Supplier<String>> others) {
+
     Map<String, Supplier<String>> checks = new TreeMap<>(others);
-    checks.put("certificates", () -> tls.expiryProblem(Instant.now()));
+    checks.put("certificates", () -> host.tls().expiryProblem(Instant.now()));
     checks.put("disk", () -> diskProblem(host));
     return checks;
   }

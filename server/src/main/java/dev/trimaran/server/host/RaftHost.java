@@ -81,6 +81,7 @@ public final class RaftHost implements AutoCloseable {
 
   private final Topology topology;
   private final RealWorld world;
+  private final ServerTls tls;
   private final IdentityKeeper keeper;
   private final HostedGroups hosted;
   private final Agreement agreement;
@@ -101,9 +102,14 @@ public final class RaftHost implements AutoCloseable {
   private @Nullable MemberService memberService;
 
   private RaftHost(
-      NodeIdentity identity, RealWorld world, ServerConfig config, Instruments instruments)
+      NodeIdentity identity,
+      RealWorld world,
+      ServerConfig config,
+      ServerTls tls,
+      Instruments instruments)
       throws IOException {
     this.world = world;
+    this.tls = tls;
     this.instruments = instruments;
     this.raft = config.raft();
     this.roles = config.roles();
@@ -111,7 +117,7 @@ public final class RaftHost implements AutoCloseable {
         config
             .security()
             .peers()
-            .map(tls -> tls.isOptional() ? PeerUrls.TLS_OPTIONAL : PeerUrls.TLS_REQUIRED)
+            .map(peer -> peer.isOptional() ? PeerUrls.TLS_OPTIONAL : PeerUrls.TLS_REQUIRED)
             .orElse(PeerUrls.CLEAR_TEXT);
     this.memberAccess = MemberAccess.of(config);
     this.keeper = new IdentityKeeper(config.member().dataDir(), identity);
@@ -124,9 +130,9 @@ public final class RaftHost implements AutoCloseable {
     this.peers = new PeerMetrics(networkWith(instruments.faults()));
     Network network = new FallbackAddresses(peers, identity, config.cluster().members());
     this.agreement =
-        new Agreement(config, keeper::identity, !hosted.hasFiles(), hosted.foundsCache());
+        new Agreement(config, tls, keeper::identity, !hosted.hasFiles(), hosted.foundsCache());
     world.answerInquiries(this::answer);
-    world.countClearTextConnections(ServerTls.of(config).clearConnections(ServerTls.Port.PEER));
+    world.countClearTextConnections(tls.clearConnections(ServerTls.Port.PEER));
     World counted =
         new World(
             real.clock(),
@@ -228,19 +234,15 @@ public final class RaftHost implements AutoCloseable {
    * @throws NodeRemovedException if this node has been removed from its cluster
    * @throws IOException if the node cannot start; the message suggests a remedy
    */
-  public static RaftHost open(ServerConfig config) throws IOException {
-    return open(config, Instruments.NONE);
-  }
-
-  /** Same as {@link #open(ServerConfig)}, but with tracing and fault injection. */
-  public static RaftHost open(ServerConfig config, Instruments instruments) throws IOException {
+  public static RaftHost open(ServerConfig config, ServerTls tls, Instruments instruments)
+      throws IOException {
     Path directory = config.member().dataDir();
     DataDirectory.requireComplete(directory);
     try {
-      NodeIdentity identity = IdentityResolver.resolve(config, StartupProbes::reportWait);
+      NodeIdentity identity = IdentityResolver.resolve(config, tls, StartupProbes::reportWait);
       StartupProbes.reportWait("");
-      Agreement.requireNoSplit(config, identity);
-      return open(identity, config, instruments);
+      Agreement.requireNoSplit(config, tls, identity);
+      return open(identity, config, tls, instruments);
     } catch (NodeRemovedException e) {
       new ClusterFile(directory).setRemoved(true);
       throw e;
@@ -248,9 +250,10 @@ public final class RaftHost implements AutoCloseable {
   }
 
   /** Opens the host with an identity that the caller has already checked. */
-  static RaftHost open(NodeIdentity identity, ServerConfig config, Instruments instruments)
+  static RaftHost open(
+      NodeIdentity identity, ServerConfig config, ServerTls tls, Instruments instruments)
       throws IOException {
-    RaftHost host = openWithoutList(identity, config, instruments);
+    RaftHost host = openWithoutList(identity, config, tls, instruments);
     try {
       host.startMembership();
       return host;
@@ -265,27 +268,27 @@ public final class RaftHost implements AutoCloseable {
    * The identity comes from {@code member/cluster} if the restore has written that file, and
    * otherwise from the flags.
    */
-  public static RaftHost openForRestore(ServerConfig config, Instruments instruments)
-      throws IOException {
+  public static RaftHost openForRestore(ServerConfig config) throws IOException {
     NodeIdentity identity =
         new ClusterFile(config.member().dataDir())
             .read()
             .orElseGet(() -> NodeIdentity.fromFlags(config));
-    return openWithoutList(identity, config, instruments);
+    return openWithoutList(identity, config, ServerTls.load(config), Instruments.NONE);
   }
 
   private static RaftHost openWithoutList(
-      NodeIdentity identity, ServerConfig config, Instruments instruments) throws IOException {
-    RealWorld world = openWorld(config, identity);
+      NodeIdentity identity, ServerConfig config, ServerTls tls, Instruments instruments)
+      throws IOException {
+    RealWorld world = openWorld(config, tls, identity);
     try {
-      return new RaftHost(identity, world, config, instruments);
+      return new RaftHost(identity, world, config, tls, instruments);
     } catch (IOException | RuntimeException e) {
       world.close();
       throw e;
     }
   }
 
-  private static RealWorld openWorld(ServerConfig config, NodeIdentity identity)
+  private static RealWorld openWorld(ServerConfig config, ServerTls tls, NodeIdentity identity)
       throws IOException {
     try {
       return RealWorld.open(
@@ -295,7 +298,7 @@ public final class RaftHost implements AutoCloseable {
               config.member().dataDir(),
               config.member().peerListen().resolve(),
               Map.of()),
-          ServerTls.of(config).peers().orElse(null));
+          tls.peers().orElse(null));
     } catch (BindException e) {
       throw new IOException(
           e.getMessage()
@@ -402,6 +405,10 @@ public final class RaftHost implements AutoCloseable {
 
   public PeerUrls peerUrls() {
     return peerUrls;
+  }
+
+  public ServerTls tls() {
+    return tls;
   }
 
   public Topology topology() {

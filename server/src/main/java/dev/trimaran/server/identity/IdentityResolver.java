@@ -10,6 +10,7 @@ import dev.trimaran.raft.node.startup.StoredGroups;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.PeerAnswers.Answer;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -36,12 +37,14 @@ public final class IdentityResolver {
   private static final int ATTEMPTS_PER_MESSAGE = 60;
 
   private final ServerConfig config;
+  private final ServerTls tls;
   private final Disk disk;
   private final ClusterFile file;
 
   /** Creates a resolver for the locked data directory {@code disk}. */
-  public IdentityResolver(ServerConfig config, Disk disk) {
+  public IdentityResolver(ServerConfig config, ServerTls tls, Disk disk) {
     this.config = config;
+    this.tls = tls;
     this.disk = disk;
     this.file = new ClusterFile(config.member().dataDir());
   }
@@ -53,15 +56,15 @@ public final class IdentityResolver {
    * @throws NodeRemovedException if the directory belongs to a removed member
    * @throws IOException if the node must not start; the message suggests a remedy
    */
-  public static NodeIdentity resolve(ServerConfig config, Consumer<String> onWait)
+  public static NodeIdentity resolve(ServerConfig config, ServerTls tls, Consumer<String> onWait)
       throws IOException {
     Path directory = config.member().dataDir();
     if (Files.notExists(directory)) {
-      return ask(
-          config, onWait); // Locking would create the directory, perhaps on the wrong volume.
+      // Locking would create the directory, perhaps on the wrong volume.
+      return ask(config, tls, onWait);
     }
     try (FileDisk disk = FileDisk.open(directory, "startup")) {
-      return new IdentityResolver(config, disk).resolveLocked(onWait);
+      return new IdentityResolver(config, tls, disk).resolveLocked(onWait);
     }
   }
 
@@ -71,7 +74,7 @@ public final class IdentityResolver {
       return restart(stored.get(), onWait);
     }
     Optional<StorageIdentity> owner = owner();
-    return owner.isPresent() ? adopt(owner.get()) : ask(config, onWait);
+    return owner.isPresent() ? adopt(owner.get()) : ask(config, tls, onWait);
   }
 
   /**
@@ -106,7 +109,7 @@ public final class IdentityResolver {
     boolean isRemoved = file.isRemoved() || stored.member().state() == ClusterMember.State.REMOVED;
     // The check comes first, because a new node on a removed node's directory must fail with an
     // error.
-    check.verify(askAll(config, isRemoved ? List.of() : check.unlistedAddresses()));
+    check.verify(askAll(config, tls, isRemoved ? List.of() : check.unlistedAddresses()));
     if (isRemoved) {
       throw new NodeRemovedException();
     }
@@ -120,7 +123,7 @@ public final class IdentityResolver {
         && config.cluster().start() == ServerConfig.Start.REJOIN
         && !hasVoted(stored)) {
       // An earlier start without rejoin has stored the flags' view of the cluster (JoinRules, 1).
-      NodeIdentity answered = ask(config, onWait);
+      NodeIdentity answered = ask(config, tls, onWait);
       if (!answered.isSameMember(identity)) {
         throw new IOException(
             ("an earlier start prepared %s for cluster %s, in which this node never took part, but the"
@@ -155,7 +158,7 @@ public final class IdentityResolver {
     NodeIdentity flags = NodeIdentity.fromFlags(config);
     String name = config.member().name();
     Optional<NodeIdentity> answered =
-        askAll(config, config.otherPeers())
+        askAll(config, tls, config.otherPeers())
             .ofCluster(owner.clusterId())
             .map(Answer::identity)
             .filter(peer ->
@@ -180,11 +183,12 @@ public final class IdentityResolver {
         new StorageIdentity(flags.clusterId(), owner.group(), flags.self()));
   }
 
-  private static NodeIdentity ask(ServerConfig config, Consumer<String> onWait) throws IOException {
+  private static NodeIdentity ask(ServerConfig config, ServerTls tls, Consumer<String> onWait)
+      throws IOException {
     JoinRules rules = new JoinRules(config);
     String lastReason = "";
     for (long attempt = 0; ; attempt++) {
-      switch (rules.decide(askAll(config, config.otherPeers()))) {
+      switch (rules.decide(askAll(config, tls, config.otherPeers()))) {
         case JoinRules.Run(NodeIdentity identity) -> {
           return identity;
         }
@@ -210,9 +214,8 @@ public final class IdentityResolver {
     }
   }
 
-  private static PeerAnswers askAll(ServerConfig config, List<HostPort> addresses)
-      throws IOException {
-    return PeerAnswers.ask(addresses, config.selfSpec().peers().getFirst(), config);
+  private static PeerAnswers askAll(ServerConfig config, ServerTls tls, List<HostPort> addresses) {
+    return PeerAnswers.ask(addresses, config.selfSpec().peers().getFirst(), tls);
   }
 
   private Optional<StorageIdentity> owner() throws IOException {

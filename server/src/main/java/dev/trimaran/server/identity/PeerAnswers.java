@@ -3,7 +3,6 @@ package dev.trimaran.server.identity;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.io.net.Inquiry;
 import dev.trimaran.server.config.HostPort;
-import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.tls.ServerTls;
 import java.io.EOFException;
 import java.io.IOException;
@@ -66,22 +65,19 @@ public record PeerAnswers(
    * Asks all addresses in parallel, and blocks for at most a second, or six seconds with TLS.
    *
    * @param own this node's peer address, which the members log
-   * @throws IOException if the configured TLS files cannot be loaded
    */
-  public static PeerAnswers ask(Collection<HostPort> addresses, HostPort own, ServerConfig config)
-      throws IOException {
-    return inquire(addresses, own.toString(), config);
+  public static PeerAnswers ask(Collection<HostPort> addresses, HostPort own, ServerTls tls) {
+    return inquire(addresses, own.toString(), tls);
   }
 
   /** Like {@link #ask}, but also asks for each node's {@link Profile}. */
-  public static PeerAnswers askProfiles(Collection<HostPort> addresses, ServerConfig config)
-      throws IOException {
-    return inquire(addresses, Profile.QUESTION, config);
+  public static PeerAnswers askProfiles(Collection<HostPort> addresses, ServerTls tls) {
+    return inquire(addresses, Profile.QUESTION, tls);
   }
 
   private static PeerAnswers inquire(
-      Collection<HostPort> addresses, String question, ServerConfig config) throws IOException {
-    Tls tls = ServerTls.of(config).peers().orElse(null);
+      Collection<HostPort> addresses, String question, ServerTls certificates) {
+    Tls tls = certificates.peers().orElse(null);
     Duration limit = tls == null ? TIMEOUT : TIMEOUT.plus(Inquiry.TLS_TIMEOUT);
     Executor threads = task -> Thread.ofPlatform().daemon().name("inquiry").start(task);
     List<CompletableFuture<PeerAnswers>> pending = new ArrayList<>();

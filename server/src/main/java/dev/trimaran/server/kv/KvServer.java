@@ -39,6 +39,7 @@ import dev.trimaran.server.metrics.RoundTripMetrics;
 import dev.trimaran.server.port.ClientLoops;
 import dev.trimaran.server.port.Ports;
 import dev.trimaran.server.probe.Health;
+import dev.trimaran.server.tls.ServerTls;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -146,7 +147,7 @@ public final class KvServer implements AutoCloseable {
       this.ports =
           Ports.open(
               ClientLoops.start(),
-              portOptions(config, limits, calls),
+              portOptions(config, host.tls(), limits, calls),
               services,
               new HttpRoutes(routes(version, onClientPort), HttpGuard.OPEN, gateway),
               new HttpRoutes(routes(version, exposition::scrape)));
@@ -238,11 +239,11 @@ public final class KvServer implements AutoCloseable {
   }
 
   private static Ports.PortOptions portOptions(
-      ServerConfig config, ApiLimits limits, GrpcMetrics calls) throws IOException {
+      ServerConfig config, ServerTls tls, ApiLimits limits, GrpcMetrics calls) {
     return new Ports.PortOptions(
         "--listen-client",
-        Ports.Address.ofClients(config),
-        Ports.Address.ofMetrics(config),
+        Ports.Address.ofClients(config, tls),
+        Ports.Address.ofMetrics(config, tls),
         false,
         limits.maxMessageBytes(),
         config.client().maxConcurrentStreams(),
@@ -254,20 +255,10 @@ public final class KvServer implements AutoCloseable {
    * leader yet.
    *
    * @param others callbacks that register the metrics of the other roles in this process
+   * @param checks additional checks for {@code /readyz} by name, each returning a failure reason or
+   *     an empty string
    * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
    *     suggests a remedy
-   */
-  public static KvServer start(
-      RaftHost host, ServerConfig config, List<Consumer<PrometheusRegistry>> others)
-      throws IOException {
-    return start(host, config, others, Map.of());
-  }
-
-  /**
-   * Starts the store with additional readiness checks.
-   *
-   * @param checks the checks for {@code /readyz} by name, each returning a failure reason or an
-   *     empty string
    */
   public static KvServer start(
       RaftHost host,
@@ -275,7 +266,7 @@ public final class KvServer implements AutoCloseable {
       List<Consumer<PrometheusRegistry>> others,
       Map<String, Supplier<String>> checks)
       throws IOException {
-    return new KvServer(config, host, others, NodeChecks.of(host, config, checks));
+    return new KvServer(config, host, others, NodeChecks.of(host, checks));
   }
 
   private static RaftNodeConfig nodeConfig(ServerConfig config, RaftHost host, ApiLimits api) {

@@ -69,16 +69,14 @@ public final class Ports implements AutoCloseable {
   public record Address(HostPort hostPort, PortTls tls) {
 
     /** Returns the addresses of {@code client.listen}. */
-    public static List<Address> ofClients(ServerConfig config) throws IOException {
-      ServerTls tls = ServerTls.of(config);
+    public static List<Address> ofClients(ServerConfig config, ServerTls tls) {
       return config.client().listen().stream()
           .map(each -> new Address(each, new PortTls(tls.client(each))))
           .toList();
     }
 
     /** Returns the address of {@code metrics.listen}, if there is one. */
-    public static Optional<Address> ofMetrics(ServerConfig config) throws IOException {
-      ServerTls tls = ServerTls.of(config);
+    public static Optional<Address> ofMetrics(ServerConfig config, ServerTls tls) {
       return config
           .client()
           .metricsListen()

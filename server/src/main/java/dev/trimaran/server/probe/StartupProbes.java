@@ -53,13 +53,9 @@ public final class StartupProbes implements AutoCloseable {
   }
 
   /** Starts answering probes on the addresses of this node's roles. */
-  public static StartupProbes open(ServerConfig config) {
+  public static StartupProbes open(ServerConfig config, ServerTls tls) {
     var probes = new StartupProbes(config);
-    try {
-      probes.listenOnAll(config, ServerTls.of(config));
-    } catch (IOException e) {
-      // A certificate is unusable. The roles will fail for the same reason, and report it.
-    }
+    probes.listenOnAll(config, tls);
     return probes;
   }
 

@@ -19,6 +19,7 @@ import dev.trimaran.server.host.OfflineGroup;
 import dev.trimaran.server.identity.ClusterFile;
 import dev.trimaran.server.identity.IdentityResolver;
 import dev.trimaran.server.identity.NodeIdentity;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -39,12 +40,14 @@ public final class ClusterRecovery {
   private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
   private final ServerConfig config;
+  private final ServerTls tls;
   private final Path directory;
   private final World world;
   private final long revisionBump;
 
-  private ClusterRecovery(ServerConfig config, FileDisk disk, long revisionBump) {
+  private ClusterRecovery(ServerConfig config, ServerTls tls, FileDisk disk, long revisionBump) {
     this.config = config;
+    this.tls = tls;
     this.revisionBump = revisionBump;
     this.directory = config.member().dataDir();
     this.world =
@@ -73,7 +76,8 @@ public final class ClusterRecovery {
           "the data directory " + directory + " does not exist; check --data-dir");
     }
     try (FileDisk disk = FileDisk.open(directory, "recovery")) {
-      ClusterRecovery recovery = new ClusterRecovery(config, disk, revisionBump);
+      ClusterRecovery recovery =
+          new ClusterRecovery(config, ServerTls.load(config), disk, revisionBump);
       RecoveryReport report =
           recovery
               .inspect()
@@ -101,7 +105,8 @@ public final class ClusterRecovery {
    *
    * @throws IOException if a recovery was interrupted, or if a forced recovery fails
    */
-  public static void beforeStart(ServerConfig config, boolean forceNewCluster) throws IOException {
+  public static void beforeStart(ServerConfig config, ServerTls tls, boolean forceNewCluster)
+      throws IOException {
     Path directory = config.member().dataDir();
     Marker unfinished = Marker.unfinished(directory);
     Marker forced = Marker.forced(directory);
@@ -121,7 +126,7 @@ public final class ClusterRecovery {
             "--force-new-cluster is ignored, because the previous start had it too. Remove the"
                 + " flag. To recover this node again, run 'trimaran server --recover'");
       } else {
-        new ClusterRecovery(config, disk, KvCommand.DEFAULT_REVISION_BUMP).force();
+        new ClusterRecovery(config, tls, disk, KvCommand.DEFAULT_REVISION_BUMP).force();
         forced.create();
         unfinished.delete();
       }
@@ -154,7 +159,7 @@ public final class ClusterRecovery {
   /** Reads all groups, so that a damaged group is found before another group is changed. */
   private Optional<RecoveryReport> inspect() throws IOException {
     DataDirectory.requireComplete(directory);
-    NodeIdentity node = new IdentityResolver(config, world.disk()).existing().orElse(null);
+    NodeIdentity node = new IdentityResolver(config, tls, world.disk()).existing().orElse(null);
     if (node == null) {
       return Optional.empty();
     }
@@ -178,7 +183,7 @@ public final class ClusterRecovery {
         new RecoveryReport(
             node,
             logs,
-            RunningPeers.ask(node, config),
+            RunningPeers.ask(node, config, tls),
             cacheLoss,
             setAside(),
             wasRemoved,

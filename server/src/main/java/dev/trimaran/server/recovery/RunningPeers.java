@@ -7,6 +7,7 @@ import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeIdentity;
 import dev.trimaran.server.identity.PeerAnswers;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -29,15 +30,15 @@ record RunningPeers(NodeId survivor, MemberList list, Set<NodeId> running) {
    * @throws IOException if TLS hides whether a member is running. Recovering next to a running
    *     majority would split the cluster.
    */
-  static RunningPeers ask(NodeIdentity survivor, ServerConfig config) throws IOException {
+  static RunningPeers ask(NodeIdentity survivor, ServerConfig config, ServerTls tls)
+      throws IOException {
     MemberList newest = survivor.list();
     Set<NodeId> running = new HashSet<>();
     Set<HostPort> asked = new HashSet<>();
     Set<HostPort> pending = new LinkedHashSet<>(config.otherPeers());
     pending.addAll(addresses(newest.members(), survivor.self()));
     while (!pending.isEmpty()) {
-      PeerAnswers answers =
-          PeerAnswers.ask(pending, addresses(survivor.member()).getFirst(), config);
+      PeerAnswers answers = PeerAnswers.ask(pending, addresses(survivor.member()).getFirst(), tls);
       if (!answers.tlsFailures().isEmpty()) {
         throw new IOException(
             ("cannot find out whether the other members are running, because TLS failed (%s)."

@@ -5,7 +5,6 @@ import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.host.DataDirectory;
 import dev.trimaran.server.host.HostedGroups;
-import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.host.RaftHost;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +38,7 @@ public final class EventRestore {
     try (RestoreSource from = RestoreSource.open(source)) {
       DataDirectory.beginRestore(directory);
       long position;
-      try (RaftHost host = RaftHost.openForRestore(config, Instruments.NONE)) {
+      try (RaftHost host = RaftHost.openForRestore(config)) {
         position = load(host, config, from);
       }
       DataDirectory.endRestore(directory);

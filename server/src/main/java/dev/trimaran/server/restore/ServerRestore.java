@@ -7,7 +7,6 @@ import dev.trimaran.server.config.RestoreOptions;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.host.DataDirectory;
 import dev.trimaran.server.host.HostedGroups;
-import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.server.identity.ClusterFile;
 import dev.trimaran.server.identity.NodeIdentity;
@@ -125,7 +124,7 @@ public final class ServerRestore {
       throws IOException {
     long clusterId = new SecureRandom().nextLong() | 1;
     new ClusterFile(config.member().dataDir()).write(NodeIdentity.alone(config, clusterId));
-    try (RaftHost host = RaftHost.openForRestore(config, Instruments.NONE)) {
+    try (RaftHost host = RaftHost.openForRestore(config)) {
       if (plan.store().isPresent()) {
         RaftGroups.importState(host.world(), host.nodeConfig(), plan.store().get().machine())
             .join();

@@ -10,7 +10,6 @@ import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.config.TlsConfig;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
-import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,15 +33,6 @@ public final class ServerTls {
 
   /** The subdirectory of the data directory that holds self-signed certificates. */
   public static final String DIRECTORY = "tls";
-
-  /**
-   * The instance for each configuration that is still in use. The roles of a server start
-   * separately and share only their configuration, so its identity is the key. An equal
-   * configuration belongs to another start, which must read the files again.
-   */
-  private static final List<Loaded> LOADED = new ArrayList<>();
-
-  private record Loaded(WeakReference<SecurityConfig> key, ServerTls tls) {}
 
   /** The kinds of ports. */
   public enum Port {
@@ -76,25 +66,19 @@ public final class ServerTls {
   }
 
   /**
-   * Returns the TLS of a server. The first call for a configuration loads and checks its files.
+   * Loads and checks a server's files. All parts of a server must share the result, so that a
+   * reload reaches all of them.
    *
    * @throws IOException if a file is unusable, or if connections would be certain to fail with it.
    *     The message names the file and the cause.
    */
-  public static synchronized ServerTls of(ServerConfig config) throws IOException {
-    LOADED.removeIf(loaded -> loaded.key().refersTo(null));
-    for (Loaded loaded : LOADED) {
-      if (loaded.key().refersTo(config.security())) {
-        return loaded.tls();
-      }
-    }
+  public static ServerTls load(ServerConfig config) throws IOException {
     ServerTls tls = new ServerTls(config);
-    tls.load(config);
-    LOADED.add(new Loaded(new WeakReference<>(config.security()), tls));
+    tls.loadSets(config);
     return tls;
   }
 
-  private void load(ServerConfig config) throws IOException {
+  private void loadSets(ServerConfig config) throws IOException {
     SecurityConfig security = config.security();
     boolean hasCache = config.roles().contains(Role.CACHE) && security.cache().isPresent();
     boolean hasEvents = config.roles().contains(Role.EVENTS) && security.events().isPresent();

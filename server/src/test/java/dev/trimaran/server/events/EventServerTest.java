@@ -21,8 +21,10 @@ import dev.trimaran.events.client.users.UsersGrpc;
 import dev.trimaran.server.InProcessCluster;
 import dev.trimaran.server.RunningRoles;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.server.restore.EventRestore;
+import dev.trimaran.server.tls.ServerTls;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
@@ -197,7 +199,7 @@ class EventServerTest {
   void refusesFilesThatAreNoCertificate() throws Exception {
     Path file = Files.writeString(directory.resolve("no.pem"), "no");
     ServerConfig config = config("--events-tls-cert=" + file, "--events-tls-key=" + file);
-    assertThatThrownBy(() -> RaftHost.open(config))
+    assertThatThrownBy(() -> RaftHost.open(config, ServerTls.load(config), Instruments.NONE))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(file + " has no certificate in PEM");
   }

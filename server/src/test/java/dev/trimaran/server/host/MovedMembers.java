@@ -7,6 +7,7 @@ import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeIdentity;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class MovedMembers {
             config.log(),
             config.inspection(),
             config.security()),
+        ServerTls.load(config),
         Instruments.NONE);
   }
 }

@@ -9,6 +9,7 @@ import dev.trimaran.io.net.NetworkLimits;
 import dev.trimaran.io.net.TcpNetwork;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -45,7 +46,8 @@ class IdentityResolverTest implements Network.Receiver {
               "--initial-cluster=n4=d:1,n1=127.0.0.1:" + member.address().getPort(),
               "--initial-cluster-state=rejoin");
       new ClusterFile(directory).write(NodeIdentity.fromFlags(config));
-      assertThatThrownBy(() -> IdentityResolver.resolve(config, unused -> {}))
+      assertThatThrownBy(
+              () -> IdentityResolver.resolve(config, ServerTls.load(config), unused -> {}))
           .hasMessageContainingAll("never took part", "in cluster " + cluster.cluster());
     }
   }

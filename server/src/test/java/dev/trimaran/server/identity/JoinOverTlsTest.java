@@ -13,6 +13,7 @@ import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -74,6 +75,8 @@ class JoinOverTlsTest implements Network.Receiver {
   private static JoinRules.Decision decide(List<String> flags) throws IOException {
     ServerConfig config = Flags.config(flags.toArray(String[]::new));
     return new JoinRules(config)
-        .decide(PeerAnswers.ask(config.otherPeers(), config.selfSpec().peers().getFirst(), config));
+        .decide(
+            PeerAnswers.ask(
+                config.otherPeers(), config.selfSpec().peers().getFirst(), ServerTls.load(config)));
   }
 }

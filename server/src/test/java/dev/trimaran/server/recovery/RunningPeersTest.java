@@ -15,6 +15,7 @@ import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeIdentity;
+import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -54,7 +55,8 @@ class RunningPeersTest implements Network.Receiver {
               "--initial-cluster=n1=127.0.0.1:1,n2=127.0.0.1:" + member.address().getPort());
       ServerConfig config =
           ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, flags, Map.of()));
-      assertThatThrownBy(() -> RunningPeers.ask(NodeIdentity.fromFlags(config), config))
+      assertThatThrownBy(() ->
+              RunningPeers.ask(NodeIdentity.fromFlags(config), config, ServerTls.load(config)))
           .hasMessageContainingAll("whether the other members are running", "requires TLS");
     }
   }

@@ -23,6 +23,7 @@ import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.host.MovedMembers;
 import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.server.kv.KvServer;
+import dev.trimaran.server.tls.ServerTls;
 import io.grpc.ManagedChannel;
 import io.kurrent.dbclient.KurrentDBClient;
 import io.kurrent.dbclient.KurrentDBConnectionString;
@@ -92,10 +93,10 @@ class ReleasedClusterTest {
       TableFollower.followTable(host, ReleasedClusterTest::applied);
       nodes.add(
           new AllRoles(
-              CacheServer.start(config, null, Instruments.NONE),
+              CacheServer.start(config, ServerTls.load(config), null, Instruments.NONE),
               host,
-              EventServer.start(host, config, List.of()),
-              KvServer.start(host, config, List.of())));
+              EventServer.start(host, config, List.of(), Map.of()),
+              KvServer.start(host, config, List.of(), Map.of())));
     }
     for (AllRoles node : nodes) {
       join(node.events().ready());

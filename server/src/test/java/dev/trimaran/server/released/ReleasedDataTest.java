@@ -36,6 +36,7 @@ import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.events.EventServer;
 import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.restore.EventRestore;
+import dev.trimaran.server.tls.ServerTls;
 import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -159,7 +160,7 @@ class ReleasedDataTest {
             "--cache-cluster-listen=" + ports.get(3));
     var joining = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, second, Map.of()));
     try (var n1 = launch(copy.config(copy.path("data"), first));
-        var n2 = CacheServer.start(joining, null, Instruments.NONE)) {
+        var n2 = CacheServer.start(joining, ServerTls.load(joining), null, Instruments.NONE)) {
       CompletableFuture.allOf(requireNonNull(n1.cache()).ready(), n2.ready())
           .get(60, TimeUnit.SECONDS);
       assertThat(cached(n2)).isEqualTo(ReleasedData.expected("cache.txt"));

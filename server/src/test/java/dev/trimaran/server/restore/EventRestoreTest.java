@@ -17,7 +17,9 @@ import dev.trimaran.server.InProcessCluster;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.events.EventCalls;
 import dev.trimaran.server.host.DataDirectory;
+import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.host.RaftHost;
+import dev.trimaran.server.tls.ServerTls;
 import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -166,13 +168,13 @@ class EventRestoreTest {
     Path data = config.member().dataDir();
     DataDirectory.beginRestore(data);
     Path rest = Files.createDirectories(data.resolve("group-0000000000000002/wal"));
-    assertThatThrownBy(() -> RaftHost.open(config))
+    assertThatThrownBy(() -> RaftHost.open(config, ServerTls.load(config), Instruments.NONE))
         .hasMessageContainingAll(
             "a restore was interrupted", "Run the same command with --restore-events");
     DataDirectory.beginRestore(data);
     assertThat(rest.getParent()).as("begins anew").doesNotExist();
     DataDirectory.endRestore(data);
-    RaftHost.open(config).close();
+    RaftHost.open(config, ServerTls.load(config), Instruments.NONE).close();
   }
 
   @Test

@@ -67,7 +67,7 @@ class ServerTlsTest {
   }
 
   private ServerTls load(String line) throws IOException {
-    return ServerTls.of(config(line));
+    return ServerTls.load(config(line));
   }
 
   private static X509Certificate clientCertificate(ServerTls tls) {
@@ -95,8 +95,7 @@ class ServerTlsTest {
   @Test
   void allPortsShareOneLoadedSetAndTheSchemeSelectsTheProtocol() throws IOException {
     ServerConfig config = config(CLIENTS + " --tls-ca=@/ca.crt --roles=kv,events,cache");
-    ServerTls tls = ServerTls.of(config);
-    assertThat(ServerTls.of(config)).isSameAs(tls);
+    ServerTls tls = ServerTls.load(config);
     HostPort address = new HostPort("h", 1);
     ListenerTls strict = tls.client(address).orElseThrow();
     assertThat(strict.clientAuth()).isEqualTo(ClientAuth.REQUIRED);
