@@ -3,6 +3,7 @@ import svelte from "eslint-plugin-svelte";
 import { defineConfig, globalIgnores } from "eslint/config";
 import globals from "globals";
 import typescript from "typescript-eslint";
+import noCycles from "./no-cycles.js";
 
 /** The files of release 0.2.0, which predate the linter. Remove a file once it passes; never add one. */
 const EXEMPT = [
@@ -17,6 +18,11 @@ const EXEMPT = [
   "vite.config.js",
 ];
 
+const forbidImports = (directory, regex, message) => ({
+  files: [`src/${directory}/**`],
+  rules: { "no-restricted-imports": ["error", { patterns: [{ regex, message }] }] },
+});
+
 export default defineConfig(
   globalIgnores(["page/", ...EXEMPT]),
   js.configs.recommended,
@@ -25,4 +31,7 @@ export default defineConfig(
   { languageOptions: { globals: globals.browser } },
   { files: ["*.js", "test/**"], languageOptions: { globals: globals.node } },
   { files: ["**/*.svelte", "**/*.svelte.ts"], languageOptions: { parserOptions: { parser: typescript.parser } } },
+  { files: ["src/**"], plugins: { local: { rules: { "no-cycles": noCycles } } }, rules: { "local/no-cycles": "error" } },
+  forbidImports("trace", "^[.][.]/(?!scenes/)", "trace/ may import only scenes/."),
+  forbidImports("api", "^[.][.]/(?!trace/)", "api/ may import only trace/."),
 );

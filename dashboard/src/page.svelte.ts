@@ -1,11 +1,12 @@
 // The state of the dashboard: the parameters in the URL, and the data received from the feed.
 import { untrack } from "svelte";
-import { Connection, type Hello, type LocalReports, type Statistics } from "./api/connection";
+import { Connection } from "./api/connection";
+import type { Hello, LocalReports, Statistics } from "./api/feed";
 import { ago, Freshness, STALE_MS, type Report } from "./api/freshness";
 import { LoadHistory } from "./api/load";
 import { Rates } from "./api/rates";
 import type { Line } from "./trace/lines";
-import { majority, present } from "./trace/present";
+import { majority, present } from "./api/present";
 import { Recording } from "./trace/recording";
 import { Timeline, type Moment } from "./trace/timeline";
 

@@ -1,14 +1,6 @@
 // The injected faults: those in the CLI's log, and those that are in effect.
+import type { LoggedFault } from "./feed";
 import type { Report } from "./freshness";
-
-/** An entry of the log that `trimaran fault` keeps. `to` is empty unless the fault affects only one link. */
-export interface LoggedFault {
-  atMs: number;
-  fault: string;
-  node: string;
-  to: string;
-  seconds: number;
-}
 
 /** A fault that is in effect. Only a link fault has a `to`. */
 export interface ActiveFault {

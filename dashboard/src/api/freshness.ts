@@ -1,5 +1,5 @@
 // Tracks the age of the dashboard's data about each node.
-import type { Checkpoint, Contact, Statistics, Hello } from "./connection";
+import type { Checkpoint, Contact, Statistics, Hello } from "./feed";
 
 /** Data that is older than this is not presented as current. */
 export const STALE_MS = 3_000;

@@ -1,7 +1,8 @@
 // The faults, outages and elections that the charts mark on their time axis.
 import { isSimulated } from "../trace/lines";
 import type { Timeline } from "../trace/timeline";
-import { FAULT_WORDS, isProcessFault, periods, target, type LoggedFault } from "./faults";
+import { FAULT_WORDS, isProcessFault, periods, target } from "./faults";
+import type { LoggedFault } from "./feed";
 
 export interface Outage {
   text: string;

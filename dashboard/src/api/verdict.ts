@@ -1,5 +1,5 @@
 // Decides whether each system is serving. If the page cannot know, the verdict says so.
-import { majority } from "../trace/present";
+import { majority } from "./present";
 import type { Moment } from "../trace/timeline";
 import type { Report } from "./freshness";
 import type { Point } from "./load";

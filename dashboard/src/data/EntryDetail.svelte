@@ -28,7 +28,8 @@
 </script>
 
 <script lang="ts">
-  import { fields, type Reply } from "../api/connection";
+  import { fields } from "../api/connection";
+  import type { Reply } from "../api/feed";
   import { Action, bytes, count, page } from "../page.svelte";
   import Message from "../parts/Message.svelte";
   import Detail, { type Fact } from "./Detail.svelte";

@@ -1,7 +1,7 @@
 // Chooses the node to read from during a network partition.
 import type { Report } from "../api/freshness";
 import { page } from "../page.svelte";
-import { majority } from "../trace/present";
+import { majority } from "../api/present";
 
 const alive = (report?: Report) => report?.ringNodesAlive ?? 0;
 

@@ -1,8 +1,8 @@
 <!-- The ring of a cache cluster as one node reports it, and the replay of its recent changes. -->
 <script lang="ts" module>
-  import type { Reply } from "../api/connection";
+  import type { Reply } from "../api/feed";
   import type { Answer } from "../page.svelte";
-  import { ringState, type Episode, type RingState, type VNode } from "../trace/ring";
+  import { ringState, type Episode, type RingState, type VNode } from "../api/ring";
 
   function warningFor({ nodes, observer }: RingState): string {
     const voters = nodes.filter((node) => node.isVoter);
@@ -20,7 +20,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import { page } from "../page.svelte";
-  import { ringHistory } from "../trace/ringHistory.svelte";
+  import { ringHistory } from "../ringHistory.svelte";
   import Help from "./Help.svelte";
   import Legend from "./Legend.svelte";
   import Player, { closeReplay, selectedStep, startReplay } from "./Player.svelte";

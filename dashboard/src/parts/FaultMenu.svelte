@@ -1,4 +1,10 @@
 <script lang="ts" module>
+  /** A node, or the link between two nodes. */
+  export interface Selection {
+    node: string;
+    to?: string;
+  }
+
   const DURATIONS = { 10: "10 s", 30: "30 s", 120: "2 min", 600: "10 min" };
 
   /** The chosen duration is kept for the next fault. */
@@ -21,7 +27,6 @@
 <!-- The faults that can be injected into the selected node or link. -->
 <script lang="ts">
   import { page } from "../page.svelte";
-  import type { Selection } from "./Topology.svelte";
 
   interface Props {
     selected: Selection;

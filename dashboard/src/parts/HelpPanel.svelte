@@ -2,7 +2,7 @@
 <script lang="ts">
   import { SHORTCUTS, TOPICS } from "../help";
   import { page } from "../page.svelte";
-  import { savedTrace } from "../trace/saved";
+  import { savedTrace } from "../api/saved";
 
   const topic = $derived(TOPICS.find(({ id }) => id === page.param("help")));
 </script>

@@ -1,7 +1,7 @@
 <!-- After a failover, offers its replay in every view. Also records the ring, which the nodes keep no history of. -->
 <script lang="ts">
   import { page } from "../page.svelte";
-  import { ringHistory } from "../trace/ringHistory.svelte";
+  import { ringHistory } from "../ringHistory.svelte";
   import { startReplay } from "./Player.svelte";
 
   /** How long a failover is offered, in microseconds. The Raft view lists the older ones. */

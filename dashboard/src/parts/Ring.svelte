@@ -2,7 +2,7 @@
 <script lang="ts">
   import { page } from "../page.svelte";
   import { between } from "../trace/drawing";
-  import type { RingState, VNode } from "../trace/ring";
+  import type { RingState, VNode } from "../api/ring";
 
   interface Props {
     ring: RingState;

@@ -3,7 +3,7 @@
   import { bytes, count, page, type Outcome } from "../page.svelte";
   import type { Line } from "../trace/lines";
   import type { Replay } from "../trace/replay";
-  import { save } from "../trace/saved";
+  import { save } from "../api/saved";
 
   /** Saves the replay if there is one, and otherwise the trace of all groups. */
   const { replay }: { replay?: Replay } = $props();

@@ -1,18 +1,10 @@
-<script lang="ts" module>
-  /** A node, or the link between two nodes. */
-  export interface Selection {
-    node: string;
-    to?: string;
-  }
-</script>
-
 <!-- The nodes and the links between them, with their faults. Selecting either opens its fault menu. -->
 <script lang="ts">
   import { tick } from "svelte";
   import { countdown, describeFault, FAULT_WORDS, isProcessFault, target } from "../api/faults";
   import { health } from "../health.svelte";
   import { page } from "../page.svelte";
-  import FaultMenu from "./FaultMenu.svelte";
+  import FaultMenu, { type Selection } from "./FaultMenu.svelte";
   import Help from "./Help.svelte";
   import Legend from "./Legend.svelte";
   import Message from "./Message.svelte";

@@ -1,6 +1,7 @@
 <!-- The cache: its ring, its load, and the keys that cause the load. -->
 <script lang="ts">
-  import { fields, type Reply } from "../api/connection";
+  import { fields } from "../api/connection";
+  import type { Reply } from "../api/feed";
   import { ago, type Report } from "../api/freshness";
   import { dataLink } from "../data/links";
   import { cacheSource } from "../data/sources";

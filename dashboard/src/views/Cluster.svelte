@@ -8,7 +8,7 @@
   import Topology from "../parts/Topology.svelte";
   import Travel from "../parts/Travel.svelte";
   import Verdict from "../parts/Verdict.svelte";
-  import { leadership } from "../trace/present";
+  import { leadership } from "../api/present";
   import type { Moment, NodeMoment } from "../trace/timeline";
 
   const TITLES: Record<string, string> = {

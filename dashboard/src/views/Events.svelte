@@ -9,7 +9,7 @@
   import Status from "../parts/Status.svelte";
   import Table, { type Cell, type Tone } from "../parts/Table.svelte";
   import Totals from "../parts/Totals.svelte";
-  import { majority } from "../trace/present";
+  import { majority } from "../api/present";
 
   interface Event {
     position: number;

@@ -9,7 +9,7 @@
   import Table from "../parts/Table.svelte";
   import Travel from "../parts/Travel.svelte";
   import { clock, describe, isSimulated } from "../trace/lines";
-  import { leadership } from "../trace/present";
+  import { leadership } from "../api/present";
   import { progress } from "../trace/progress";
   import { failoverReplay, failoverSpan, flight, isNumbered, WAITING, wholeReplay, type Picture } from "../trace/replay";
   import { sceneReplay, SCENES } from "../trace/scenes";

@@ -1,6 +1,7 @@
 // Narrates the changes between the states of the ring that the nodes have reported with RING SHOW.
-import { fields, type Reply } from "../api/connection";
-import { about, list } from "./words";
+import { fields } from "./connection";
+import type { Reply } from "./feed";
+import { about, list } from "../trace/words";
 
 /** An episode with this many steps is closed, so that a node that keeps failing cannot fill the memory. */
 const MAX_STEPS = 100;

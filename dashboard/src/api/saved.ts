@@ -1,6 +1,6 @@
 // Saves a trace together with this page as one HTML file, and reads the trace when such a file is opened.
-import type { Hello } from "../api/connection";
-import type { Line } from "./lines";
+import type { Hello } from "./feed";
+import type { Line } from "../trace/lines";
 
 interface Saved {
   /** The view that the file opens with. */

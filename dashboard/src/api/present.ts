@@ -1,6 +1,6 @@
 // The live state of a Raft group: its latest recorded state, with outdated nodes marked as such.
-import type { Report, Sighting } from "../api/freshness";
-import { leaderOf, type Moment, type NodeMoment } from "./timeline";
+import type { Report, Sighting } from "./freshness";
+import { leaderOf, type Moment, type NodeMoment } from "../trace/timeline";
 
 /** A running group repeats its state every 100 ticks, which is every second by default. */
 const STATE_STALE_MS = 15_000;

@@ -1,7 +1,7 @@
 // Records the ring while the page is open, in any view, so that the Cache view can replay its changes.
-import type { Reply } from "../api/connection";
-import { page } from "../page.svelte";
-import { record, ringState, type Episode, type RingState } from "./ring";
+import type { Reply } from "./api/feed";
+import { page } from "./page.svelte";
+import { record, ringState, type Episode, type RingState } from "./api/ring";
 
 /** The intervals between two reports while something is wrong or moving, and while the ring is stable. */
 const BUSY_MS = 250;
