@@ -14,9 +14,7 @@ import dev.trimaran.cli.demo.DemoCommand;
 import dev.trimaran.cli.kv.KvSubcommands;
 import dev.trimaran.cli.member.MemberSubcommands;
 import dev.trimaran.cli.migration.ImportCommand;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.model.Subcommand;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
@@ -26,6 +24,8 @@ import dev.trimaran.cli.ring.RingSubcommands;
 import dev.trimaran.cli.status.StatusCommand;
 import dev.trimaran.cli.stream.StreamSubcommands;
 import dev.trimaran.cli.stream.SubscriptionSubcommands;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -84,9 +84,9 @@ final class Cli {
         return runLauncherHelp(words);
       }
       args = resolve(words);
-    } catch (CliError e) {
+    } catch (TrimaranException e) {
       output.error(e);
-      return e.exit().number();
+      return ExitCode.of(e).number();
     }
     CommandLine command =
         configure(command(RootCommand::new, subcommands, Set.copyOf(Arrays.asList(args))));
@@ -95,9 +95,10 @@ final class Cli {
         Thread.currentThread().interrupt();
         return ExitCode.INTERRUPTED.number();
       }
-      CliError error = failure instanceof CliError known ? known : unexpected(failure);
+      TrimaranException error =
+          failure instanceof TrimaranException known ? known : unexpected(failure);
       output.error(error);
-      return error.exit().number();
+      return ExitCode.of(error).number();
     });
     command.setParameterExceptionHandler((failure, _) -> {
       output.error(usage(failure));
@@ -143,10 +144,8 @@ final class Cli {
   private int runLauncherHelp(String... words) {
     List<String> command = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
     command.add("--help");
-    CliError launchError =
-        new CliError(
-            ExitCode.USAGE,
-            "USAGE",
+    TrimaranException launchError =
+        TrimaranException.usage(
             words[1] + " is a separate program with its own help text",
             "trimaran " + String.join(" ", command));
     command.addFirst(System.getProperty("trimaran.launcher", ""));
@@ -195,7 +194,7 @@ final class Cli {
     return command;
   }
 
-  private static CliError usage(ParameterException failure) {
+  private static TrimaranException usage(ParameterException failure) {
     CommandLine command = failure.getCommandLine();
     // The parser quotes unexpected arguments, and a URL among them may contain a password.
     String message = String.valueOf(failure.getMessage()).replaceFirst("://.*@", "://***@");
@@ -215,16 +214,16 @@ final class Cli {
         && !command.getSubcommands().isEmpty()) {
       hint = "options follow the last subcommand; " + help;
     }
-    return new CliError(ExitCode.USAGE, "USAGE", message, hint);
+    return TrimaranException.usage(message, hint);
   }
 
   /** Returns the error for a file name that the locale's character set cannot represent. */
-  private static CliError badFileName(String message) {
-    return new CliError(
-        ExitCode.USAGE, "BAD_FILE_NAME", message, "set LC_ALL=C.UTF-8 in the environment");
+  private static TrimaranException badFileName(String message) {
+    return TrimaranException.invalid(
+        "BAD_FILE_NAME", message, "set LC_ALL=C.UTF-8 in the environment");
   }
 
-  private CliError unexpected(Exception failure) {
+  private TrimaranException unexpected(Exception failure) {
     if (failure instanceof InvalidPathException) {
       return badFileName(String.valueOf(failure.getMessage()));
     }
@@ -232,8 +231,7 @@ final class Cli {
       failure.printStackTrace(console.err());
     }
     Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
-    return new CliError(
-        ExitCode.FAILED,
+    return TrimaranException.failed(
         "FAILED",
         cause instanceof IOException io ? Failures.describe(io) : failure.toString(),
         "set TRIMARAN_DEBUG=1 in the environment to print a stack trace");

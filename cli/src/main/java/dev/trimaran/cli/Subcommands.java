@@ -1,8 +1,7 @@
 package dev.trimaran.cli;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Subcommand;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -95,7 +94,7 @@ final class Subcommands {
    * @param path the subcommands that precede the word
    * @param subcommands the subcommands that are valid at this position
    */
-  static CliError unknownSubcommandError(
+  static TrimaranException unknownSubcommandError(
       List<String> path, String word, List<Subcommand> subcommands) {
     String command = String.join(" ", Stream.concat(Stream.of("trimaran"), path.stream()).toList());
     List<String> names = new ArrayList<>(subcommands.stream().map(Subcommand::name).toList());
@@ -119,11 +118,8 @@ final class Subcommands {
     } else if (path.equals(List.of("cache"))) {
       advice += "trimaran cache do " + word + " ... sends any Redis command; ";
     }
-    return new CliError(
-        ExitCode.USAGE,
-        "USAGE",
-        "'" + word + "' is not a subcommand of " + command,
-        advice + command + " --help");
+    return TrimaranException.usage(
+        "'" + word + "' is not a subcommand of " + command, advice + command + " --help");
   }
 
   /** Returns the children of the given subcommands whose names match, each as "parent child". */

@@ -14,7 +14,7 @@
  * KurrentDB. Each invocation starts a new JVM, so startup time matters: only the subcommands named
  * on the command line are instantiated, and large libraries are loaded only when needed. A
  * subcommand writes its result through {@link dev.trimaran.cli.output.Output} and reports a failure
- * by throwing {@link dev.trimaran.cli.model.CliError}. The user documentation is in
+ * by throwing {@link dev.trimaran.client.failure.TrimaranException}. The user documentation is in
  * docs/reference/cli.md.
  */
 @NullMarked

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cli.cluster.LocalCredentials;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
-import dev.trimaran.cli.output.JsonReader;
+import dev.trimaran.client.text.JsonReader;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.testsupport.Await;

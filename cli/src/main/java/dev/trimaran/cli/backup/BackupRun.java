@@ -5,13 +5,13 @@ import dev.trimaran.cli.cache.CacheDownload;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.RdbFormat;
 import dev.trimaran.cli.connection.StoreConnection;
-import dev.trimaran.cli.etcd.KeyWitness;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.stream.EventBackups;
 import dev.trimaran.cli.stream.EventOptions;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
+import dev.trimaran.client.kv.KeyWitness;
+import dev.trimaran.client.text.ByteSize;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupManifest.Contents;
 import dev.trimaran.events.client.archive.BackupManifest.Store;
@@ -51,7 +51,8 @@ final class BackupRun {
   /**
    * Takes the backup.
    *
-   * @throws CliError if the backup failed; the previous backup in the directory is then still valid
+   * @throws TrimaranException if the backup failed; the previous backup in the directory is then
+   *     still valid
    */
   ClusterBackup run() throws IOException, InterruptedException {
     Instant started = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -82,8 +83,7 @@ final class BackupRun {
 
   private void requireKept(Optional<?> before, Optional<?> now, String system, String remedy) {
     if (before.isPresent() && now.isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "OTHER_BACKUP",
           "the backup in " + directory + " includes " + system + ", but the new backup would not",
           remedy + ", or choose another directory");
@@ -116,8 +116,7 @@ final class BackupRun {
 
   private void requireNoLoss(String unit, long before, long now, boolean hasRestarted) {
     if (!allowsFewerKeys && BackupLoss.isLikely(before, now, hasRestarted)) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "DATA_WOULD_BE_LOST",
           "it has %s %s, but the previous backup has %s and may be their only copy"
               .formatted(now, unit, before),
@@ -138,8 +137,7 @@ final class BackupRun {
     Store store = download.saveTo(writer.storeFile());
     Store previous = stored.orElse(store);
     if (!continues(previous, store) || download.hasOtherHistory()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "OTHER_BACKUP",
           directory
               + " has the backup of another cluster, or of this cluster before it was wiped or"
@@ -180,18 +178,18 @@ final class BackupRun {
     try {
       return step.run();
     } catch (BadBackupException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", Failures.describe(e), "");
+      throw TrimaranException.failed("BAD_BACKUP", Failures.describe(e), "");
     } catch (IOException e) {
       String hint = "check the free space and the permissions of " + directory + ", then try again";
-      throw failed(name, new CliError(ExitCode.FAILED, "NO_BACKUP", Failures.describe(e), hint));
-    } catch (CliError e) {
+      throw failed(name, TrimaranException.failed("NO_BACKUP", Failures.describe(e), hint));
+    } catch (TrimaranException e) {
       throw failed(name, e);
     }
   }
 
-  private CliError failed(String step, CliError cause) {
+  private TrimaranException failed(String step, TrimaranException cause) {
     // A backup only reads, so the advice for a write with an unknown outcome does not apply.
-    boolean isIndefinite = cause.exit() == ExitCode.INDEFINITE;
+    boolean isIndefinite = cause instanceof OutcomeUnknown;
     String message =
         cause
             .message()
@@ -202,9 +200,9 @@ final class BackupRun {
             ? "check trimaran status, then try again; for very large keys, increase --timeout"
             : cause.hint();
     String previous = hasPrevious ? "the previous backup in " + directory + " is unchanged" : "";
-    return new CliError(
-        isIndefinite ? ExitCode.FAILED : cause.exit(),
-        isIndefinite ? "NO_BACKUP" : cause.code(),
+    TrimaranException error =
+        isIndefinite ? TrimaranException.failed("NO_BACKUP", message, hint) : cause;
+    return error.reword(
         "the backup failed while " + step + ": " + message,
         hint.isEmpty() || previous.isEmpty() ? hint + previous : hint + "; " + previous);
   }

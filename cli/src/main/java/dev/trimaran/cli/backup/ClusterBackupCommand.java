@@ -1,13 +1,13 @@
 package dev.trimaran.cli.backup;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.stream.EventBackups;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.text.ByteSize;
 import dev.trimaran.events.client.archive.BackupManifest;
 import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.IOException;
@@ -131,20 +131,18 @@ public final class ClusterBackupCommand implements Callable<Integer> {
     try {
       return new EventBackups(sources.events().orElseThrow()).exportKeys(file, false);
     } catch (IOException e) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "BAD_FILE",
           prefix + Failures.describe(e),
           "export them with: trimaran stream keys --to FILE");
-    } catch (CliError e) {
-      throw new CliError(e.exit(), e.code(), prefix + e.message(), e.hint());
+    } catch (TrimaranException e) {
+      throw e.withMessage(prefix + e.message());
     }
   }
 
   private void verify(Path directory, Progress progress) {
     if (!ClusterBackup.existsIn(directory)) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NO_BACKUP",
           directory
               + (Files.exists(directory) ? " is not a backup of a cluster" : " does not exist"),
@@ -158,7 +156,7 @@ public final class ClusterBackupCommand implements Callable<Integer> {
       backup.verify(bytes -> progress.updateBytes(bytes, total));
       describe(directory, backup, "valid");
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", Failures.describe(e), "");
+      throw TrimaranException.failed("BAD_BACKUP", Failures.describe(e), "");
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.backup;
 
-import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.text.ByteSize;
 import java.time.Duration;
 import java.util.function.Supplier;
 

@@ -3,9 +3,8 @@ package dev.trimaran.cli.backup;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.connection.ClusterOptions;
 import dev.trimaran.cli.connection.StoreConnection;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.stream.EventOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +92,7 @@ final class Sources {
     }
   }
 
-  static CliError usage(String message, String hint) {
-    return new CliError(ExitCode.USAGE, "USAGE", message, hint);
+  static TrimaranException usage(String message, String hint) {
+    return TrimaranException.usage(message, hint);
   }
 }

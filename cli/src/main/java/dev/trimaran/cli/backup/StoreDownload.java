@@ -3,12 +3,11 @@ package dev.trimaran.cli.backup;
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.cli.connection.StoreConnection;
-import dev.trimaran.cli.etcd.GrpcLogin;
-import dev.trimaran.cli.etcd.KeyWitness;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.GrpcLogin;
+import dev.trimaran.client.kv.KeyWitness;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.events.client.archive.BackupManifest;
 import dev.trimaran.events.client.archive.ClusterBackup;
 import dev.trimaran.raft.client.KvException;
@@ -85,8 +84,7 @@ final class StoreDownload {
       }
     }
     if (String.valueOf(reason.getDescription()).contains("snapshot is not supported")) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "OLD_RELEASE",
           "the nodes run a release that cannot send a snapshot of the key-value store",
           "upgrade at least one node, or back up the other systems with --no-store");

@@ -3,8 +3,9 @@ package dev.trimaran.cli.cache;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.cache.RedisReply;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -60,8 +61,8 @@ public final class CacheDownload {
       return keys;
     } catch (UncheckedIOException e) {
       throw Objects.requireNonNull(e.getCause());
-    } catch (CliError e) {
-      throw new CliError(e.exit(), e.code(), e.message() + position(), e.hint());
+    } catch (TrimaranException e) {
+      throw e.withMessage(e.message() + position());
     }
   }
 
@@ -86,8 +87,7 @@ public final class CacheDownload {
   private void copy(Connection connection, RdbWriter out) throws IOException {
     Object cluster = RedisReply.request(connection, "INFO", List.of("cluster"));
     if (String.valueOf(cluster).contains("cluster_enabled:1")) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "CLUSTER_PORT",
           "this port serves Redis Cluster clients, and shows only the keys of one node",
           "pass the cache's regular port, normally 6379, as the endpoint");

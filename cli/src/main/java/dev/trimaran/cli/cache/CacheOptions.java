@@ -4,15 +4,15 @@ import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.TlsOptions;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Endpoints;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Endpoints;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.TransportErrors;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -172,8 +172,7 @@ public final class CacheOptions {
     }
     List<String> local = LocalCluster.cacheEndpoints(localDirectory().orElseThrow());
     if (local.isEmpty() && directory != null) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NO_CACHE",
           "there is no local cluster with a cache in " + directory,
           "start one with: trimaran up --dir " + directory);
@@ -181,7 +180,7 @@ public final class CacheOptions {
     return Endpoints.of(local.isEmpty() ? List.of(DEFAULT_ENDPOINT) : local);
   }
 
-  /** Connects, runs {@code work}, and converts any failure to a {@link CliError}. */
+  /** Connects, runs {@code work}, and converts any failure to a {@link TrimaranException}. */
   public <T extends @Nullable Object> T execute(Function<Connection, T> work) {
     Endpoints explicitEndpoints = endpoints();
     List<String> all =
@@ -193,8 +192,8 @@ public final class CacheOptions {
       Connection connection;
       try {
         connection = translateErrors(address, () -> connect(address, explicitEndpoints));
-      } catch (CliError e) {
-        if (e.exit() != ExitCode.UNREACHABLE || i == all.size() - 1) {
+      } catch (TrimaranException e) {
+        if (!(e instanceof Unreachable) || i == all.size() - 1) {
           throw e;
         }
         continue;
@@ -237,30 +236,27 @@ public final class CacheOptions {
     return new Connection(HostAndPort.from(address), config);
   }
 
-  private CliError denied(String text) {
-    return new CliError(ExitCode.DENIED, "DENIED", text, lookup().deniedHint(credentials()));
+  private TrimaranException denied(String text) {
+    return TrimaranException.denied("DENIED", text, lookup().deniedHint(credentials()));
   }
 
-  private CliError rejected(String text) {
+  private TrimaranException rejected(String text) {
     if (text.contains("may or may not last")) {
-      return new CliError(
-          ExitCode.INDEFINITE,
-          "INDEFINITE",
-          text,
-          "check whether the write was applied before you retry it");
+      return TrimaranException.outcomeUnknown(
+          "INDEFINITE", text, "check whether the write was applied before you retry it");
     }
     boolean denied =
         text.startsWith("NOAUTH") || text.startsWith("WRONGPASS") || text.startsWith("NOPERM");
-    return denied ? denied(text) : new CliError(ExitCode.FAILED, "REFUSED", text, "");
+    return denied ? denied(text) : TrimaranException.failed("REFUSED", text, "");
   }
 
   /**
    * Returns the error for a connection that was lost after the request was sent. In that case, the
    * cache may have executed the request.
    */
-  private static CliError connectionLost(String address, JedisConnectionException failure) {
-    return new CliError(
-        ExitCode.INDEFINITE,
+  private static TrimaranException connectionLost(
+      String address, JedisConnectionException failure) {
+    return TrimaranException.outcomeUnknown(
         "INDEFINITE",
         "no reply from the cache at "
             + address
@@ -271,15 +267,13 @@ public final class CacheOptions {
             + " --timeout");
   }
 
-  private static CliError unreachable(String address, JedisConnectionException failure) {
+  private static TrimaranException unreachable(String address, JedisConnectionException failure) {
     if (String.valueOf(failure.getMessage()).startsWith("Unknown reply")) {
       return Service.CACHE.wrongProtocolError(address);
     }
     // Jedis reports the failure to connect to each address of the host as a suppressed exception.
     Throwable cause = failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure;
-    return new CliError(
-        ExitCode.UNREACHABLE,
-        "UNREACHABLE",
+    return TrimaranException.unreachable(
         "cannot connect to the cache at " + address + ": " + Failures.reason(cause),
         TransportErrors.isHangUp(cause)
             ? Service.CACHE.portHint()

@@ -2,12 +2,14 @@ package dev.trimaran.cli.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.cache.RedisReply;
+import dev.trimaran.client.failure.TrimaranException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,11 +46,11 @@ abstract sealed class CacheSubcommand implements Runnable {
 
   /** Prints the value as plain text, or as an object with one field in JSON and YAML. */
   void printResult(String field, Object value) {
-    printer().result(Map.of(field, value), out -> RedisReply.print(out, value));
+    printer().result(Map.of(field, value), out -> printReply(out, value));
   }
 
-  static CliError keyNotFound(String key) {
-    return new CliError(ExitCode.NOT_FOUND, "NOT_FOUND", "there is no key " + key, "");
+  static TrimaranException keyNotFound(String key) {
+    return TrimaranException.wrongState("NOT_FOUND", "there is no key " + key, "");
   }
 
   /** {@code trimaran cache get}. */
@@ -134,11 +136,8 @@ abstract sealed class CacheSubcommand implements Runnable {
       }
       Object reply = send("SET", arguments);
       if (reply == null) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
-            "CONDITION",
-            "the key " + key + (ifAbsent ? " already exists" : " does not exist"),
-            "");
+        throw TrimaranException.wrongState(
+            "CONDITION", "the key " + key + (ifAbsent ? " already exists" : " does not exist"), "");
       }
       printResult("set", reply);
     }
@@ -253,8 +252,7 @@ abstract sealed class CacheSubcommand implements Runnable {
     public void run() {
       String text = String.valueOf(send("INFO", sections));
       if (text.isBlank()) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
+        throw TrimaranException.wrongState(
             "NOT_FOUND",
             "the cache has no section " + String.join(" or ", sections),
             "trimaran cache info everything prints all sections");
@@ -291,7 +289,16 @@ abstract sealed class CacheSubcommand implements Runnable {
       Object reply = send(command, arguments);
       Map<String, @Nullable Object> data = new LinkedHashMap<>();
       data.put("reply", reply);
-      printer().result(data, out -> RedisReply.print(out, reply));
+      printer().result(data, out -> printReply(out, reply));
+    }
+  }
+
+  /** Prints one element per line, and {@code (nil)} for null. */
+  private static void printReply(PrintStream out, @Nullable Object reply) {
+    if (reply instanceof List<?> list) {
+      list.forEach(element -> printReply(out, element));
+    } else {
+      out.println(reply == null ? "(nil)" : reply.toString().stripTrailing());
     }
   }
 }

@@ -2,13 +2,15 @@ package dev.trimaran.cli.cache;
 
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.cache.RedisReply;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
+import dev.trimaran.client.text.ByteSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -96,18 +98,13 @@ final class ExportCommand implements Runnable {
 
   private void check() {
     if (connection.database != null || connection.selectedDatabase().orElse(0) != 0) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "an export contains all databases",
           "remove --database, or the database number in the endpoint");
     }
     if (Files.exists(file) && !Files.isRegularFile(file)) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
-          file + " is not a regular file",
-          "pass the name of the file to write, such as dump.rdb");
+      throw TrimaranException.usage(
+          file + " is not a regular file", "pass the name of the file to write, such as dump.rdb");
     }
     if (!overwrite && Files.exists(file)) {
       throw exists();
@@ -117,8 +114,7 @@ final class ExportCommand implements Runnable {
     }
     Object server = connection.execute(open -> RedisReply.request(open, "INFO", List.of("server")));
     if (!InfoFields.isTrimaran(InfoFields.of(String.valueOf(server)))) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "NOT_TRIMARAN",
           "the server at this endpoint is not a Trimaran cache",
           "export from Redis or Valkey with: redis-cli --rdb " + file);
@@ -140,13 +136,11 @@ final class ExportCommand implements Runnable {
         DurableFiles.syncDirectory(directory());
       }
       return keys;
-    } catch (CliError e) {
-      if (e.exit() != ExitCode.INDEFINITE) {
+    } catch (TrimaranException e) {
+      if (!(e instanceof OutcomeUnknown)) {
         throw e;
       }
-      throw new CliError(
-          ExitCode.UNREACHABLE,
-          "UNREACHABLE",
+      throw TrimaranException.unreachable(
           "the cache stopped responding during the export"
               + download.position()
               + ", so "
@@ -164,8 +158,7 @@ final class ExportCommand implements Runnable {
     long now = CacheDownload.contentBytes(exported);
     Instant written = Instant.ofEpochMilli(file.toFile().lastModified());
     if (BackupLoss.isLikely(before, now, download.hasRestartedSince(written))) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "DATA_WOULD_BE_LOST",
           "%s was not replaced, because it has %s of data and the cache has only %s"
               .formatted(file, ByteSize.text(before), ByteSize.text(now)),
@@ -192,17 +185,13 @@ final class ExportCommand implements Runnable {
     };
   }
 
-  private CliError exists() {
-    return new CliError(
-        ExitCode.FAILED,
-        "FILE_EXISTS",
-        file + " already exists",
-        "choose another file, or add --overwrite");
+  private TrimaranException exists() {
+    return TrimaranException.failed(
+        "FILE_EXISTS", file + " already exists", "choose another file, or add --overwrite");
   }
 
-  private CliError cannotWrite(String reason) {
-    return new CliError(
-        ExitCode.FAILED,
+  private TrimaranException cannotWrite(String reason) {
+    return TrimaranException.failed(
         "CANNOT_WRITE",
         "cannot write " + file + ": " + reason,
         "check the path, the free space and the permissions");

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.cache.RedisReply;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +51,7 @@ final class ScanCommand implements Runnable {
     // Redis modules can define new types, so an unknown type is an error only if the scan found no
     // key of that type.
     if (keys.isEmpty() && type != null && !type.matches("(?i)string|hash|list|set|zset|stream")) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "'" + type + "' is not a type of key",
           "use one of these values for --type: string, hash, list, set, zset or stream");
     }

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.cache.RedisReply;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,9 +35,7 @@ abstract sealed class TopKeysCommand implements Runnable {
   /** Sends the command and prints a table with one column for each of the given fields. */
   void show(String command, List<String> arguments, List<String> fields) {
     if (count < 1) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "--count is " + count + ", but must be at least 1",
           "specify a positive number, such as --count 10");
     }
@@ -109,11 +107,8 @@ abstract sealed class TopKeysCommand implements Runnable {
     @Override
     public void run() {
       if (!by.equals("bytes") && !by.equals("elements")) {
-        throw new CliError(
-            ExitCode.USAGE,
-            "USAGE",
-            "--by is " + by + ", but must be bytes or elements",
-            "use --by bytes or --by elements");
+        throw TrimaranException.usage(
+            "--by is " + by + ", but must be bytes or elements", "use --by bytes or --by elements");
       }
       show(
           "BIGKEYS",

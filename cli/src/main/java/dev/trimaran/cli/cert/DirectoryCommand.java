@@ -1,12 +1,12 @@
 package dev.trimaran.cli.cert;
 
 import dev.trimaran.base.file.PemFile;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,8 +55,7 @@ abstract class DirectoryCommand implements Callable<Integer> {
           Files.exists(certificates.authority())
               ? certificates.peerAuthority()
               : certificates.authority();
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NO_CA",
           "there is no CA in " + directory + ": " + missing + " is missing",
           "name the right directory with --dir, or create the CAs with: " + command("init"));
@@ -67,7 +66,7 @@ abstract class DirectoryCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw usage(String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_FILE", Failures.describe(e), "");
+      throw TrimaranException.failed("BAD_FILE", Failures.describe(e), "");
     }
   }
 
@@ -89,7 +88,7 @@ abstract class DirectoryCommand implements Callable<Integer> {
     return PemFile.certificates(certificate).getFirst().getNotAfter().toInstant();
   }
 
-  static CliError usage(String message) {
-    return new CliError(ExitCode.USAGE, "USAGE", message, "");
+  static TrimaranException usage(String message) {
+    return TrimaranException.usage(message, "");
   }
 }

@@ -1,9 +1,8 @@
 package dev.trimaran.cli.cert;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -47,8 +46,7 @@ final class InitCommand extends DirectoryCommand {
     try {
       certificates.init(validity(days));
     } catch (FileAlreadyExistsException e) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "EXISTS",
           e.getFile() + " already exists, and replacing a CA would invalidate its certificates",
           "choose another directory with --dir, or add new CAs with: " + command("rotate-ca"));

@@ -2,10 +2,9 @@ package dev.trimaran.cli.cert;
 
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.Credential;
 import java.io.IOException;
@@ -42,9 +41,8 @@ abstract class IssueCommand extends DirectoryCommand {
     super(console);
   }
 
-  final CliError exists(FileAlreadyExistsException cause, String name) {
-    return new CliError(
-        ExitCode.NOT_FOUND,
+  final TrimaranException exists(FileAlreadyExistsException cause, String name) {
+    return TrimaranException.wrongState(
         "EXISTS",
         cause.getFile() + " already exists",
         "add --force to replace it, or renew it with: " + command("renew " + name));

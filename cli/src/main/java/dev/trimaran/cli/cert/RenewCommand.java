@@ -1,9 +1,8 @@
 package dev.trimaran.cli.cert;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,8 +53,7 @@ final class RenewCommand extends DirectoryCommand {
     List<String> selected = all ? certificates.names() : names.stream().distinct().toList();
     for (String name : selected) {
       if (!Files.exists(certificates.credential(name).certificate())) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
+        throw TrimaranException.wrongState(
             "NOT_FOUND",
             "there is no certificate named '" + name + "' in " + directory,
             command("show"));

@@ -1,9 +1,8 @@
 package dev.trimaran.cli.cert;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.CertificateDirectory.Status;
 import java.io.IOException;
@@ -61,8 +60,7 @@ final class RevokeCommand extends DirectoryCommand {
       throw usage("give either the name to revoke or --serial");
     }
     if (revoked.isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NOT_FOUND",
           "the CAs in %s have issued no certificate with the %s"
               .formatted(

@@ -1,9 +1,8 @@
 package dev.trimaran.cli.cert;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.CertificateDirectory.Status;
 import java.io.IOException;
@@ -80,8 +79,7 @@ final class RotateCommand extends DirectoryCommand {
   private void start(CertificateDirectory certificates) throws IOException {
     Duration validity = validity(days == null ? DEFAULT_DAYS : days);
     if (certificates.isRotating()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "ROTATING",
           "the previous rotation of the CAs in " + directory + " is not finished",
           command("renew --all") + ", and then " + command("rotate-ca --finish"));
@@ -94,8 +92,7 @@ final class RotateCommand extends DirectoryCommand {
       throw usage("--days has no effect with --finish, which creates no CA");
     }
     if (!certificates.isRotating()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NOT_ROTATING",
           "there is no old CA to remove in " + directory,
           "start a rotation with: " + command("rotate-ca"));
@@ -107,8 +104,7 @@ final class RotateCommand extends DirectoryCommand {
             .map(entry -> entry.file().toString())
             .toList();
     if (!pending.isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NOT_RENEWED",
           "these certificates are from an old CA and would stop working: "
               + String.join(", ", pending),

@@ -6,11 +6,10 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -290,8 +289,7 @@ final class ClusterDirectory {
         FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (lock.tryLock() == null) {
       lock.close();
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "BUSY",
           "another trimaran up is already running in " + path,
           "wait for it to finish, or choose another --dir");
@@ -327,8 +325,7 @@ final class ClusterDirectory {
     properties.replaceAll((_, value) -> value.toString().strip());
     int format = properties.containsKey(FORMAT) ? number(properties, FORMAT) : FORMAT_VERSION;
     if (format > MEMBERS_FORMAT_VERSION) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "NEWER_CLUSTER",
           layoutFile()
               + " has format "
@@ -374,9 +371,8 @@ final class ClusterDirectory {
     }
   }
 
-  private CliError badFile(String message) {
-    return new CliError(
-        ExitCode.FAILED,
+  private TrimaranException badFile(String message) {
+    return TrimaranException.failed(
         "BAD_CLUSTER_FILE",
         message,
         "correct the file; by default, trimaran up writes nodes=3, host=127.0.0.1, port-base=2379,"
@@ -409,8 +405,7 @@ final class ClusterDirectory {
    */
   void requireRestored() {
     if (isRestoreUnfinished()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NOT_RESTORED",
           "the restore of a backup into " + path + " has not completed",
           "restore again: trimaran restore BACKUP "
@@ -464,8 +459,7 @@ final class ClusterDirectory {
   Layout requireMembers() {
     Layout layout = requireLayout();
     if (layout.raftNodes().isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NO_CLUSTER",
           "all nodes in " + path + " have been removed from their cluster",
           "connect to the remaining members with --endpoints, or choose another --dir");
@@ -477,8 +471,7 @@ final class ClusterDirectory {
   Layout requireLayout() {
     return layout()
         .orElseThrow(() ->
-            new CliError(
-                ExitCode.NOT_FOUND,
+            TrimaranException.wrongState(
                 "NO_CLUSTER",
                 "there is no cluster in " + path,
                 "start one with: trimaran up " + dirOption() + "   (or select another --dir)"));
@@ -541,8 +534,7 @@ final class ClusterDirectory {
         .filter(member -> member.name().equals(name))
         .findFirst()
         .orElseThrow(() ->
-            new CliError(
-                ExitCode.USAGE,
+            TrimaranException.invalid(
                 "NO_SUCH_NODE",
                 "there is no node " + name + " in " + path,
                 "the nodes are "

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +33,7 @@ final class ClusterRestore {
   /**
    * Restores the nodes and returns when all have finished.
    *
-   * @throws CliError if a node cannot be restored; all processes have exited by then
+   * @throws TrimaranException if a node cannot be restored; all processes have exited by then
    */
   void run(List<Member> members) throws IOException, InterruptedException {
     Map<Member, Process> processes = new LinkedHashMap<>();
@@ -64,7 +63,8 @@ final class ClusterRestore {
     return process != null && !process.isAlive() && process.exitValue() == 0;
   }
 
-  private CliError failure(Member failed, Map<Member, Process> processes) throws IOException {
+  private TrimaranException failure(Member failed, Map<Member, Process> processes)
+      throws IOException {
     List<String> lines = cluster.logLines(failed);
     String reason = lines.isEmpty() ? "the process exited without any output" : lines.getLast();
     List<String> restored = new ArrayList<>();
@@ -76,8 +76,7 @@ final class ClusterRestore {
         stopped.add(member.name());
       }
     }
-    return new CliError(
-        ExitCode.FAILED,
+    return TrimaranException.failed(
         "NOT_RESTORED",
         "%s was not restored: %s (restored: %s; stopped: %s)"
             .formatted(

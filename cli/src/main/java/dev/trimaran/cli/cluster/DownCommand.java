@@ -1,11 +1,11 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.channels.FileChannel;
@@ -85,8 +85,7 @@ public final class DownCommand implements Callable<Integer> {
     }
     if (!stillRunning.isEmpty()) {
       String names = String.join(", ", stillRunning.keySet().stream().map(Member::name).toList());
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "STILL_RUNNING",
           names
               + " did not stop within "

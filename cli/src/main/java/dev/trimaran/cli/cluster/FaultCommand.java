@@ -2,11 +2,11 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
@@ -197,8 +197,7 @@ public final class FaultCommand implements Callable<Integer> {
       boolean isDown = !hasFault && cluster.process(victim).running().isEmpty();
       if (isDown && (fault == Fault.resume || fault == Fault.heal)) {
         var down =
-            new CliError(
-                ExitCode.NOT_FOUND,
+            TrimaranException.wrongState(
                 "NOT_RUNNING",
                 victim.name() + " is not running, and no injected fault has stopped it",
                 "trimaran fault restart " + victim.name() + " " + cluster.dirOption());
@@ -249,8 +248,7 @@ public final class FaultCommand implements Callable<Integer> {
         LocalCluster.leader(cluster.path())
             .or(() -> LocalCluster.leader(cluster.path(), LEADER_RETRY_TIMEOUT))
             .orElseThrow(() ->
-                new CliError(
-                    ExitCode.NOT_FOUND,
+                TrimaranException.wrongState(
                     "NO_LEADER",
                     "the cluster currently has no leader",
                     "specify a node by name, or end all faults with: trimaran fault heal")));
@@ -263,7 +261,7 @@ public final class FaultCommand implements Callable<Integer> {
     }
   }
 
-  private static CliError usage(String message, String hint) {
-    return new CliError(ExitCode.USAGE, "USAGE", message, hint);
+  private static TrimaranException usage(String message, String hint) {
+    return TrimaranException.usage(message, hint);
   }
 }

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.output.Json;
-import dev.trimaran.cli.output.JsonReader;
+import dev.trimaran.client.text.Json;
+import dev.trimaran.client.text.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

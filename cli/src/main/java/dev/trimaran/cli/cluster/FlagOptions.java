@@ -1,8 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +58,7 @@ final class FlagOptions {
               + String.join(", ", unchanged)
               + ") cannot be changed";
       if (isReset || (stopped.isEmpty() && !grows)) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
+        throw TrimaranException.wrongState(
             "OTHER_LAYOUT",
             problem,
             "stop the nodes with trimaran down, then run this command again");

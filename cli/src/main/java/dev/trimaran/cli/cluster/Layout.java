@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,8 +154,8 @@ record Layout(
         : portBase + EVENTS_PORT_OFFSET;
   }
 
-  private static CliError usage(String message, String hint) {
-    return new CliError(ExitCode.USAGE, "USAGE", message, hint);
+  private static TrimaranException usage(String message, String hint) {
+    return TrimaranException.usage(message, hint);
   }
 
   /** Returns the dashboard port of node 1. */

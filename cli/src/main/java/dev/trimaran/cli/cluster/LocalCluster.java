@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.etcd.EndpointStatus;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.kv.EndpointStatus;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -2,12 +2,11 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.file.TextInput;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -89,7 +88,7 @@ public final class LocalCredentials {
   /**
    * Returns the client certificate without a login.
    *
-   * @throws CliError if the certificate has expired
+   * @throws TrimaranException if the certificate has expired
    */
   Credentials certificateOnly() {
     requireUnexpired();
@@ -118,8 +117,7 @@ public final class LocalCredentials {
     } catch (IOException e) {
       problem = Failures.describe(e);
     }
-    throw new CliError(
-        ExitCode.DENIED,
+    throw TrimaranException.denied(
         "BAD_CERTIFICATES",
         problem,
         "renew the cluster's certificates, as the user who created it, with: trimaran up "
@@ -134,7 +132,7 @@ public final class LocalCredentials {
   /**
    * Reads a password.
    *
-   * @throws CliError if the file cannot be read
+   * @throws TrimaranException if the file cannot be read
    */
   public String read(Password password) {
     return line(password).strip();
@@ -145,8 +143,7 @@ public final class LocalCredentials {
     try {
       return TextInput.passwordLine(file(password));
     } catch (IOException e) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "NO_PASSWORD",
           "cannot read the password in " + file(password) + ": " + Failures.reason(e),
           "run this command as the user who ran trimaran up --secure");

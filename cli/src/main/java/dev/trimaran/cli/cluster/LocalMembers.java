@@ -1,10 +1,9 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.membership.Listings;
-import dev.trimaran.cli.membership.MemberClient;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.member.Listings;
+import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberChange;
@@ -66,11 +65,8 @@ public final class LocalMembers {
       try {
         // The flags that only this node received may be the cause, so its next start omits them.
         SavedFlags.add(cluster, member, ServerFlags.NONE, true);
-        CliError exit = Readiness.nodeExitedError(cluster, member, process);
-        throw new CliError(
-            exit.exit(),
-            exit.code(),
-            exit.message(),
+        TrimaranException exit = Readiness.nodeExitedError(cluster, member, process);
+        throw exit.withHint(
             exit.hint()
                 + "; start the node again with trimaran up and any flags after --, or cancel its"
                 + " addition with trimaran"
@@ -89,8 +85,7 @@ public final class LocalMembers {
    */
   public NewNode add(MemberClient client, AddMemberRequest request) throws IOException {
     if (before.hasLoneStandaloneCache()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "STANDALONE_CACHE",
           "n1 runs a standalone cache, and must be restarted before other nodes can share it",
           "grow the cluster with trimaran up --nodes 2, which does that");
@@ -149,8 +144,7 @@ public final class LocalMembers {
         })
         .findFirst()
         .orElseThrow(() ->
-            new CliError(
-                ExitCode.FAILED,
+            TrimaranException.failed(
                 "TOO_MANY_NODES",
                 "all " + Layout.MAX_TOTAL_NODES + " node names of the local cluster are in use",
                 "delete the data directories of removed nodes in " + cluster.path()));
@@ -179,8 +173,7 @@ public final class LocalMembers {
    */
   public void requireNoStandaloneCache(ClusterMember listed) {
     if (!before.hasRing() && local(listed).filter(node -> node.cachePort() != 0).isPresent()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "STANDALONE_CACHE",
           listed.getName() + " runs a standalone cache, whose data no other node holds",
           "replicate the cache first with trimaran down and trimaran up --cache-vnodes 1");

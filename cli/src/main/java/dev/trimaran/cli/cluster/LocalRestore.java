@@ -1,9 +1,8 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +37,7 @@ final class LocalRestore {
     credentials =
         LocalCredentials.in(directory)
             .orElseThrow(() ->
-                new CliError(
-                    ExitCode.NOT_FOUND,
+                TrimaranException.wrongState(
                     "NO_CREDENTIALS",
                     "there is no secure cluster in " + directory,
                     "name the directory of the cluster that was backed up, or omit"
@@ -76,8 +74,7 @@ final class LocalRestore {
       throws IOException, InterruptedException {
     Layout.requireNodeCount(nodes);
     if (!Files.exists(backup)) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NO_BACKUP",
           backup + " does not exist",
           "pass a directory written by trimaran backup, or an etcd snapshot");
@@ -106,8 +103,7 @@ final class LocalRestore {
     }
     List<String> lines = Files.readAllLines(cluster.log(member));
     if (process.exitValue() != 0) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "NOT_RESTORED",
           lines.isEmpty()
               ? "the restoring process exited without any output"
@@ -148,8 +144,7 @@ final class LocalRestore {
     }
     try (var files = Files.list(path)) {
       if (files.findAny().isPresent()) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
+        throw TrimaranException.wrongState(
             "NOT_EMPTY",
             path + " is not empty; a backup can only be restored into a new cluster",
             "choose another --dir");

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -50,8 +49,7 @@ public final class LocalRing {
         .filter(member -> !layout.members().contains(member) && !inRing.contains(member.name()))
         .findFirst()
         .orElseThrow(() ->
-            new CliError(
-                ExitCode.FAILED,
+            TrimaranException.failed(
                 "TOO_MANY_NODES",
                 "a local cluster can have at most " + Layout.MAX_TOTAL_NODES + " nodes",
                 "start more nodes manually: trimaran server --cache-seeds ..."))

@@ -4,9 +4,8 @@ import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.tls.CertificateNames;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.CertificateDirectory.Entry;
@@ -94,9 +93,7 @@ final class LocalSecurity {
     for (String word : serverFlags) {
       String flag = word.split("=", 2)[0];
       if (RESERVED_FLAGS.contains(flag)) {
-        throw new CliError(
-            ExitCode.USAGE,
-            "USAGE",
+        throw TrimaranException.usage(
             flag
                 + " cannot be used with a secure cluster, which has its own TLS and login settings",
             "omit the flag (trimaran up --reset-flags drops the saved flags), or run the nodes with"
@@ -118,8 +115,7 @@ final class LocalSecurity {
     Stream.of(Password.values()).map(files::file).forEach(required::add);
     for (Path file : required) {
       if (!isDown && !Files.exists(file)) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
+        throw TrimaranException.wrongState(
             "NO_CREDENTIALS",
             file + " is missing, and cannot be replaced while nodes are running",
             "restore the file, or run trimaran down and then this command again");
@@ -264,8 +260,7 @@ final class LocalSecurity {
   private void requireNotRevoked(List<Entry> own, String name) {
     for (Entry entry : own) {
       if (entry.status() == Status.REVOKED) {
-        throw new CliError(
-            ExitCode.DENIED,
+        throw TrimaranException.denied(
             "REVOKED",
             "the certificate " + entry.file() + " has been revoked",
             "issue a new one with: trimaran cert renew " + name + " " + certificatesOption());
@@ -290,9 +285,8 @@ final class LocalSecurity {
     return "--dir " + ClusterDirectory.shellQuote(files.certificates().toString());
   }
 
-  private CliError unusable(IOException failure) {
-    return new CliError(
-        ExitCode.FAILED,
+  private TrimaranException unusable(IOException failure) {
+    return TrimaranException.failed(
         "BAD_CERTIFICATES",
         "cannot prepare the cluster's certificates: " + Failures.describe(failure),
         "to start over with new CAs, run trimaran down, delete "

@@ -6,12 +6,11 @@ import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 import com.google.protobuf.Message;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.EventHttpClient;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.EventHttpClient;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
 import dev.trimaran.raft.client.etcd.AuthenticateRequest;
 import io.grpc.Grpc;
@@ -157,8 +156,7 @@ final class LoginSetup {
         reason = Failures.reason(e);
       }
       if (System.nanoTime() >= deadline) {
-        throw new CliError(
-            ExitCode.FAILED,
+        throw TrimaranException.failed(
             "NOT_SECURED",
             "the passwords are not yet in effect on " + member.name() + ": " + reason,
             "the nodes are still running; check trimaran logs "

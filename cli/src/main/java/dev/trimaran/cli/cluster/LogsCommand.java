@@ -1,10 +1,10 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -61,11 +61,8 @@ public final class LogsCommand implements Callable<Integer> {
     ClusterDirectory cluster = directory.open();
     Path log = cluster.log(cluster.memberWithLog(node));
     if (!Files.exists(log)) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
-          "NO_LOG",
-          node + " has no log yet: " + log + " does not exist",
-          "trimaran up");
+      throw TrimaranException.wrongState(
+          "NO_LOG", node + " has no log yet: " + log + " does not exist", "trimaran up");
     }
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       printTail(file);

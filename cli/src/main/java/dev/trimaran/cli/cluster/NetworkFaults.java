@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.ClientConfigs;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -71,8 +70,7 @@ record NetworkFaults(ClusterDirectory cluster) {
       call.setRequestProperty("Authorization", credentials.basicAuthorization());
       call.getOutputStream().write(link.request(peers, seconds).getBytes(UTF_8));
       if (call.getResponseCode() != HttpURLConnection.HTTP_OK) {
-        throw new CliError(
-            ExitCode.DENIED,
+        throw TrimaranException.denied(
             "NO_CHAOS",
             sender.name() + " rejected the fault (HTTP " + call.getResponseCode() + ")",
             "start the cluster with trimaran up --chaos; if the dashboard has a password, set"

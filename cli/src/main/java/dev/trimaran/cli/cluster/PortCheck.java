@@ -1,8 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -61,9 +60,7 @@ final class PortCheck {
       for (Port port : ports(member)) {
         Port other = all.put(port.number(), port);
         if (other != null) {
-          throw new CliError(
-              ExitCode.USAGE,
-              "USAGE",
+          throw TrimaranException.usage(
               port + " is also " + other + ": node i adds 10(i-1) to each port",
               "choose a --cache-port, --cache-cluster-port and --events-port that are further"
                   + " apart");
@@ -98,8 +95,7 @@ final class PortCheck {
       socket.bind(new InetSocketAddress(InetAddress.getByName(layout.host()), port.number()));
     } catch (IOException e) {
       int base = layout.portBase() > 50_000 ? 12_379 : layout.portBase() + 10_000;
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "PORT_TAKEN",
           port + " cannot be opened: " + e.getMessage(),
           "stop the program that uses the port"

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -72,8 +71,7 @@ public record PortChoice(List<String> options, List<Integer> taken) {
           return candidate;
         }
       }
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "PORT_TAKEN",
           "no free ports were found from " + preferred + " upwards",
           "choose a lower --port-base");

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +21,7 @@ final class ProcessFaults {
   ProcessFaults(ClusterDirectory cluster) {
     this.cluster = cluster;
     if (!cluster.isChaosAllowed()) {
-      throw new CliError(
-          ExitCode.DENIED,
+      throw TrimaranException.denied(
           "NO_CHAOS",
           "the cluster in " + cluster.path() + " was started without --chaos",
           "if you can afford to lose its data, run trimaran down and then trimaran up"
@@ -104,9 +102,8 @@ final class ProcessFaults {
     return cluster.process(member).running().orElseThrow(() -> notRunning(member));
   }
 
-  static CliError notRunning(Member member) {
-    return new CliError(
-        ExitCode.NOT_FOUND,
+  static TrimaranException notRunning(Member member) {
+    return TrimaranException.wrongState(
         "NOT_RUNNING",
         member.name() + " is not running or does not respond",
         "run trimaran fault heal or trimaran up");

@@ -3,17 +3,16 @@ package dev.trimaran.cli.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.etcd.EndpointStatus;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdClient;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.EventHttpClient;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EndpointStatus;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdClient;
+import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.client.transport.EventHttpClient;
+import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
@@ -263,8 +262,7 @@ final class Readiness {
       throws InterruptedException, IOException {
     requireRunning();
     if (System.nanoTime() >= deadline) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "NOT_SERVING",
           member.name() + " is not ready yet: " + reason,
           "the nodes are still running; check trimaran ps and trimaran logs "
@@ -275,10 +273,9 @@ final class Readiness {
   }
 
   /** Returns the error for a node that has exited, including the end of its log. */
-  static CliError nodeExitedError(ClusterDirectory cluster, Member member, Process process)
+  static TrimaranException nodeExitedError(ClusterDirectory cluster, Member member, Process process)
       throws IOException {
-    return new CliError(
-        ExitCode.FAILED,
+    return TrimaranException.failed(
         NODE_EXITED,
         String.format(
             Locale.ROOT,

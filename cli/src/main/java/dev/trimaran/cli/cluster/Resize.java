@@ -3,12 +3,12 @@ package dev.trimaran.cli.cluster;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.cluster.LocalMembers.NewNode;
 import dev.trimaran.cli.membership.ChangeMonitor;
-import dev.trimaran.cli.membership.Listings;
-import dev.trimaran.cli.membership.MemberClient;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.client.member.Listings;
+import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
@@ -56,8 +56,7 @@ final class Resize {
     NodeProcess process = cluster.process(member);
     process.running().ifPresent(ProcessHandle::destroy);
     if (!process.awaitExit(timeout)) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "STILL_RUNNING",
           member.name() + " is still shutting down",
           "run this command again when trimaran ps shows that the node has exited");
@@ -78,14 +77,11 @@ final class Resize {
         return Map.of();
       }
       return grow(client, size - members.size(), serverFlags);
-    } catch (CliError e) {
-      if (e.exit() != ExitCode.DENIED || cluster.credentials().isPresent()) {
+    } catch (TrimaranException e) {
+      if (!(e instanceof Denied) || cluster.credentials().isPresent()) {
         throw e;
       }
-      throw new CliError(
-          e.exit(),
-          e.code(),
-          e.message(),
+      throw e.withHint(
           "set "
               + ROOT_PASSWORD_VARIABLE
               + " to the password of the key-value store's user root, or stop the cluster and"

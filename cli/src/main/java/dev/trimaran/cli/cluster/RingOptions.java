@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -54,8 +53,7 @@ final class RingOptions {
   Layout applyTo(Layout layout, boolean isDown, int size) {
     Layout.Ring ring = layout.ring();
     if (layout.hasRing() && vnodes != null && vnodes != ring.vnodes()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
           "this cluster was created with --cache-vnodes "
               + ring.vnodes()
@@ -82,8 +80,7 @@ final class RingOptions {
                 clusterPort == null ? usualPort : clusterPort,
                 ring.added()));
     if (!isDown && isRequested && !next.equals(layout)) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
           "the cache layout cannot be changed while nodes are running",
           "stop the nodes with trimaran down, then run this command again");
@@ -91,7 +88,7 @@ final class RingOptions {
     return isDown ? next : layout;
   }
 
-  private static CliError usage(String message, String hint) {
-    return new CliError(ExitCode.USAGE, "USAGE", message, hint);
+  private static TrimaranException usage(String message, String hint) {
+    return TrimaranException.usage(message, hint);
   }
 }

@@ -3,8 +3,7 @@ package dev.trimaran.cli.cluster;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,9 +53,8 @@ record SavedFlags(ServerFlags shared, Map<String, ServerFlags> nodes) {
         }
       }
       return ServerFlags.parse(words).lasting();
-    } catch (CliError e) {
-      throw new CliError(
-          ExitCode.FAILED,
+    } catch (TrimaranException e) {
+      throw TrimaranException.failed(
           "BAD_CLUSTER_FILE",
           file + " cannot be read: " + e.message(),
           "correct the file, which has one --name=value on each line, or delete it");

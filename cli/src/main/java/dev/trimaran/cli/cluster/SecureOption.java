@@ -1,9 +1,8 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -30,9 +29,7 @@ final class SecureOption {
   /** Rejects the options that contradict a secure cluster. */
   void check(boolean hasInsecure, boolean hasAuthority, List<String> serverFlags) {
     if (hasInsecure || hasAuthority) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           (hasInsecure ? "--insecure" : "--tls-ca")
               + " cannot be used with a secure cluster, which has its own certificates",
           "omit the option, or choose another --dir for a cluster without --secure");
@@ -43,8 +40,7 @@ final class SecureOption {
   /** Rejects starting a secure cluster in clear text because its layout file is damaged or lost. */
   void requireNeverSecured(ClusterDirectory cluster) {
     if (Files.exists(cluster.loginsMark())) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "BAD_CLUSTER_FILE",
           "the cluster in "
               + cluster.path()
@@ -56,8 +52,7 @@ final class SecureOption {
   /** Rejects securing a cluster whose nodes are running in clear text. */
   void requireConvertible(ClusterDirectory cluster, boolean isDown) {
     if (isRequested && !isDown && cluster.credentials().isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
           "nodes of this cluster are already running without --secure",
           "stop the nodes with trimaran down, then run this command again; the data is kept");

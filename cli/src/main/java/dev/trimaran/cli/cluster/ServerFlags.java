@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -51,9 +50,7 @@ record ServerFlags(Map<String, String> byName) {
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       if (!isFlag(word)) {
-        throw new CliError(
-            ExitCode.USAGE,
-            "USAGE",
+        throw TrimaranException.usage(
             "'" + word + "' is not a flag",
             "write each server flag as --name VALUE, and quote a value that contains spaces");
       }

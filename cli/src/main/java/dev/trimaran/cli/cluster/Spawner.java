@@ -2,8 +2,7 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -190,7 +189,7 @@ final class Spawner {
   /** Rejects a stray argument that is not a server flag, as in {@code up 3}. */
   static void requireFlags(List<String> flags, String hint) {
     if (!flags.isEmpty() && !flags.getFirst().startsWith("-")) {
-      throw new CliError(ExitCode.USAGE, "USAGE", "'" + flags.getFirst() + "' is not a flag", hint);
+      throw TrimaranException.usage("'" + flags.getFirst() + "' is not a flag", hint);
     }
   }
 
@@ -210,8 +209,7 @@ final class Spawner {
   static String launcher() {
     String launcher = System.getProperty("trimaran.launcher", "");
     if (launcher.isEmpty() || !Files.isExecutable(Path.of(launcher))) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "NO_LAUNCHER",
           "cannot start nodes, because this command was not run through the trimaran script",
           "run: ./trimaran up");

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.etcd.EndpointStatus;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.EventHttpClient;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.kv.EndpointStatus;
+import dev.trimaran.client.transport.EventHttpClient;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
 import java.time.Duration;

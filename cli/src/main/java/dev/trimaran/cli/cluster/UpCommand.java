@@ -1,14 +1,14 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Confirmation;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.FileChannel;
@@ -147,9 +147,7 @@ public final class UpCommand implements Callable<Integer> {
       Layout.requireNodeCount(nodes);
     }
     if ((noCache && cachePort != null) || (noEvents && eventsPort != null)) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "a port is specified for a service that --no-cache or --no-events disables",
           "remove one of the two options");
     }
@@ -206,7 +204,7 @@ public final class UpCommand implements Callable<Integer> {
     Readiness.Leader leader;
     try {
       leader = new Readiness(cluster, layout, started).await(timeout);
-    } catch (CliError e) {
+    } catch (TrimaranException e) {
       if (!e.code().equals(Readiness.NODE_EXITED)) {
         throw e;
       }
@@ -220,8 +218,7 @@ public final class UpCommand implements Callable<Integer> {
         }
         saved.write(cluster);
         cluster.write(layout, transport, secure.appliesTo(cluster));
-        throw new CliError(
-            e.exit(), e.code(), e.message(), e.hint() + "; the new server flags were not saved");
+        throw e.withHint(e.hint() + "; the new server flags were not saved");
       }
       throw e;
     }
@@ -311,8 +308,7 @@ public final class UpCommand implements Callable<Integer> {
 
   private static void requireChaos(ClusterDirectory cluster) throws IOException {
     if (!cluster.isChaosAllowed()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
           "nodes of this cluster are already running without --chaos",
           "stop the nodes with trimaran down, then run this command again");
@@ -356,9 +352,7 @@ public final class UpCommand implements Callable<Integer> {
         layout.eventsPort() != 0
             && (mayEnableTls(node) || (!isDown && saved instanceof Transport.CustomTls));
     if (authority != null && !mayUseTls) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "--tls-ca is specified, but the nodes run no event store with TLS",
           "omit --tls-ca, or pass --events-tls-cert and --events-tls-key after --");
     }
@@ -412,8 +406,7 @@ public final class UpCommand implements Callable<Integer> {
       conflicts.add("--host " + layout.host());
     }
     if (!conflicts.isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
           directory.path + " already contains a cluster with " + String.join(" ", conflicts),
           "omit these flags to start that cluster, or choose another --dir");
@@ -425,8 +418,7 @@ public final class UpCommand implements Callable<Integer> {
     try {
       boolean isLoopback = InetAddress.getByName(layout.host()).isLoopbackAddress();
       if (!isLoopback && !insecure && !secure.isRequested) {
-        throw new CliError(
-            ExitCode.USAGE,
+        throw TrimaranException.invalid(
             "NOT_LOOPBACK",
             "--host "
                 + layout.host()
@@ -434,8 +426,7 @@ public final class UpCommand implements Callable<Integer> {
             "add --secure, omit --host, or add --insecure if the network is private and trusted");
       }
     } catch (IOException e) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "BAD_HOST",
           "--host " + layout.host() + " is not an address of this machine: " + e.getMessage(),
           "specify an address of this machine, such as --host 127.0.0.1");

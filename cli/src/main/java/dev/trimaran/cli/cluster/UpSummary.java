@@ -2,7 +2,7 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.client.config.Transport;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

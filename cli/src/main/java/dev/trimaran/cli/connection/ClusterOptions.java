@@ -1,8 +1,7 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -88,7 +87,7 @@ public final class ClusterOptions extends StoreConnection {
   /**
    * Declares the systems that the subcommand connects to. Call this method before connecting.
    *
-   * @throws CliError if an option is given for another system
+   * @throws TrimaranException if an option is given for another system
    */
   public void select(boolean store, boolean events, boolean cache) {
     usesEvents = events;
@@ -105,9 +104,7 @@ public final class ClusterOptions extends StoreConnection {
 
   private static void rejectUnless(boolean isUsed, Service service, boolean hasOption) {
     if (hasOption && !isUsed) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "an option for the " + service.title() + " is given, but this command does not use it",
           "remove the option, or include the " + service.title() + "; see --help");
     }

@@ -2,13 +2,12 @@ package dev.trimaran.cli.connection;
 
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.cluster.LocalCredentials;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Credentials.Identity;
-import dev.trimaran.cli.transport.Endpoints;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Credentials.Identity;
+import dev.trimaran.client.config.Endpoints;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -158,8 +157,7 @@ public final class CredentialLookup {
     boolean hasDefaultUser = service == Service.CACHE;
     if (user.isEmpty() && !hasDefaultUser) {
       if (login.isGiven()) {
-        throw new CliError(
-            ExitCode.USAGE,
+        throw TrimaranException.invalid(
             "NO_USER",
             "a login to the " + service.title() + " needs a user name",
             "specify the user with " + login.userOption() + " NAME");
@@ -175,8 +173,7 @@ public final class CredentialLookup {
             .or(() -> variable(service.passwordVariable()))
             .or(() -> usesLocalPassword ? Optional.of(local.password()) : Optional.empty());
     if (password.isEmpty() && !user.isEmpty()) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "NO_PASSWORD",
           "the user " + user + " needs a password",
           "set " + service.passwordVariable() + ", or pass " + login.fileOption() + " FILE");

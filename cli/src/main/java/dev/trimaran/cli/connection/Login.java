@@ -1,9 +1,8 @@
 package dev.trimaran.cli.connection;
 
 import dev.trimaran.base.file.TextInput;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -44,8 +43,7 @@ public record Login(@Nullable String user, @Nullable Path passwordFile, String p
     try {
       return Optional.of(TextInput.passwordLine(passwordFile));
     } catch (IOException e) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "NO_PASSWORD",
           "cannot read the password: " + Failures.describe(e),
           fileOption() + " must name a file whose first line is the password");

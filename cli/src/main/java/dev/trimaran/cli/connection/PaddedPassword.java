@@ -3,10 +3,10 @@ package dev.trimaran.cli.connection;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.EventHttpClient;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.EventHttpClient;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
 import dev.trimaran.raft.client.etcd.AuthenticateRequest;
 import io.grpc.Grpc;

@@ -1,15 +1,17 @@
 package dev.trimaran.cli.connection;
 
 import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdClient;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Endpoints;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Endpoints;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdClient;
+import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.client.kv.LeaderCheck;
+import dev.trimaran.client.kv.RequestErrors;
+import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.nio.file.Path;
@@ -159,7 +161,9 @@ public abstract class StoreConnection {
     return timeout;
   }
 
-  /** Sends one request and returns the response. A failure is thrown as a {@link CliError}. */
+  /**
+   * Sends one request and returns the response. A failure is thrown as a {@link TrimaranException}.
+   */
   public EtcdMessage execute(EtcdCall call, EtcdMessage request) {
     try {
       return client().call(call, request);
@@ -187,12 +191,12 @@ public abstract class StoreConnection {
   }
 
   /** Converts the exception from a failed request to the error to show the user. */
-  public CliError error(KvException failure) {
+  public TrimaranException error(KvException failure) {
     return error(failure, endpoints());
   }
 
   /** Like {@link #error(KvException)}, for a request that was sent to the given addresses. */
-  public CliError error(KvException failure, List<String> addresses) {
+  public TrimaranException error(KvException failure, List<String> addresses) {
     if (failure.kind() == KvException.Kind.DENIED) {
       return RequestErrors.denied(failure, lookup().deniedHint(credentials()));
     }
@@ -201,7 +205,7 @@ public abstract class StoreConnection {
             || failure.kind() == KvException.Kind.NO_ANSWER && failure.definite();
     return (isConnectionFailure
             ? TransportErrors.of(addresses, credentials(), failure)
-            : Optional.<CliError>empty())
+            : Optional.<TrimaranException>empty())
         .orElseGet(() -> RequestErrors.of(failure, addresses));
   }
 }

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.Credentials.Identity;
+import dev.trimaran.client.config.Credentials.Identity;
+import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -77,16 +76,14 @@ public final class TlsOptions {
    * Pairs a certificate with its key.
    *
    * @param names the options or variables that the files come from
-   * @throws CliError if only one of the files is given
+   * @throws TrimaranException if only one of the files is given
    */
   static Optional<Identity> identity(@Nullable Path certificate, @Nullable Path key, String names) {
     if (certificate != null && key != null) {
       return Optional.of(new Identity(certificate, key));
     }
     if (certificate != null || key != null) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "a client certificate and its private key must be given together",
           "specify both " + names);
     }

@@ -2,8 +2,8 @@ package dev.trimaran.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.transport.ClientConfigs;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

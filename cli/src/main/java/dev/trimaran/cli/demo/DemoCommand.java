@@ -4,17 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.cluster.PortChoice;
-import dev.trimaran.cli.etcd.EtcdClient;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.JsonReader;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
 import dev.trimaran.cli.stream.AcknowledgingConsumer;
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdClient;
+import dev.trimaran.client.text.JsonReader;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -182,8 +182,7 @@ public final class DemoCommand implements Callable<Integer> {
             JsonReader.read(err.toByteArray()) instanceof Map<?, ?> document
                 ? document.get("error")
                 : null;
-        throw new CliError(
-            ExitCode.FAILED,
+        throw TrimaranException.failed(
             field(error, "code"),
             "the demo cannot start: " + field(error, "message"),
             "run trimaran up, which starts the same nodes and keeps their logs");

@@ -2,9 +2,9 @@ package dev.trimaran.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdClient;
-import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdClient;
+import dev.trimaran.client.kv.EtcdMessage;
 import java.util.BitSet;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.demo;
 
 import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.output.Json;
+import dev.trimaran.client.text.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

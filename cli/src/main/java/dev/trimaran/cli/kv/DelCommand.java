@@ -1,10 +1,10 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdMessage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

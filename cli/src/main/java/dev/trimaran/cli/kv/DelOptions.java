@@ -1,6 +1,6 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.client.kv.EtcdMessage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

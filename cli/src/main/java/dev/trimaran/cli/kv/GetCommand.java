@@ -1,12 +1,11 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdMessage;
 import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +44,7 @@ public final class GetCommand implements Runnable {
   public void run() {
     EtcdMessage response = connection.execute(EtcdCall.RANGE, options.request());
     if (options.range.isOneKey() && response.number("count") == 0 && !options.countOnly) {
-      throw new CliError(
-          ExitCode.NOT_FOUND, "NOT_FOUND", "there is no key " + options.range.key, "");
+      throw TrimaranException.wrongState("NOT_FOUND", "there is no key " + options.range.key, "");
     }
     output.on(console).result(KvResponses.read(response), out -> print(out, response));
   }

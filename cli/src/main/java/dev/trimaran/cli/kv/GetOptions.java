@@ -1,7 +1,7 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.model.Converters;
+import dev.trimaran.client.kv.EtcdMessage;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,14 +1,14 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdClient;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdClient;
+import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.raft.client.KvException;
 import java.util.Locale;
 import java.util.Map;
@@ -53,8 +53,7 @@ final class KeepAliveCommand implements Callable<Integer> {
       while (true) {
         long ttl = client.call(EtcdCall.KEEP_ALIVE, request).number("TTL");
         if (ttl <= 0) {
-          throw new CliError(
-              ExitCode.NOT_FOUND,
+          throw TrimaranException.wrongState(
               "NOT_FOUND",
               "lease " + LeaseSubcommand.formatId(lease) + " expired or was revoked",
               "");

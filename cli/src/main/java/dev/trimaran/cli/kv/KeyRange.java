@@ -2,8 +2,7 @@ package dev.trimaran.cli.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -48,11 +47,8 @@ final class KeyRange {
    */
   byte[] end() {
     if ((prefix ? 1 : 0) + (fromKey ? 1 : 0) + (rangeEnd != null ? 1 : 0) > 1) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
-          "--prefix, --from-key and RANGE_END cannot be combined",
-          "specify only one of them");
+      throw TrimaranException.usage(
+          "--prefix, --from-key and RANGE_END cannot be combined", "specify only one of them");
     }
     if (rangeEnd != null) {
       return rangeEnd.getBytes(UTF_8);

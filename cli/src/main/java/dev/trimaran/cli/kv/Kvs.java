@@ -2,7 +2,7 @@ package dev.trimaran.cli.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.etcd.EtcdMessage;
+import dev.trimaran.client.kv.EtcdMessage;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

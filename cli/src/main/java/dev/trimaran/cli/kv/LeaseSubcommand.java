@@ -3,13 +3,12 @@ package dev.trimaran.cli.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdMessage;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,8 +128,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
           connection.execute(
               EtcdCall.LEASE_TIME_TO_LIVE, new EtcdMessage().with("ID", lease).with("keys", keys));
       if (response.number("TTL") < 0 && response.number("grantedTTL") == 0) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
+        throw TrimaranException.wrongState(
             "NOT_FOUND",
             "lease " + formatId(lease) + " has expired, was revoked or never existed",
             "trimaran kv lease list");

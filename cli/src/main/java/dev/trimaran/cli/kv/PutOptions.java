@@ -2,9 +2,8 @@ package dev.trimaran.cli.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdMessage;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,9 +50,7 @@ final class PutOptions {
     byte[] bytes;
     if (ignoreValue) {
       if (value != null) {
-        throw new CliError(
-            ExitCode.USAGE,
-            "USAGE",
+        throw TrimaranException.usage(
             "--ignore-value keeps the current value, so VALUE would not be stored",
             "remove either --ignore-value or VALUE");
       }
@@ -84,11 +81,8 @@ final class PutOptions {
     try {
       return Long.parseUnsignedLong(text, 16);
     } catch (NumberFormatException _) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
-          "'" + text + "' is not a lease ID: lease IDs are hexadecimal",
-          "trimaran kv lease list");
+      throw TrimaranException.usage(
+          "'" + text + "' is not a lease ID: lease IDs are hexadecimal", "trimaran kv lease list");
     }
   }
 }

@@ -2,8 +2,7 @@ package dev.trimaran.cli.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -107,8 +106,7 @@ final class ShellWords {
     return Character.toString(codePoint).getBytes(UTF_8);
   }
 
-  private static CliError syntaxError(String message) {
-    return new CliError(
-        ExitCode.USAGE, "USAGE", message, "quote words that contain spaces: \"a value\"");
+  private static TrimaranException syntaxError(String message) {
+    return TrimaranException.usage(message, "quote words that contain spaces: \"a value\"");
   }
 }

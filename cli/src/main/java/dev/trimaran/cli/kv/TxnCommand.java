@@ -2,12 +2,11 @@ package dev.trimaran.cli.kv;
 
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +77,7 @@ public final class TxnCommand implements Runnable {
       readStandardInput();
     }
     if (compares.isEmpty() && success.isEmpty() && failure.isEmpty()) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "BAD_TXN",
           "the transaction is empty: standard input has no comparison and no operation",
           "specify --if, --then and --else, or check the input");
@@ -102,7 +100,7 @@ public final class TxnCommand implements Runnable {
       readSection(reader, "success requests (get, put, del):", success);
       readSection(reader, "failure requests (get, put, del):", failure);
     } catch (IOException e) {
-      throw new CliError(ExitCode.USAGE, "BAD_TEXT", String.valueOf(e.getMessage()), "");
+      throw TrimaranException.invalid("BAD_TEXT", String.valueOf(e.getMessage()), "");
     }
   }
 

@@ -2,9 +2,8 @@ package dev.trimaran.cli.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdMessage;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -110,9 +109,8 @@ final class TxnText {
     return ShellWords.unquote(word);
   }
 
-  private static CliError syntaxError(String message) {
-    return new CliError(
-        ExitCode.USAGE,
+  private static TrimaranException syntaxError(String message) {
+    return TrimaranException.invalid(
         "BAD_TXN",
         message,
         "write a comparison as FIELD(\"key\") OPERATOR \"value\", where FIELD is mod, create,"

@@ -2,12 +2,12 @@ package dev.trimaran.cli.kv;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.etcd.EtcdMessage;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.Watch;

@@ -2,11 +2,10 @@ package dev.trimaran.cli.member;
 
 import dev.trimaran.cli.cluster.LocalMembers;
 import dev.trimaran.cli.membership.ChangeMonitor;
-import dev.trimaran.cli.membership.Listings;
-import dev.trimaran.cli.membership.MemberClient;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.member.Listings;
+import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberChange;
@@ -150,8 +149,8 @@ abstract class Addition extends ChangeCommand {
         .addAllPeerAddresses(address.isEmpty() ? List.of() : List.of(address.split(",", -1)));
   }
 
-  static CliError usage(String message) {
-    return new CliError(ExitCode.USAGE, "USAGE", message, "trimaran member --help");
+  static TrimaranException usage(String message) {
+    return TrimaranException.usage(message, "trimaran member --help");
   }
 
   final Outcome add(MemberClient client, Optional<LocalMembers> local, AddMemberRequest request)
@@ -206,11 +205,8 @@ abstract class Addition extends ChangeCommand {
     MemberListing listing = monitor.await(change.getListing(), List.of(id), check);
     ClusterMember member = Listings.withId(listing, id);
     if (member.getState() == MemberState.REMOVED) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
-          "REMOVED",
-          name + " was removed while it was joining",
-          "trimaran member list");
+      throw TrimaranException.wrongState(
+          "REMOVED", name + " was removed while it was joining", "trimaran member list");
     }
     List<String> next = new ArrayList<>();
     String summary = name + " is a " + Listings.state(member);

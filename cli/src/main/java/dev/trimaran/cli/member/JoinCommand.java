@@ -1,6 +1,6 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.cli.membership.Listings;
+import dev.trimaran.client.member.Listings;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import java.util.List;

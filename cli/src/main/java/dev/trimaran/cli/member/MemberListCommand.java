@@ -1,13 +1,14 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.membership.Listings;
-import dev.trimaran.cli.membership.MemberClient;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Rejected;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.client.member.Listings;
+import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MemberState;
@@ -43,8 +44,8 @@ final class MemberListCommand implements Runnable {
     MemberListing listing;
     try (MemberClient client = options.open()) {
       listing = client.list(false);
-    } catch (CliError e) {
-      if (!e.code().equals(MemberClient.UNSUPPORTED)) {
+    } catch (TrimaranException e) {
+      if (!e.is(Rejected.Reason.UNSUPPORTED)) {
         throw e;
       }
       printEtcdMembers();

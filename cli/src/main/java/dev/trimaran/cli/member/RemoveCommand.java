@@ -2,9 +2,9 @@ package dev.trimaran.cli.member;
 
 import dev.trimaran.cli.cluster.LocalMembers;
 import dev.trimaran.cli.membership.ChangeMonitor;
-import dev.trimaran.cli.membership.Listings;
-import dev.trimaran.cli.membership.MemberClient;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.client.member.Listings;
+import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberChange;
 import dev.trimaran.raft.client.members.MemberListing;

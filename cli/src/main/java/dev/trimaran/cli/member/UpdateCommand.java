@@ -1,9 +1,9 @@
 package dev.trimaran.cli.member;
 
 import dev.trimaran.cli.cluster.LocalMembers;
-import dev.trimaran.cli.membership.Listings;
-import dev.trimaran.cli.membership.MemberClient;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.client.member.Listings;
+import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.UpdateMemberRequest;
 import java.util.List;

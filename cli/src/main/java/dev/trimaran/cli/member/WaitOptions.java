@@ -1,8 +1,7 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -32,11 +31,8 @@ final class WaitOptions {
     return limit == null ? Duration.ZERO : limit;
   }
 
-  static CliError conflict(String option) {
-    return new CliError(
-        ExitCode.USAGE,
-        "USAGE",
-        "--no-wait contradicts " + option,
-        "remove one of the two options");
+  static TrimaranException conflict(String option) {
+    return TrimaranException.usage(
+        "--no-wait contradicts " + option, "remove one of the two options");
   }
 }

@@ -1,7 +1,8 @@
 package dev.trimaran.cli.membership;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.member.Listings;
+import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MemberState;
@@ -61,7 +62,7 @@ public final class ChangeMonitor {
         if (Listings.withId(client.list(false), id).getReachable()) {
           return true;
         }
-      } catch (CliError _) {
+      } catch (TrimaranException _) {
         return false; // The change is recorded, so the command has succeeded regardless.
       }
       Thread.sleep(POLL_INTERVAL);
@@ -100,7 +101,7 @@ public final class ChangeMonitor {
           return listing;
         }
         report(pending);
-      } catch (CliError e) {
+      } catch (TrimaranException e) {
         pending = e.message();
         if (System.nanoTime() - respondedAt > MAX_OUTAGE.toNanos()) {
           throw unfinished("CONTACT_LOST", "the change is recorded, but " + pending);
@@ -137,9 +138,8 @@ public final class ChangeMonitor {
     }
   }
 
-  private static CliError unfinished(String code, String message) {
-    return new CliError(
-        ExitCode.INDEFINITE,
+  private static TrimaranException unfinished(String code, String message) {
+    return TrimaranException.outcomeUnknown(
         code,
         message,
         "the cluster continues with the change; follow it with trimaran member list");

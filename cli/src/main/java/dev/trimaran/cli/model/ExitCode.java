@@ -1,5 +1,11 @@
 package dev.trimaran.cli.model;
 
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
+import dev.trimaran.client.failure.TrimaranException.Rejected;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
+
 /** The exit codes, which are the same for all subcommands. See docs/reference/cli.md. */
 public enum ExitCode {
   /** The operation succeeded. */
@@ -27,5 +33,21 @@ public enum ExitCode {
 
   public int number() {
     return number;
+  }
+
+  /** Returns the exit code for a failure. */
+  public static ExitCode of(TrimaranException failure) {
+    return switch (failure) {
+      case Denied _ -> DENIED;
+      case Unreachable _ -> UNREACHABLE;
+      case OutcomeUnknown _ -> INDEFINITE;
+      case Rejected rejected ->
+          switch (rejected.reason()) {
+            case INVALID_INPUT -> USAGE;
+            case WRONG_STATE -> NOT_FOUND;
+            case INTERRUPTED -> INTERRUPTED;
+            case UNAVAILABLE, UNSUPPORTED, FAILED -> FAILED;
+          };
+    };
   }
 }

@@ -2,8 +2,7 @@ package dev.trimaran.cli.output;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +19,7 @@ public final class Confirmation {
    * Returns normally if the user confirms the operation or has passed {@code --yes}.
    *
    * @param loss a sentence that describes what will be lost
-   * @throws CliError if the user does not confirm, or standard input is closed
+   * @throws TrimaranException if the user does not confirm, or standard input is closed
    */
   public void require(Console console, String loss) {
     if (yes) {
@@ -35,8 +34,7 @@ public final class Confirmation {
       answer = null;
     }
     if (answer == null || !answer.strip().toLowerCase(Locale.ROOT).startsWith("y")) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "NOT_CONFIRMED",
           "the operation was not confirmed, so nothing was changed",
           "answer y, or pass --yes");

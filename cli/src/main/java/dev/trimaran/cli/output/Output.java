@@ -1,6 +1,7 @@
 package dev.trimaran.cli.output;
 
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.text.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -58,7 +59,7 @@ public final class Output {
   }
 
   /** Writes an error to standard error. */
-  public void error(CliError error) {
+  public void error(TrimaranException error) {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("code", error.code());
     body.put("message", error.message());

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
@@ -62,8 +61,7 @@ final class DatabaseOptions {
     String name = isH2 ? matcher.group("h2") + ".mv.db" : matcher.group("sqlite");
     Path file = Path.of(name.replaceFirst("^~(?=/)", System.getProperty("user.home", "~")));
     if (!Files.exists(file)) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NO_DATABASE",
           "there is no database " + file,
           "create it with: trimaran proj run FILE --db URL");
@@ -86,8 +84,7 @@ final class DatabaseOptions {
   void requireComplete(String name) {
     List<Quarantined> quarantined = state(name).quarantined();
     if (!quarantined.isEmpty()) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "QUARANTINED",
           String.format(
               Locale.ROOT,
@@ -99,9 +96,8 @@ final class DatabaseOptions {
     }
   }
 
-  CliError notFound(String name) {
-    return new CliError(
-        ExitCode.NOT_FOUND,
+  TrimaranException notFound(String name) {
+    return TrimaranException.wrongState(
         "NOT_FOUND",
         "there is no projection " + name + " in " + withoutPassword(url),
         "trimaran proj list --db " + withoutPassword(url));
@@ -112,13 +108,16 @@ final class DatabaseOptions {
     return PASSWORD.matcher(text).replaceAll("$1***");
   }
 
-  /** Runs {@code work} and converts projection and event log exceptions to a {@link CliError}. */
+  /**
+   * Runs {@code work} and converts projection and event log exceptions to a {@link
+   * TrimaranException}.
+   */
   static <T> T translateErrors(Callable<T> work) {
     try {
       return work.call();
     } catch (ProjectionException e) {
-      throw new CliError(
-          ExitCode.FAILED, "PROJECTION", withoutPassword(String.valueOf(e.getMessage())), "");
+      throw TrimaranException.failed(
+          "PROJECTION", withoutPassword(String.valueOf(e.getMessage())), "");
     } catch (EventLogException e) {
       throw toCliError(e);
     } catch (RuntimeException e) {
@@ -128,25 +127,22 @@ final class DatabaseOptions {
     }
   }
 
-  private static CliError toCliError(EventLogException failure) {
+  private static TrimaranException toCliError(EventLogException failure) {
     String message = String.valueOf(failure.getMessage());
     return switch (failure.kind()) {
       case UNAVAILABLE ->
-          new CliError(
-              ExitCode.UNREACHABLE,
-              "UNREACHABLE",
+          TrimaranException.unreachable(
               message,
               message.contains("TLS handshake")
                   ? "check --tls-ca, --tls-cert and --tls-key"
                   : "start a cluster with trimaran up, or select another cluster with --endpoints; if the"
                       + " event store uses TLS, add --tls-ca FILE");
       case DENIED ->
-          new CliError(
-              ExitCode.DENIED,
+          TrimaranException.denied(
               "DENIED",
               message,
               "check --user, its password (TRIMARAN_EVENTS_PASSWORD or --password-file) and its permissions");
-      case INDEFINITE, INVALID -> new CliError(ExitCode.FAILED, "FAILED", message, "");
+      case INDEFINITE, INVALID -> TrimaranException.failed("FAILED", message, "");
     };
   }
 }

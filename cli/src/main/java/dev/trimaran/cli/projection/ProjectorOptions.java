@@ -1,8 +1,8 @@
 package dev.trimaran.cli.projection;
 
 import dev.trimaran.base.file.TextInput;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
@@ -45,14 +45,13 @@ final class ProjectorOptions {
       String text = TextInput.read(file);
       return SqlProjection.parse(text);
     } catch (ProjectionException e) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "PROJECTION",
           file + ": " + e.getMessage(),
           "see trimaran proj --help for the format of the file");
     } catch (IOException e) {
-      throw new CliError(
-          e instanceof FileNotFoundException ? ExitCode.NOT_FOUND : ExitCode.FAILED,
+      throw new Rejected(
+          e instanceof FileNotFoundException ? Rejected.Reason.WRONG_STATE : Rejected.Reason.FAILED,
           "NO_FILE",
           String.valueOf(e.getMessage()),
           "see trimaran proj --help for the format of the file");

@@ -1,10 +1,9 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.stream.EventOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.Projection;
 import java.util.Map;
@@ -49,8 +48,7 @@ final class RetryCommand implements Runnable {
     Projection projection = projector.projection();
     if (projector.database.state(projection.name()).quarantined().stream()
         .noneMatch(each -> each.stream().equals(stream))) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NOT_FOUND",
           "the stream " + stream + " is not in quarantine in " + projection.name(),
           "list the quarantined streams with: trimaran proj explain "

@@ -2,9 +2,8 @@ package dev.trimaran.cli.ring;
 
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.RingHealth;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -128,7 +127,7 @@ final class DataMoveMonitor {
           printer.updateProgress(
               health.moving() + " of " + health.vnodes() + " virtual nodes are still moving ...");
           reason = health.line();
-        } catch (CliError e) {
+        } catch (TrimaranException e) {
           reason = e.message();
         }
         if (!progress().equals(before)) {
@@ -155,9 +154,8 @@ final class DataMoveMonitor {
         last.nodes().stream().mapToLong(node -> node.number("held_keys")).sum());
   }
 
-  private CliError stalled(String reason) {
-    return new CliError(
-        ExitCode.INDEFINITE,
+  private TrimaranException stalled(String reason) {
+    return TrimaranException.outcomeUnknown(
         "INDEFINITE",
         "the move for "
             + name

@@ -2,11 +2,11 @@ package dev.trimaran.cli.ring;
 
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cluster.LocalRing;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,9 +81,7 @@ abstract sealed class RingChange implements Callable<Integer> {
       List<String> flags = words.subList(isNamed ? 1 : 0, words.size());
       Optional<LocalRing> starter = local().filter(ring -> !isNamed || ring.mayStart(name));
       if (starter.isEmpty() && !flags.isEmpty()) {
-        throw new CliError(
-            ExitCode.USAGE,
-            "USAGE",
+        throw TrimaranException.usage(
             "'" + flags.getFirst() + "' is a server flag, but this command does not start a node",
             "trimaran ring add " + name);
       }
@@ -110,8 +108,7 @@ abstract sealed class RingChange implements Callable<Integer> {
     private String freeName(RingState ring) {
       return local()
           .orElseThrow(() ->
-              new CliError(
-                  ExitCode.USAGE,
+              TrimaranException.invalid(
                   "NOT_LOCAL",
                   "a new node can only be started in a local cluster created by trimaran up",
                   "specify --dir, or start the node on its own machine: trimaran server --name NAME"

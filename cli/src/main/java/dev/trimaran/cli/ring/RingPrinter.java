@@ -1,7 +1,7 @@
 package dev.trimaran.cli.ring;
 
-import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.text.ByteSize;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

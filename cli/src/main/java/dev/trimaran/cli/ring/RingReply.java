@@ -1,9 +1,8 @@
 package dev.trimaran.cli.ring;
 
 import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.cache.RedisReply;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.cache.RedisReply;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +19,9 @@ record RingReply(Map<String, Object> data) {
   static RingReply fetch(CacheOptions connection, List<String> words) {
     try {
       return of(connection.execute(open -> RedisReply.request(open, "RING", words)));
-    } catch (CliError e) {
+    } catch (TrimaranException e) {
       if (e.message().startsWith("ERR unknown command")) {
-        throw new CliError(
-            ExitCode.FAILED,
+        throw TrimaranException.failed(
             "REFUSED",
             "this server has no ring: it is Redis or an older release of Trimaran",
             "select a node of a cache cluster with --endpoint or --dir");

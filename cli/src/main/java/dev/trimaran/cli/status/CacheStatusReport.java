@@ -3,10 +3,10 @@ package dev.trimaran.cli.status;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.CacheStatus;
 import dev.trimaran.cli.cache.RingHealth;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.client.text.ByteSize;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +29,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
   record Answer(CacheStatus status) implements Outcome {}
 
   /** A failed query. */
-  record NoAnswer(String endpoint, CliError reason) implements Outcome {}
+  record NoAnswer(String endpoint, TrimaranException reason) implements Outcome {}
 
   /** Queries all endpoints concurrently. */
   static CacheStatusReport of(List<String> endpoints, CacheOptions cache) {
@@ -47,7 +47,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
   private static Outcome fetch(String endpoint, CacheOptions node) {
     try {
       return new Answer(CacheStatus.fetch(endpoint, node));
-    } catch (CliError e) {
+    } catch (TrimaranException e) {
       return new NoAnswer(endpoint, e);
     }
   }
@@ -86,13 +86,13 @@ record CacheStatusReport(List<Outcome> outcomes) {
   private static Map<String, Object> data(Outcome outcome) {
     return switch (outcome) {
       case Answer(CacheStatus status) -> status.data();
-      case NoAnswer(String endpoint, CliError reason) ->
+      case NoAnswer(String endpoint, TrimaranException reason) ->
           Map.of("endpoint", endpoint, "unreachable", reason.message());
     };
   }
 
   /** Returns the errors of the failed queries. */
-  List<CliError> errors() {
+  List<TrimaranException> errors() {
     return outcomes.stream()
         .filter(NoAnswer.class::isInstance)
         .map(outcome -> ((NoAnswer) outcome).reason())
@@ -160,7 +160,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
               "-",
               "-",
               "-",
-              failure.reason().exit() == ExitCode.DENIED ? "denied" : "unreachable");
+              failure.reason() instanceof Denied ? "denied" : "unreachable");
     }
     return cells;
   }

@@ -1,12 +1,11 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.EventHttpClient;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.EventHttpClient;
+import dev.trimaran.client.transport.TransportErrors;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -38,14 +37,13 @@ record EventStatus(
   /**
    * Fetches the status of the event store at {@code host:port}.
    *
-   * @throws CliError if the request fails
+   * @throws TrimaranException if the request fails
    */
   static EventStatus fetch(String endpoint, Credentials credentials, Duration timeout) {
     try (EventHttpClient http = new EventHttpClient(endpoint, credentials, timeout)) {
       HttpResponse<String> response = http.get("/metrics");
       if (response.statusCode() == UNAUTHORIZED) {
-        throw new CliError(
-            ExitCode.DENIED,
+        throw TrimaranException.denied(
             "DENIED",
             "the event store at " + endpoint + " requires authentication to read its metrics",
             "specify a user with --user and provide the password in "
@@ -66,10 +64,8 @@ record EventStatus(
     }
   }
 
-  private static CliError unreachable(String endpoint, String reason) {
-    return new CliError(
-        ExitCode.UNREACHABLE,
-        "UNREACHABLE",
+  private static TrimaranException unreachable(String endpoint, String reason) {
+    return TrimaranException.unreachable(
         "the event store at " + endpoint + " does not respond: " + reason,
         "check the nodes with trimaran ps");
   }

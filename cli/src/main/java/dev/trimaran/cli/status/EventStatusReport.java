@@ -1,9 +1,9 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Table;
-import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,16 +17,16 @@ import java.util.Map;
  * @param statuses the status of the nodes that responded
  * @param failures the error for each endpoint that did not respond
  */
-record EventStatusReport(List<EventStatus> statuses, Map<String, CliError> failures) {
+record EventStatusReport(List<EventStatus> statuses, Map<String, TrimaranException> failures) {
 
   /** Queries the endpoints sequentially. */
   static EventStatusReport of(List<String> endpoints, Credentials credentials, Duration timeout) {
     List<EventStatus> statuses = new ArrayList<>();
-    Map<String, CliError> failures = new LinkedHashMap<>();
+    Map<String, TrimaranException> failures = new LinkedHashMap<>();
     for (String endpoint : endpoints) {
       try {
         statuses.add(EventStatus.fetch(endpoint, credentials, timeout));
-      } catch (CliError e) {
+      } catch (TrimaranException e) {
         failures.put(endpoint, e);
       }
     }
@@ -68,7 +68,7 @@ record EventStatusReport(List<EventStatus> statuses, Map<String, CliError> failu
             "-",
             "-",
             "-",
-            reason.exit() == ExitCode.DENIED ? "denied" : "unreachable"));
+            reason instanceof Denied ? "denied" : "unreachable"));
     out.println();
     table.print(out);
   }

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.EventHttpClient;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.EventHttpClient;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class FailedChecks {
           .filter(line -> line.startsWith(FAILED_MARK))
           .map(line -> line.substring(FAILED_MARK.length()))
           .reduce((first, second) -> first + "; " + second);
-    } catch (IOException | CliError _) {
+    } catch (IOException | TrimaranException _) {
       return Optional.empty(); // The caller reports the original failure.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

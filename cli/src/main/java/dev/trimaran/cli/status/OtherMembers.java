@@ -1,13 +1,13 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.cli.etcd.EndpointStatus;
-import dev.trimaran.cli.etcd.EtcdCall;
-import dev.trimaran.cli.etcd.EtcdClient;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Endpoints;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Endpoints;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EndpointStatus;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdClient;
+import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ record OtherMembers(int total, List<Member> members) {
       return Endpoints.parse(Service.KV, String.join(",", member.texts("clientURLs")))
           .addresses()
           .getFirst();
-    } catch (CliError _) {
+    } catch (TrimaranException _) {
       return "";
     }
   }

@@ -2,17 +2,18 @@ package dev.trimaran.cli.status;
 
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.connection.ClusterOptions;
-import dev.trimaran.cli.etcd.EndpointStatus;
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.ByteSize;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.client.kv.EndpointStatus;
+import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.client.text.ByteSize;
+import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ public final class StatusCommand implements Callable<Integer> {
     boolean isDenied = false;
     for (Map.Entry<String, EndpointStatus> report : reports.entrySet()) {
       if (report.getValue() instanceof EndpointStatus.NoAnswer(KvException reason)) {
-        CliError error = connection.error(reason, List.of(report.getKey()));
+        TrimaranException error = connection.error(reason, List.of(report.getKey()));
         Optional<String> checks =
             FailedChecks.of(report.getKey(), connection.credentials(), reason);
         String message =
@@ -129,8 +130,8 @@ public final class StatusCommand implements Callable<Integer> {
             checks.isPresent()
                 ? "check that a majority of the members is running, and see the node's log"
                 : error.hint();
-        printer.error(new CliError(error.exit(), error.code(), message, hint));
-        isDenied |= error.exit() == ExitCode.DENIED;
+        printer.error(error.reword(message, hint));
+        isDenied |= error instanceof Denied;
       } else {
         hasResponse = true;
       }
@@ -156,8 +157,7 @@ public final class StatusCommand implements Callable<Integer> {
       output
           .on(console)
           .error(
-              new CliError(
-                  ExitCode.FAILED,
+              TrimaranException.failed(
                   "NO_MEMBER_LIST",
                   "the cluster may have more members; its member list is not available: "
                       + e.text(),

@@ -1,7 +1,8 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.persistent.ReadReq;
 import dev.trimaran.events.client.persistent.ReadResp;

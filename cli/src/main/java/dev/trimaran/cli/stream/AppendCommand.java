@@ -1,11 +1,10 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.AppendResp;
 import java.io.IOException;
@@ -89,9 +88,7 @@ final class AppendCommand implements Runnable {
   @Override
   public void run() {
     if (lines && (data != null || id != null)) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "--lines cannot be combined with DATA or --id",
           "remove DATA and --id, or remove --lines");
     }
@@ -102,8 +99,7 @@ final class AppendCommand implements Runnable {
       messages.add(Requests.event(eventId.toString(), type, !binary, each));
     }
     if (messages.size() == 1) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "NO_EVENTS",
           "standard input has no events, so nothing was appended to " + stream,
           "check the file or the program that provides the input");
@@ -120,13 +116,12 @@ final class AppendCommand implements Runnable {
     output.on(console).result(result, success.getCurrentRevision() + "@" + stream);
   }
 
-  private CliError conflict(AppendResp.WrongExpectedVersion wrong) {
+  private TrimaranException conflict(AppendResp.WrongExpectedVersion wrong) {
     String actual =
         wrong.hasCurrentNoStream()
             ? "does not exist"
             : "is at revision " + wrong.getCurrentRevision();
-    return new CliError(
-        ExitCode.NOT_FOUND,
+    return TrimaranException.wrongState(
         "WRONG_EXPECTED_VERSION",
         "the stream " + stream + " " + actual + ", but --expect is " + expect,
         "read the stream, then try again");
@@ -141,8 +136,7 @@ final class AppendCommand implements Runnable {
           ? EventData.eachLine(console.in(), binary)
           : List.of(EventData.readAll(console.in(), binary));
     } catch (IOException e) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "BAD_TEXT",
           String.valueOf(e.getMessage()),
           "use --binary without --lines to store the input unchanged");

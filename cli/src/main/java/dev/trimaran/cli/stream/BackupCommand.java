@@ -1,11 +1,11 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.archive.Backup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ final class BackupCommand implements Callable<Integer> {
               after.bytes() - before.bytes()));
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "NO_BACKUP", Failures.describe(e), "");
+      throw TrimaranException.failed("NO_BACKUP", Failures.describe(e), "");
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupTransfer;
 import dev.trimaran.events.client.archive.BackupWriter;
@@ -49,8 +49,8 @@ public final class EventBackups {
       } catch (UncheckedIOException e) {
         IOException cause = e.getCause();
         throw cause == null ? new IOException(e) : cause;
-      } catch (CliError e) {
-        if (e.exit() != ExitCode.UNREACHABLE || writer.lastIndex() == before) {
+      } catch (TrimaranException e) {
+        if (!(e instanceof Unreachable) || writer.lastIndex() == before) {
           throw e;
         }
       }

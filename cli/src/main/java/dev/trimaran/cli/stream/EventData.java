@@ -2,8 +2,7 @@ package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.file.TextInput;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -53,8 +52,7 @@ final class EventData {
   private static ByteString json(String text, String source) {
     syntaxError(text)
         .ifPresent(syntaxError -> {
-          throw new CliError(
-              ExitCode.USAGE,
+          throw TrimaranException.invalid(
               "NO_JSON",
               source + " is not valid JSON: " + syntaxError,
               "quote JSON for the shell, as in '{\"total\": 12}', or pass --binary for other data");

@@ -4,14 +4,14 @@ import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.TlsOptions;
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Endpoints;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Endpoints;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.events.EventClient;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;
 import dev.trimaran.events.client.failover.FailoverClient;
@@ -145,8 +145,7 @@ public final class EventOptions {
     }
     List<String> found = LocalCluster.eventsEndpoints(cluster);
     if (found.isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NO_EVENT_STORE",
           "there is no local cluster with an event store in " + cluster,
           "start one with: trimaran up --dir " + cluster);
@@ -177,7 +176,8 @@ public final class EventOptions {
   }
 
   /**
-   * Runs {@code work} on the first available endpoint. A failure is thrown as a {@link CliError}.
+   * Runs {@code work} on the first available endpoint. A failure is thrown as a {@link
+   * TrimaranException}.
    */
   <T> T execute(Function<EventClient, T> work) {
     return execute(RetryPolicy.oneRound(CallFailure::isUnavailable), work);
@@ -226,9 +226,8 @@ public final class EventOptions {
         work);
   }
 
-  private static CliError indefinite(String reason) {
-    return new CliError(
-        ExitCode.INDEFINITE,
+  private static TrimaranException indefinite(String reason) {
+    return TrimaranException.outcomeUnknown(
         "INDEFINITE",
         "the outcome is unknown, so a write may or may not have happened: " + reason,
         "check whether the write was applied before you retry it");
@@ -283,8 +282,7 @@ public final class EventOptions {
     try {
       return EventClient.channel(address, credentials());
     } catch (IllegalArgumentException _) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "BAD_ENDPOINT",
           "'" + address + "' is not host:port",
           "specify a host and a port, as in --endpoints " + DEFAULT_ENDPOINT);
@@ -292,18 +290,17 @@ public final class EventOptions {
   }
 
   /** Describes a failed request to the event store at the given addresses. */
-  public CliError error(CallFailure failure, List<String> addresses) {
+  public TrimaranException error(CallFailure failure, List<String> addresses) {
     Status status = failure.cause().getStatus();
     String kind = CallFailure.kind(failure.cause());
     String text = String.valueOf(status.getDescription());
     if (kind.startsWith("stream-")
         || kind.startsWith("persistent-subscription-")
         || kind.equals("scavenge-not-found")) {
-      return new CliError(ExitCode.NOT_FOUND, errorCode(kind), text, "");
+      return TrimaranException.wrongState(errorCode(kind), text, "");
     }
     if (kind.equals("wrong-expected-version")) {
-      return new CliError(
-          ExitCode.NOT_FOUND, errorCode(kind), text, "read the stream, then try again");
+      return TrimaranException.wrongState(errorCode(kind), text, "read the stream, then try again");
     }
     if (TransportErrors.isOtherProtocol(failure.cause()) && !isTrimaranExtension(text)) {
       return Service.EVENTS.wrongProtocolError(String.join(", ", addresses));
@@ -312,8 +309,8 @@ public final class EventOptions {
       case UNAVAILABLE -> unreachable(failure, addresses);
       case DEADLINE_EXCEEDED, ABORTED, CANCELLED -> indefinite(text);
       case PERMISSION_DENIED, UNAUTHENTICATED ->
-          new CliError(ExitCode.DENIED, "DENIED", text, lookup().deniedHint(credentials()));
-      default -> new CliError(ExitCode.FAILED, status.getCode().name(), text, "");
+          TrimaranException.denied("DENIED", text, lookup().deniedHint(credentials()));
+      default -> TrimaranException.failed(status.getCode().name(), text, "");
     };
   }
 
@@ -326,13 +323,11 @@ public final class EventOptions {
     return text.contains("trimaran.");
   }
 
-  private CliError unreachable(CallFailure call, List<String> addresses) {
+  private TrimaranException unreachable(CallFailure call, List<String> addresses) {
     StatusRuntimeException failure = call.cause();
     if (call.isResponse()) {
       String reason = CallFailure.trailer(failure, "reason");
-      return new CliError(
-          ExitCode.FAILED,
-          "UNAVAILABLE",
+      return TrimaranException.unavailable(
           "the event store is currently unavailable: "
               + failure.getStatus().getDescription()
               + (reason.isEmpty() ? "" : " (" + reason + ")"),
@@ -342,9 +337,7 @@ public final class EventOptions {
     String reason = root == failure ? failure.getStatus().getDescription() : root.getMessage();
     return TransportErrors.of(addresses, credentials(), failure)
         .orElseGet(() ->
-            new CliError(
-                ExitCode.UNREACHABLE,
-                "UNREACHABLE",
+            TrimaranException.unreachable(
                 "cannot reach " + String.join(", ", addresses) + ": " + reason,
                 TransportErrors.isHangUp(failure)
                     ? Service.EVENTS.portHint()

@@ -1,9 +1,8 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Json;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.text.Json;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -50,8 +49,8 @@ final class Events {
     return null;
   }
 
-  static CliError streamNotFound(String stream) {
-    return new CliError(ExitCode.NOT_FOUND, "NOT_FOUND", "there is no stream " + stream, "");
+  static TrimaranException streamNotFound(String stream) {
+    return TrimaranException.wrongState("NOT_FOUND", "there is no stream " + stream, "");
   }
 
   static Map<String, Object> data(ReadResp.ReadEvent.RecordedEvent event) {

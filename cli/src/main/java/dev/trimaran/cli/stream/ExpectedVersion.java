@@ -1,7 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 
 /**
  * The value of {@code --expect}: {@code any}, {@code no-stream}, {@code exists}, or a revision.
@@ -36,9 +35,7 @@ record ExpectedVersion(Kind kind, long revision) {
     } catch (NumberFormatException _) {
       // The error below reports both invalid and negative numbers.
     }
-    throw new CliError(
-        ExitCode.USAGE,
-        "USAGE",
+    throw TrimaranException.usage(
         "--expect must be any, no-stream, exists or a revision of 0 or more, not '" + text + "'",
         "use --expect any to append without a check");
   }

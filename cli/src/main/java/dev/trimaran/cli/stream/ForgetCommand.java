@@ -1,10 +1,9 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Confirmation;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,8 +43,7 @@ final class ForgetCommand implements Runnable {
     confirmation.require(console, "All data of '" + subject + "' will be erased permanently.");
     boolean forgotten = connection.executeWrite(client -> client.forget(subject));
     if (!forgotten) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NO_SUBJECT",
           "the subject '"
               + subject

@@ -1,11 +1,11 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.events.EventClient;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.persistent.DeleteReq;
 import dev.trimaran.events.client.persistent.GetInfoReq;
 import dev.trimaran.events.client.persistent.ReplayParkedReq;
@@ -120,7 +120,7 @@ abstract sealed class GroupCommand implements Runnable {
     public void run() {
       connection.executeOnLeader(client -> {
         requireGroup(client);
-        Iterator<ReadResp> responses = client.read(parkedStream(), -1, false, max);
+        Iterator<ReadResp> responses = Requests.read(client, parkedStream(), -1, false, max);
         while (responses.hasNext()) {
           ReadResp response = responses.next();
           if (response.hasEvent()) {
@@ -157,9 +157,7 @@ abstract sealed class GroupCommand implements Runnable {
     @Override
     public void run() {
       if (max != null && (max < 1 || max > Integer.MAX_VALUE)) {
-        throw new CliError(
-            ExitCode.USAGE,
-            "USAGE",
+        throw TrimaranException.usage(
             "--max is " + max + ", but must be from 1 to " + Integer.MAX_VALUE,
             "omit --max to replay all parked messages");
       }

@@ -2,6 +2,7 @@ package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.archive.KeyExport;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import java.io.IOException;
@@ -46,8 +45,7 @@ final class KeyFile {
             .filter(key -> !exportedKeys.contains(erased(key.getSubject())))
             .count();
     if (lost > 0) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "KEYS_WOULD_BE_LOST",
           String.format(
               Locale.ROOT,

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import java.io.IOException;
@@ -77,7 +77,7 @@ final class KeysCommand implements Callable<Integer> {
       }
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_FILE", Failures.describe(e), "");
+      throw TrimaranException.failed("BAD_FILE", Failures.describe(e), "");
     }
   }
 

@@ -73,7 +73,7 @@ final class ReadCommand implements Runnable {
   public void run() {
     Output printer = output.on(console);
     connection.execute(client -> {
-      Iterator<ReadResp> responses = client.read(stream, from, backwards, max);
+      Iterator<ReadResp> responses = Requests.read(client, stream, from, backwards, max);
       while (!isAtStart && responses.hasNext() && !console.out().checkError()) {
         print(printer, responses.next());
       }

@@ -1,13 +1,17 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.DeleteReq;
 import dev.trimaran.events.client.streams.ReadReq;
+import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.TombstoneReq;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
 
 /** Builds protocol requests from command-line arguments. */
 final class Requests {
@@ -120,5 +124,18 @@ final class Requests {
       case EXACTLY -> options.setRevision(expected.revision());
     }
     return TombstoneReq.newBuilder().setOptions(options).build();
+  }
+
+  /**
+   * Reads the events of a stream. If {@code max} is given, the read must finish within the request
+   * timeout.
+   *
+   * @param max the maximum number of events, or null for all events
+   */
+  static Iterator<ReadResp> read(
+      EventClient client, String stream, long from, boolean backwards, @Nullable Long max) {
+    return max == null
+        ? client.readWithoutTimeout(read(stream, from, backwards, Long.MAX_VALUE))
+        : client.read(read(stream, from, backwards, Math.max(0, max)));
   }
 }

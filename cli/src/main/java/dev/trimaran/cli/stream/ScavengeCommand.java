@@ -1,10 +1,10 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.events.EventClient;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.monitoring.StatsResp;
 import dev.trimaran.events.client.operations.ScavengeResp;
 import java.util.Iterator;
@@ -83,7 +83,7 @@ final class ScavengeCommand implements Runnable {
   private static String now(EventClient client) {
     String id = NodeScavenge.of(client.stats().next().getStatsMap()).id();
     if (id.isEmpty()) {
-      throw new CliError(ExitCode.NOT_FOUND, "SCAVENGE_NOT_FOUND", "no scavenge is running", "");
+      throw TrimaranException.wrongState("SCAVENGE_NOT_FOUND", "no scavenge is running", "");
     }
     return id;
   }
@@ -95,8 +95,7 @@ final class ScavengeCommand implements Runnable {
     while (true) {
       Map<String, String> stats = reports.next().getStatsMap();
       if (!NodeScavenge.isReported(stats)) {
-        throw new CliError(
-            ExitCode.FAILED,
+        throw TrimaranException.failed(
             "NOT_TOLD",
             "the scavenge " + id + " is running, but " + endpoint + " does not report its progress",
             "read the stream $scavenges-" + id);
@@ -124,8 +123,7 @@ final class ScavengeCommand implements Runnable {
         data, out -> results.forEach((endpoint, node) -> out.println(node.summary(endpoint))));
     for (NodeScavenge node : results.values()) {
       if (!node.isSettled(id)) {
-        throw new CliError(
-            ExitCode.FAILED,
+        throw TrimaranException.failed(
             "NOT_COMPLETED",
             "the scavenge " + id + " was stopped, or another was started",
             "start the scavenge again to process the remaining events");

@@ -3,6 +3,7 @@ package dev.trimaran.cli.stream;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.streams.ReadResp;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -49,7 +50,7 @@ final class StreamListCommand implements Runnable {
 
   private List<String> names(EventClient client) {
     List<String> names = new ArrayList<>();
-    Iterator<ReadResp> responses = client.read("$streams", -1, false, null);
+    Iterator<ReadResp> responses = Requests.read(client, "$streams", -1, false, null);
     while (responses.hasNext() && names.size() < max) {
       ReadResp response = responses.next();
       if (response.hasEvent()) {

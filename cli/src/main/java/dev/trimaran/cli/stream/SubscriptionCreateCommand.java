@@ -1,10 +1,9 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.shared.Empty;
 import java.time.Duration;
@@ -88,11 +87,8 @@ final class SubscriptionCreateCommand implements Runnable {
   @Override
   public void run() {
     if (retries < 0) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
-          "--max-retries is negative",
-          "specify 0 or more, such as --max-retries 10");
+      throw TrimaranException.usage(
+          "--max-retries is negative", "specify 0 or more, such as --max-retries 10");
     }
     CreateReq request = request();
     var unused = connection.executeOnLeader(client -> client.groups().create(request));
@@ -157,9 +153,7 @@ final class SubscriptionCreateCommand implements Runnable {
     } catch (NumberFormatException _) {
       // The error below reports both invalid and negative numbers.
     }
-    throw new CliError(
-        ExitCode.USAGE,
-        "USAGE",
+    throw TrimaranException.usage(
         "--from must be start, end or a number of 0 or more, not '" + from + "'",
         "use --from start to deliver all existing events");
   }

@@ -3,6 +3,7 @@ package dev.trimaran.cli.stream;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.IOException;
@@ -39,8 +39,7 @@ final class VerifyCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (ClusterBackup.existsIn(path)) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "BAD_BACKUP",
           path + " is the backup of a whole cluster",
           "check it with: trimaran backup --verify " + path);
@@ -48,16 +47,14 @@ final class VerifyCommand implements Callable<Integer> {
     try {
       Backup backup = Backup.open(path);
       if (backup.isEmpty()) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
+        throw TrimaranException.wrongState(
             "NO_BACKUP",
             "there is no backup in " + path,
             "create one with: trimaran stream backup --to " + path);
       }
       backup.verifyEntries();
       if (!backup.isComplete()) {
-        throw new CliError(
-            ExitCode.FAILED,
+        throw TrimaranException.failed(
             "BROKEN_OFF",
             "the backup in " + path + " is not corrupt, but it is incomplete",
             "resume it with: trimaran stream backup --to " + path);
@@ -80,7 +77,7 @@ final class VerifyCommand implements Callable<Integer> {
                   backup.parts()));
       return ExitCode.OK.number();
     } catch (IOException e) {
-      throw new CliError(ExitCode.FAILED, "BAD_BACKUP", Failures.describe(e), "");
+      throw TrimaranException.failed("BAD_BACKUP", Failures.describe(e), "");
     }
   }
 }

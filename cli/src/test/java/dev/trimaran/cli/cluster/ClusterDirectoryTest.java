@@ -3,7 +3,7 @@ package dev.trimaran.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,8 @@ class ClusterDirectoryTest {
     ClusterDirectory.setMark(cluster.loginsMark(), true);
     Files.writeString(directory.resolve("cluster.properties"), "");
     assertThatThrownBy(cluster::layout)
-        .isInstanceOfSatisfying(CliError.class, e -> assertThat(e.hint()).contains("secure=true"));
+        .isInstanceOfSatisfying(
+            TrimaranException.class, e -> assertThat(e.hint()).contains("secure=true"));
     assertThatThrownBy(() -> new SecureOption().requireNeverSecured(cluster))
         .hasMessageContaining("secure=true");
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,9 +54,9 @@ class ClusterRestoreTest {
 
   @Test
   void theFirstFailureStopsTheOthersAndSaysHowItStands() {
-    CliError error =
+    TrimaranException error =
         catchThrowableOfType(
-            CliError.class,
+            TrimaranException.class,
             () -> restore("exec sleep 600", "true", "echo trimaran: no space; exit 1"));
     assertThat(error.code()).isEqualTo("NOT_RESTORED");
     assertThat(error.message())

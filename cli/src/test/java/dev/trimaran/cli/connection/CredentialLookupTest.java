@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.cluster.LocalCredentials;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Endpoints;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Endpoints;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import java.io.IOException;
@@ -102,7 +102,7 @@ class CredentialLookupTest {
     login = Login.of(null, Files.writeString(directory.resolve("file"), "\n"));
     assertThatThrownBy(() -> forUrl(Service.KV, "a:1")).hasMessageContaining("needs a user name");
     assertThatThrownBy(() -> forUrl(Service.CACHE, "a:1"))
-        .isInstanceOf(CliError.class)
+        .isInstanceOf(TrimaranException.class)
         .hasMessageContaining("is blank");
   }
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.testsupport.Await;
 import java.io.InputStream;
@@ -47,7 +47,7 @@ class DemoTest {
             (console, words) -> {
               directories.add(words[words.length - 1]);
               new Output(console, OutputFormat.json)
-                  .error(new CliError(ExitCode.FAILED, "NODE_EXITED", "n1 stopped", ""));
+                  .error(TrimaranException.failed("NODE_EXITED", "n1 stopped", ""));
               return ExitCode.FAILED.number();
             });
     assertThatThrownBy(demo::call).hasMessage("the demo cannot start: n1 stopped");

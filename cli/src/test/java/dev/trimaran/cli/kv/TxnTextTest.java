@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.etcd.EtcdMessage;
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,7 +110,7 @@ class TxnTextTest {
         "value(\"k\") =",
       })
   void aComparisonThatCouldMeanSomethingElseIsRefused(String line) {
-    assertThatThrownBy(() -> TxnText.compare(line)).isInstanceOf(CliError.class);
+    assertThatThrownBy(() -> TxnText.compare(line)).isInstanceOf(TrimaranException.class);
   }
 
   @Test
@@ -130,14 +130,14 @@ class TxnTextTest {
   @ValueSource(
       strings = {"", "jump", "put k", "get", "del k --limit 1", "put 'k v", "put k \"a\"b"})
   void operationsThatMakeNoSense(String line) {
-    assertThatThrownBy(() -> TxnText.operation(line)).isInstanceOf(CliError.class);
+    assertThatThrownBy(() -> TxnText.operation(line)).isInstanceOf(TrimaranException.class);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "mod(k)", "age(\"k\") = \"1\"", "mod(\"k\") = \"x\"", "mod(\"k\") ~ 1"})
   void comparisonsThatMakeNoSense(String line) {
-    assertThatThrownBy(() -> TxnText.compare(line)).isInstanceOf(CliError.class);
+    assertThatThrownBy(() -> TxnText.compare(line)).isInstanceOf(TrimaranException.class);
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.trimaran.cli.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
@@ -51,7 +51,7 @@ class DatabaseOptionsTest {
     }
 
     assertThatThrownBy(() -> options.requireComplete("seen"))
-        .isInstanceOf(CliError.class)
+        .isInstanceOf(TrimaranException.class)
         .hasMessageContaining("seen is missing the events of 1 streams in quarantine")
         .hasMessageContaining("2 values");
   }

@@ -2,8 +2,8 @@ package dev.trimaran.cli.projection;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.io.loopback.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -32,7 +32,7 @@ class RebuildCommandTest {
             file.toString(), "--db", database, "--endpoints", "127.0.0.1:" + FreePorts.pick());
 
     assertThatThrownBy(command::run)
-        .isInstanceOf(CliError.class)
+        .isInstanceOf(TrimaranException.class)
         .hasMessageContaining("there is no projection seen");
   }
 }

@@ -3,8 +3,8 @@ package dev.trimaran.cli.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.model.CliError;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.events.toolkit.projection.Projection;
@@ -54,7 +54,7 @@ class ResetCommandTest {
   void withoutAYesNothingIsDone() {
     for (String typed : new String[] {"", "\n", "no\n"}) {
       assertThatThrownBy(() -> reset(typed, "seen", "--db", url))
-          .isInstanceOf(CliError.class)
+          .isInstanceOf(TrimaranException.class)
           .hasMessageContaining("nothing was changed");
       assertThat(isThere()).isTrue();
     }
@@ -73,7 +73,7 @@ class ResetCommandTest {
   @Test
   void whatIsNotThereIsToldBeforeAnythingIsAsked() {
     assertThatThrownBy(() -> reset("", "other", "--db", url))
-        .isInstanceOf(CliError.class)
+        .isInstanceOf(TrimaranException.class)
         .hasMessageContaining("there is no projection other");
     assertThat(told.size()).isZero();
   }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ class EventDataTest {
   @Test
   void aFaultIsNamedWithItsLine() {
     assertThatThrownBy(() -> events("{}\n\n{total: 12}\n".getBytes(UTF_8)))
-        .isInstanceOf(CliError.class)
+        .isInstanceOf(TrimaranException.class)
         .hasMessageStartingWith("line 3 is not valid JSON: ");
     assertThatThrownBy(() -> events("{}\n\"é\"\n".getBytes(ISO_8859_1)))
         .hasMessageContaining("line 2 of standard input is not UTF-8");
@@ -73,7 +73,7 @@ class EventDataTest {
       })
   void whatIsNoJsonIsRefused(String text) {
     assertThatThrownBy(() -> EventData.fromArgument(text, false))
-        .isInstanceOf(CliError.class)
+        .isInstanceOf(TrimaranException.class)
         .hasMessageStartingWith("DATA is not valid JSON: ");
     assertThat(EventData.fromArgument(text, true).toStringUtf8()).isEqualTo(text);
   }

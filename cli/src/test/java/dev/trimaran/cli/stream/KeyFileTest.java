@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,7 +37,7 @@ final class KeyFileTest {
     file.checkNothingIsLost(List.of());
     file.write(List.of(ANNA, BERT));
     assertThatThrownBy(() -> file.checkNothingIsLost(List.of()))
-        .isInstanceOf(CliError.class)
+        .isInstanceOf(TrimaranException.class)
         .hasMessageContaining("has 2 keys that this event store neither holds nor has erased");
     assertThatThrownBy(() -> file.checkNothingIsLost(List.of(BERT, key("anna", 3, "new"))))
         .as("anna has another key")

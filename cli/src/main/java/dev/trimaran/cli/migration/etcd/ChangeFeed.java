@@ -1,7 +1,6 @@
 package dev.trimaran.cli.migration.etcd;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.Watch;
@@ -138,8 +137,7 @@ final class ChangeFeed implements AutoCloseable {
         }
         hasTimedOut = System.nanoTime() - deadlineNanos >= 0;
         if (hasTimedOut) {
-          throw new CliError(
-              ExitCode.FAILED, "UNAVAILABLE", "the source's watch sends no events", "");
+          throw TrimaranException.unavailable("the source's watch sends no events", "");
         }
         TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
       }

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.migration.etcd;
 
-import dev.trimaran.cli.etcd.KeyWitness;
 import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.ImportState;
 import dev.trimaran.cli.migration.job.SourceHistory;
+import dev.trimaran.client.kv.KeyWitness;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.Optional;
 

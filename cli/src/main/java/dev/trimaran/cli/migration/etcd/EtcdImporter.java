@@ -5,7 +5,7 @@ import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.ImportState;
 import dev.trimaran.cli.migration.job.Importer;
-import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.client.config.Credentials;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
 

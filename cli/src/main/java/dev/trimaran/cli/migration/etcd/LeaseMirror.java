@@ -1,7 +1,7 @@
 package dev.trimaran.cli.migration.etcd;
 
 import dev.trimaran.cli.migration.job.ImportReport;
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.KvClient;
 import java.time.Duration;
 import java.util.HashSet;
@@ -130,7 +130,7 @@ final class LeaseMirror implements AutoCloseable {
               failure.set(lostLease());
             }
           });
-    } catch (CliError e) {
+    } catch (TrimaranException e) {
       failure.set(e);
     }
   }

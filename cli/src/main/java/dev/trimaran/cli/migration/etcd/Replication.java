@@ -3,8 +3,7 @@ package dev.trimaran.cli.migration.etcd;
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportReport;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.time.Duration;
@@ -52,8 +51,7 @@ final class Replication {
         return;
       } catch (OutOfSyncException e) {
         if (++passes == MAX_PASSES) {
-          throw new CliError(
-              ExitCode.FAILED,
+          throw TrimaranException.failed(
               "OUT_OF_SYNC",
               "the target is still behind after " + MAX_PASSES + " passes: " + e.getMessage(),
               "let the source keep a longer history, or stop its writers; then run the same command again");

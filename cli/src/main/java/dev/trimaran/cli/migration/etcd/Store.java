@@ -5,11 +5,11 @@ import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.Retry;
 import dev.trimaran.cli.migration.job.Source;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
@@ -50,7 +50,7 @@ final class Store implements AutoCloseable {
 
   private final KvClient client;
   private final KvClient pageClient;
-  private final Function<KvException, CliError> errors;
+  private final Function<KvException, TrimaranException> errors;
   private final Retry retry;
 
   /** The IDs of the clusters that have responded. Each connection fails over independently. */
@@ -60,7 +60,7 @@ final class Store implements AutoCloseable {
       List<String> addresses,
       Credentials credentials,
       ImportJob job,
-      Function<KvException, CliError> errors) {
+      Function<KvException, TrimaranException> errors) {
     Duration attempt = job.timeout().dividedBy(addresses.size());
     IntFunction<KvClient> connect =
         maxBytes ->
@@ -84,11 +84,10 @@ final class Store implements AutoCloseable {
     return new Store(source.addresses(), source.credentials(), job, e -> sourceError(source, e));
   }
 
-  private static CliError sourceError(Source source, KvException failure) {
+  private static TrimaranException sourceError(Source source, KvException failure) {
     if (TransportErrors.isOtherProtocol(failure)) {
-      return new CliError(
-          ExitCode.UNREACHABLE,
-          "WRONG_PORT",
+      return new Unreachable(
+          Unreachable.Reason.WRONG_PORT,
           "the source at " + source + " does not serve etcd's v3 API",
           "check the URL: etcd's client port is 2379 by default, and other systems have other schemes");
     }
@@ -96,8 +95,8 @@ final class Store implements AutoCloseable {
       case DENIED -> source.denied(failure.text());
       case UNREACHABLE, UNAVAILABLE, NO_ANSWER -> source.unreachable(failure);
       case REFUSED ->
-          new CliError(
-              ExitCode.FAILED, "REFUSED", "the source rejected a request: " + failure.text(), "");
+          TrimaranException.failed(
+              "REFUSED", "the source rejected a request: " + failure.text(), "");
     };
   }
 
@@ -108,21 +107,19 @@ final class Store implements AutoCloseable {
         job,
         failure -> {
           if (failure.text().endsWith("database space exceeded")) {
-            return new CliError(
-                ExitCode.FAILED,
+            return TrimaranException.failed(
                 "TARGET_FULL",
                 "the target is full: " + failure.text(),
                 "raise the target's --quota-bytes or its heap, or free disk space; then run"
                     + " 'etcdctl alarm disarm'"
                     + " for the target, and run the same command again");
           }
-          CliError error = options.error(failure);
+          TrimaranException error = options.error(failure);
           boolean isBusy = failure.text().endsWith("too many requests");
-          return new CliError(
-              error.exit(),
-              isBusy ? "UNAVAILABLE" : error.code(),
-              "the target: " + error.message(),
-              error.hint());
+          String message = "the target: " + error.message();
+          return isBusy
+              ? TrimaranException.unavailable(message, error.hint())
+              : error.withMessage(message);
         });
   }
 
@@ -146,9 +143,9 @@ final class Store implements AutoCloseable {
     }
   }
 
-  static CliError interrupted() {
+  static TrimaranException interrupted() {
     Thread.currentThread().interrupt();
-    return new CliError(ExitCode.INTERRUPTED, "INTERRUPTED", "the import was interrupted", "");
+    return TrimaranException.interrupted("the import was interrupted", "");
   }
 
   /** Returns the header of a linearizable read, which has the cluster's ID and latest revision. */

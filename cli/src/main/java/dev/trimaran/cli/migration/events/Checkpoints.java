@@ -1,7 +1,6 @@
 package dev.trimaran.cli.migration.events;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +45,7 @@ final class Checkpoints {
     LogPosition end = ProgressMarker.of(found).end();
     if (checkpoint.commit() > end.commit()) {
       // KurrentDB hides some records from $all, so a checkpoint may follow the last readable event.
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NOT_IMPORTED",
           "cannot translate " + checkpoint + ": the import has reached only " + end,
           "run trimaran import without --translate; if that writes no events, translate "
@@ -72,9 +70,8 @@ final class Checkpoints {
     return marker.targetPosition((int) handled - 1, found);
   }
 
-  private static CliError notImported(Object checkpoint, String reason) {
-    return new CliError(
-        ExitCode.NOT_FOUND,
+  private static TrimaranException notImported(Object checkpoint, String reason) {
+    return TrimaranException.wrongState(
         "NOT_IMPORTED",
         "cannot translate " + checkpoint + ": " + reason,
         "run trimaran import without --translate first");
@@ -110,8 +107,7 @@ final class Checkpoints {
     LogPosition end =
         importedEnd().orElseThrow(() -> notImported(name, "the target contains no import"));
     if (source.last(stream).filter(last -> last.revision() >= revision).isEmpty()) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "NOT_FOUND",
           "cannot translate " + name + ": the source has no such revision",
           "check the stream's name and the revision");

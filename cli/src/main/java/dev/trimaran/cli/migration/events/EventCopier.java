@@ -1,8 +1,7 @@
 package dev.trimaran.cli.migration.events;
 
 import dev.trimaran.cli.migration.job.SourceGuard;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.EventLogGrpc;
 import dev.trimaran.events.client.log.ImportEventsRequest;
@@ -204,8 +203,7 @@ final class EventCopier {
     long rejected = nextMarker;
     cursor = resume();
     if (nextMarker <= rejected) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "BAD_IMPORT_STATE",
           "cannot record the progress, because the target's stream "
               + ProgressMarker.STREAM
@@ -257,8 +255,7 @@ final class EventCopier {
   private Rejection invalid(StatusRuntimeException failure) {
     Status.Code code = failure.getStatus().getCode();
     if (code == Status.Code.UNIMPLEMENTED) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "UNIMPLEMENTED",
           "the target cannot import events, because it does not run Trimaran 0.3 or later",
           "upgrade all of its nodes, or select another cluster with --dir or --endpoints");

@@ -4,11 +4,10 @@ import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.Importer;
 import dev.trimaran.cli.migration.job.SourceGuard;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.stream.EventOptions;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.events.client.failover.CallFailure;
 import java.time.Duration;
 import java.util.Collections;
@@ -65,7 +64,7 @@ public final class EventImporter implements Importer {
     return report;
   }
 
-  private CliError sourceError(CallFailure failure) {
+  private TrimaranException sourceError(CallFailure failure) {
     String text = String.valueOf(failure.cause().getStatus().getDescription());
     if (failure.isDenied()) {
       return job.source().denied(text);
@@ -74,15 +73,12 @@ public final class EventImporter implements Importer {
       return Service.EVENTS.wrongProtocolError(job.source().toString());
     }
     if (failure.isResponse() && !failure.isPermanent()) {
-      return new CliError(
-          ExitCode.FAILED,
-          "UNAVAILABLE",
+      return TrimaranException.unavailable(
           "the source at " + job.source() + " cannot serve reads at present: " + text,
           "check that the source has a leader, and list all of its nodes in the URL");
     }
     return failure.isPermanent()
-        ? new CliError(
-            ExitCode.FAILED,
+        ? TrimaranException.failed(
             failure.code().name(),
             "the source rejected a read: " + text,
             "check that the URL names the database from which this import started")
@@ -112,8 +108,7 @@ public final class EventImporter implements Importer {
                   + " events, at the source's position "
                   + marker.get().end());
     } else if (!job.overwrites() && hasData(target)) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "TARGET_NOT_EMPTY",
           "the target's event store already has data, so nothing was imported",
           "import into an empty event store, or add --overwrite to add the source's streams to it");
@@ -181,9 +176,7 @@ public final class EventImporter implements Importer {
         report.note("the checkpoint precedes every imported event; subscribe from the start");
       }
     } else {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "cannot translate '"
               + checkpoint
               + "': it is not a position in $all or a revision of a $ce- or $et- stream",

@@ -4,8 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.log.ContentType;
 import dev.trimaran.events.client.log.ProposedEvent;
 import dev.trimaran.events.client.log.RecordedEvent;
@@ -79,8 +78,7 @@ record ProgressMarker(
       in.end();
       return new ProgressMarker(source, end, endId, total, skipped, positions);
     } catch (DecodeException e) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "BAD_IMPORT_STATE",
           "the event "
               + event.name()

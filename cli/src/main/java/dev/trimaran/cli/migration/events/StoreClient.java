@@ -2,10 +2,9 @@ package dev.trimaran.cli.migration.events;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.stream.EventClient;
-import dev.trimaran.cli.transport.Credentials;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.events.EventClient;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;
 import dev.trimaran.events.client.failover.FailoverClient;
@@ -44,7 +43,7 @@ final class StoreClient implements AutoCloseable {
 
   private final FailoverClient client;
   private final ImportJob job;
-  private final Function<CallFailure, CliError> errors;
+  private final Function<CallFailure, TrimaranException> errors;
 
   /** Whether a request has succeeded. Until then, a failure is reported without retries. */
   private volatile boolean hasConnected;
@@ -58,7 +57,7 @@ final class StoreClient implements AutoCloseable {
       List<String> addresses,
       Credentials credentials,
       ImportJob job,
-      Function<CallFailure, CliError> errors) {
+      Function<CallFailure, TrimaranException> errors) {
     Metadata headers = EventClient.headers(credentials);
     // A follower could return less than what has been written, so only the leader may respond.
     headers.put(Metadata.Key.of("requires-leader", Metadata.ASCII_STRING_MARSHALLER), "true");
@@ -77,11 +76,8 @@ final class StoreClient implements AutoCloseable {
       throw new UncheckedIOException(e);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new CliError(
-          ExitCode.INTERRUPTED,
-          "INTERRUPTED",
-          "the import was interrupted",
-          "run the same command again to resume it");
+      throw TrimaranException.interrupted(
+          "the import was interrupted", "run the same command again to resume it");
     }
   }
 
@@ -94,8 +90,8 @@ final class StoreClient implements AutoCloseable {
         throw new CancellationException("the import ended during a background read");
       }
       if (hasConnected && !failed.last().isPermanent()) {
-        CliError cause = errors.apply(failed.mostInformative());
-        throw new CliError(cause.exit(), "UNAVAILABLE", cause.message(), cause.hint());
+        TrimaranException cause = errors.apply(failed.mostInformative());
+        throw cause.asTransient();
       }
       throw errors.apply(failed.last().isPermanent() ? failed.last() : failed.mostInformative());
     }

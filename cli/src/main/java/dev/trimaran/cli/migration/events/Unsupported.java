@@ -2,7 +2,7 @@ package dev.trimaran.cli.migration.events;
 
 import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportReport;
-import dev.trimaran.cli.model.CliError;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,11 +40,8 @@ final class Unsupported {
   /** Returns normally only if {@link IgnoredMetadata} is to be skipped. The comparison lists it. */
   void ignoredMetadata(LogEvent event, String reason) {
     if (!skips) {
-      CliError error = ImportJob.unsupported("the event " + event.name(), reason);
-      throw new CliError(
-          error.exit(),
-          error.code(),
-          error.message(),
+      TrimaranException error = ImportJob.unsupported("the event " + event.name(), reason);
+      throw error.withHint(
           "set valid metadata for the stream in the source ({} keeps all of its events), then run the"
               + " same command again; --skip-unsupported imports the stream without limits"
               + " and with the default ACL, as the source treats it");

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.migration.job;
 
-import dev.trimaran.cli.model.Failures;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.client.failure.Failures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

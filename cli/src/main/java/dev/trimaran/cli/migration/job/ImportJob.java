@@ -1,10 +1,9 @@
 package dev.trimaran.cli.migration.job;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +27,7 @@ public final class ImportJob {
   /**
    * Validates the options without connecting to either side.
    *
-   * @throws CliError if the options are invalid
+   * @throws TrimaranException if the options are invalid
    */
   public ImportJob(ImportOptions options, Console console) {
     this.options = options;
@@ -95,7 +94,8 @@ public final class ImportJob {
    *
    * @param sourceId identifies the source across restarts and failovers; contains no secret
    * @param targetId identifies the target in the same way, so that equal IDs mean the same server
-   * @throws CliError if both sides are the same, or if the state file belongs to another import
+   * @throws TrimaranException if both sides are the same, or if the state file belongs to another
+   *     import
    */
   public ImportState open(String sourceId, String targetId) {
     if (sourceId.equals(targetId)) {
@@ -109,7 +109,8 @@ public final class ImportJob {
    *
    * @param obstacle returns the reason why resuming could destroy data, such as a recreated target;
    *     it is not called for an empty target or with {@code --overwrite}
-   * @throws CliError if an import without {@code --overwrite} finds data that it did not write
+   * @throws TrimaranException if an import without {@code --overwrite} finds data that it did not
+   *     write
    */
   public void begin(
       ImportState opened, boolean isTargetEmpty, Supplier<Optional<String>> obstacle) {
@@ -117,16 +118,14 @@ public final class ImportJob {
     if (opened.isResumed()) {
       Optional<String> reason = protectsData ? obstacle.get() : Optional.empty();
       if (reason.isPresent()) {
-        throw new CliError(
-            ExitCode.NOT_FOUND,
+        throw TrimaranException.wrongState(
             "CANNOT_RESUME",
             "cannot resume the import that is recorded in " + stateFile() + ": " + reason.get(),
             "import into an empty cluster, or add --overwrite to replace the target's data");
       }
       progress.note("resuming the import that is recorded in " + stateFile());
     } else if (protectsData) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "TARGET_NOT_EMPTY",
           "the target's " + source.service().title() + " already has data, so nothing was imported",
           "import into an empty cluster, or add --overwrite; to resume an interrupted import, pass"
@@ -142,27 +141,22 @@ public final class ImportJob {
   }
 
   /** Returns the error for a source that is also the target. */
-  public CliError sameServer() {
-    return new CliError(
-        ExitCode.USAGE,
+  public TrimaranException sameServer() {
+    return TrimaranException.invalid(
         "SAME_SERVER",
         "the source at " + source + " is also the target",
         "select the Trimaran cluster to import into with --dir or --endpoints");
   }
 
   /** Returns the error for an option that has no meaning for this import. */
-  public static CliError inapplicable(String option, String reason) {
-    return new CliError(
-        ExitCode.USAGE,
-        "USAGE",
-        option + " does not apply to this import: " + reason,
-        "remove " + option);
+  public static TrimaranException inapplicable(String option, String reason) {
+    return TrimaranException.usage(
+        option + " does not apply to this import: " + reason, "remove " + option);
   }
 
   /** Returns the error for data that the target cannot store. */
-  public static CliError unsupported(String name, String reason) {
-    return new CliError(
-        ExitCode.FAILED,
+  public static TrimaranException unsupported(String name, String reason) {
+    return TrimaranException.failed(
         "UNSUPPORTED",
         "cannot import " + name + ": " + reason,
         "to import everything else, run the same command again with --skip-unsupported");
@@ -171,7 +165,7 @@ public final class ImportJob {
   /**
    * Prints the report, and deletes the state file if both sides are equal.
    *
-   * @throws CliError if the comparison found differences
+   * @throws TrimaranException if the comparison found differences
    */
   public void finish(ImportReport report) throws IOException {
     if (report.isEqual() && state != null) {
@@ -179,8 +173,7 @@ public final class ImportJob {
     }
     output.result(report.data(), report::print);
     if (report.differenceCount() > 0) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "DIFFERENT",
           "the source and the target differ",
           "stop all writers of both sides and run the same command again; while the source is in"

@@ -1,9 +1,8 @@
 package dev.trimaran.cli.migration.job;
 
 import dev.trimaran.base.file.DurableFiles;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,7 +27,8 @@ public final class ImportState {
   /**
    * Reads the file if it exists.
    *
-   * @throws CliError if the file is not the state of an import between this source and this target
+   * @throws TrimaranException if the file is not the state of an import between this source and
+   *     this target
    */
   ImportState(Path file, String sourceId, String targetId) {
     this.file = file;
@@ -57,9 +57,8 @@ public final class ImportState {
     }
   }
 
-  private CliError unusable(String reason) {
-    return new CliError(
-        ExitCode.NOT_FOUND,
+  private TrimaranException unusable(String reason) {
+    return TrimaranException.wrongState(
         "BAD_STATE",
         "the state file " + file + " " + reason,
         "to start a new import, delete the file or choose another file with --state");
@@ -109,8 +108,7 @@ public final class ImportState {
       DurableFiles.replace(
           file, out -> values.store(out, "State of an unfinished trimaran import"));
     } catch (IOException e) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "BAD_STATE",
           "cannot write the state file " + file + ": " + Failures.describe(e),
           "choose a file in a writable directory with --state");

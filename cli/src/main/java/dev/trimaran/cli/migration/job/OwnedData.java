@@ -1,9 +1,8 @@
 package dev.trimaran.cli.migration.job;
 
 import dev.trimaran.base.file.DurableFiles;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -123,8 +122,7 @@ public final class OwnedData {
   /** Stops the import unless it may replace or delete an item. */
   public void require(long item, Supplier<String> name) {
     if (!contains(item)) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "TARGET_CHANGED",
           "another client has written the " + name.get() + " to the target",
           "to discard that client's writes, stop it and run the same command with --overwrite");
@@ -189,9 +187,8 @@ public final class OwnedData {
     recent.clear();
   }
 
-  private CliError failed(IOException cause) {
-    return new CliError(
-        ExitCode.FAILED,
+  private TrimaranException failed(IOException cause) {
+    return TrimaranException.failed(
         "BAD_STATE",
         "cannot use the state file " + file + ": " + Failures.describe(cause),
         "check the free space and the permissions of its directory, then run the same command again");

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.migration.job;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -20,7 +19,7 @@ public final class Retry {
   private static final long MIN_BACKOFF_MS = 50;
   private static final long MAX_BACKOFF_MS = 1000;
 
-  /** Work that reports a failed request as a {@link CliError}. */
+  /** Work that reports a failed request as a {@link TrimaranException}. */
   @FunctionalInterface
   public interface Work<T extends @Nullable Object> {
     T run() throws IOException, InterruptedException;
@@ -48,7 +47,7 @@ public final class Retry {
         backoffMs = Math.clamp(2 * backoffMs, MIN_BACKOFF_MS, MAX_BACKOFF_MS)) {
       try {
         return work.run();
-      } catch (CliError e) {
+      } catch (TrimaranException e) {
         if (!isTransient(e)) {
           throw e;
         }
@@ -56,9 +55,7 @@ public final class Retry {
           deadlineNanos = System.nanoTime() + maxOutage.toNanos();
           note(e);
         } else if (System.nanoTime() - deadlineNanos >= 0) {
-          throw new CliError(
-              e.exit(),
-              e.code(),
+          throw e.reword(
               "the import stopped after retrying for "
                   + maxOutage.toSeconds()
                   + " s: "
@@ -71,7 +68,7 @@ public final class Retry {
   }
 
   /** Reports a failure, unless a concurrent request has just reported the same outage. */
-  private synchronized void note(CliError error) {
+  private synchronized void note(TrimaranException error) {
     if (System.nanoTime() - notedNanos >= NOTE_INTERVAL.toNanos()) {
       notedNanos = System.nanoTime();
       notes.accept("retrying: " + error.message());
@@ -82,9 +79,7 @@ public final class Retry {
    * Returns whether the error is a failed connection, a missing response, or has the code {@code
    * UNAVAILABLE}.
    */
-  public static boolean isTransient(CliError error) {
-    return error.exit() == ExitCode.UNREACHABLE
-        || error.exit() == ExitCode.INDEFINITE
-        || error.code().equals("UNAVAILABLE");
+  public static boolean isTransient(TrimaranException error) {
+    return error.isTransient();
   }
 }

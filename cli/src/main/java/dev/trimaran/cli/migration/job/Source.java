@@ -1,14 +1,13 @@
 package dev.trimaran.cli.migration.job;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
-import dev.trimaran.cli.transport.ClientConfigs;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Endpoints;
-import dev.trimaran.cli.transport.Service;
-import dev.trimaran.cli.transport.Transport;
-import dev.trimaran.cli.transport.TransportErrors;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Endpoints;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.TransportErrors;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -46,8 +45,8 @@ public record Source(
     Endpoints url;
     try {
       url = Endpoints.parse(service, text);
-    } catch (CliError e) {
-      throw new CliError(e.exit(), e.code(), e.message(), URL_HINT);
+    } catch (TrimaranException e) {
+      throw e.withHint(URL_HINT);
     }
     String user = options.sourceUser == null ? url.user() : options.sourceUser;
     String secret = url.password().isEmpty() ? password : url.password();
@@ -96,37 +95,29 @@ public record Source(
     if (credentials.usesTls()) {
       try {
         ClientConfigs.sslContext(credentials);
-      } catch (CliError e) {
-        throw new CliError(
-            e.exit(),
-            e.code(),
-            e.message(),
-            "check the PEM files of --source-cacert, --source-cert and --source-key");
+      } catch (TrimaranException e) {
+        throw e.withHint("check the PEM files of --source-cacert, --source-cert and --source-key");
       }
     }
     return credentials;
   }
 
-  private static CliError usage(String message, String hint) {
-    return new CliError(ExitCode.USAGE, "USAGE", message, hint);
+  private static TrimaranException usage(String message, String hint) {
+    return TrimaranException.usage(message, hint);
   }
 
   /** Returns the error for a failed connection to the source, with a diagnosis of TLS problems. */
-  public CliError unreachable(Throwable failure) {
+  public TrimaranException unreachable(Throwable failure) {
     return TransportErrors.of(addresses, credentials, failure)
-        .map(e ->
-            new CliError(
-                e.exit(), e.code(), "cannot connect to the source: " + e.message(), tlsHint(e)))
+        .map(e -> e.reword("cannot connect to the source: " + e.message(), tlsHint(e)))
         .orElseGet(() ->
-            new CliError(
-                ExitCode.UNREACHABLE,
-                "UNREACHABLE",
+            TrimaranException.unreachable(
                 "cannot reach the source at " + this + ": " + Failures.reason(failure),
                 "check that the source is running, and check the scheme, host and port in the URL"));
   }
 
   /** Replaces the advice of {@link TransportErrors}, which names the options of the target. */
-  private String tlsHint(CliError error) {
+  private String tlsHint(TrimaranException error) {
     return switch (error.code()) {
       case "TLS_REQUIRED", "UNTRUSTED" -> "pass the source's CA certificate to --source-cacert";
       case "CLIENT_CERTIFICATE" ->
@@ -143,9 +134,8 @@ public record Source(
   }
 
   /** Returns the error for a login or a request that the source denied. */
-  public CliError denied(String reason) {
-    return new CliError(
-        ExitCode.DENIED,
+  public TrimaranException denied(String reason) {
+    return TrimaranException.denied(
         "DENIED",
         "the source at " + this + " denied access: " + reason,
         credentials.hasLogin()

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.migration.job;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Rejected;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +52,11 @@ public final class SourceGuard {
     var guard = new SourceGuard(job, state, stored);
     switch (source.observe(stored)) {
       case SourceHistory.Changed(String reason) ->
-          throw guard.stop(ExitCode.NOT_FOUND, "CANNOT_RESUME", reason);
+          throw guard.stop(Rejected.Reason.WRONG_STATE, "CANNOT_RESUME", reason);
       case SourceHistory.Continued(String mark) -> guard.mark = mark;
     }
     if (isAtRisk && sourceKeys == 0 && (state.isResumed() || job.overwrites())) {
-      throw new CliError(
-          ExitCode.NOT_FOUND,
+      throw TrimaranException.wrongState(
           "SOURCE_EMPTY",
           "the source at "
               + job.source()
@@ -73,9 +72,9 @@ public final class SourceGuard {
     switch (source.observe(mark)) {
       case SourceHistory.Changed(String reason) ->
           throw switch (job.source().service()) {
-            case CACHE -> stop(ExitCode.FAILED, "SOURCE_RESTARTED", reason);
-            case KV -> stop(ExitCode.FAILED, "SOURCE_RESET", reason);
-            case EVENTS -> stop(ExitCode.NOT_FOUND, "OTHER_SOURCE", reason);
+            case CACHE -> stop(Rejected.Reason.FAILED, "SOURCE_RESTARTED", reason);
+            case KV -> stop(Rejected.Reason.FAILED, "SOURCE_RESET", reason);
+            case EVENTS -> stop(Rejected.Reason.WRONG_STATE, "OTHER_SOURCE", reason);
           };
       case SourceHistory.Continued(String current) -> {
         if (state != null && !current.equals(mark)) {
@@ -86,7 +85,7 @@ public final class SourceGuard {
     }
   }
 
-  private CliError stop(ExitCode exit, String code, String reason) {
+  private TrimaranException stop(Rejected.Reason kind, String code, String reason) {
     String remedy =
         "use an empty event store, because a target holds the import of only one database";
     if (state != null) {
@@ -96,8 +95,8 @@ public final class SourceGuard {
               ? "delete " + state.file() + " and run the same command again"
               : "run the same command with --overwrite";
     }
-    return new CliError(
-        exit,
+    return new Rejected(
+        kind,
         code,
         reason + "; the import stopped, because the target may have the only copy of the data",
         "if the source has the data that you want, " + remedy);

@@ -8,7 +8,7 @@ import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.stream.EventOptions;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Service;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

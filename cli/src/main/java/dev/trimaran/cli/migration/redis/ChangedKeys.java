@@ -1,7 +1,7 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,14 +49,12 @@ final class ChangedKeys implements AutoCloseable {
   private static Object require(Server subscriber, String command, Object... arguments) {
     Object reply = subscriber.attempt(command, arguments);
     if (reply instanceof Server.Rejection rejection) {
-      CliError cause = subscriber.error(command + " " + arguments[0], rejection);
-      throw new CliError(
-          cause.exit(),
-          cause.code(),
+      TrimaranException cause = subscriber.error(command + " " + arguments[0], rejection);
+      throw cause.reword(
           "--follow needs client tracking with REDIRECT to learn which keys change, but "
               + cause.message(),
           "stop the source's writers and run the same command without --follow"
-              + (cause.exit() == ExitCode.DENIED ? ", or " + cause.hint() : ""));
+              + (cause instanceof Denied ? ", or " + cause.hint() : ""));
     }
     return Objects.requireNonNull(reply);
   }

@@ -1,9 +1,8 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.cache.InfoFields;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -33,15 +32,13 @@ final class Compatibility {
     Map<String, String> info = server.info("server");
     String version = info.getOrDefault("redis_version", "0");
     if ("sentinel".equals(info.getOrDefault("server_mode", info.get("redis_mode")))) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "SENTINEL",
           server.name() + " is a Sentinel, which has no data",
           "use the address of the primary; SENTINEL GET-MASTER-ADDR-BY-NAME returns it");
     }
     if (Integer.parseInt(version.replaceFirst("\\D.*", "")) < MIN_MAJOR_VERSION) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "TOO_OLD",
           server.name() + " is Redis " + version + ", but a live import needs 7.0 or later",
           "import a dump.rdb file instead; see docs/cache/migrating-from-redis.md");
@@ -113,9 +110,7 @@ final class Compatibility {
     }
     if (hasOtherThanZero(selected)
         || job.overwrites() && hasOtherThanZero(target.keyCounts().keySet())) {
-      throw new CliError(
-          ExitCode.USAGE,
-          "USAGE",
+      throw TrimaranException.usage(
           "a URL selects a database, but the import always copies and overwrites all databases",
           "remove the database number from the URL");
     }

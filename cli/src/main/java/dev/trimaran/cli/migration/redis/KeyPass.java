@@ -5,8 +5,7 @@ import dev.trimaran.cache.core.store.rdb.BadPayloadException;
 import dev.trimaran.cli.migration.job.ImportJob;
 import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.Retry;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -153,19 +152,16 @@ final class KeyPass {
       if (!isLarge || !visitPieces(primary, database, keys.getFirst(), bytes)) {
         compare(database, keys, read(primary, database, keys), primary.clockOffsetMs(), isLarge);
       }
-    } catch (CliError e) {
-      throw isLarge || Retry.isTransient(e)
-          ? new CliError(e.exit(), e.code(), e.message() + " (at " + name + ")", e.hint())
-          : e;
+    } catch (TrimaranException e) {
+      throw isLarge || Retry.isTransient(e) ? e.withMessage(e.message() + " (at " + name + ")") : e;
     } catch (OutOfMemoryError _) {
       throw outOfMemory(name);
     }
   }
 
-  static CliError outOfMemory(String data) {
+  static TrimaranException outOfMemory(String data) {
     long gibibytes = 2 * Math.ceilDiv(Runtime.getRuntime().maxMemory(), 1L << 30);
-    return new CliError(
-        ExitCode.FAILED,
+    return TrimaranException.failed(
         "VALUE_TOO_LARGE",
         "the heap of this command is too small for " + data,
         "run the same command again with a larger heap, such as TRIMARAN_JAVA_OPTS=-Xmx"
@@ -248,8 +244,7 @@ final class KeyPass {
           (actual.payload() == null ? newKeys : existingKeys).add(keys.get(i));
         }
       } catch (BadPayloadException e) {
-        throw new CliError(
-            ExitCode.FAILED,
+        throw TrimaranException.failed(
             "BAD_PAYLOAD",
             "cannot decode " + Entry.name(database, keys.get(i)) + ": " + e.getMessage(),
             "");

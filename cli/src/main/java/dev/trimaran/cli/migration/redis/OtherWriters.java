@@ -3,8 +3,7 @@ package dev.trimaran.cli.migration.redis;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.migration.job.ImportState;
 import dev.trimaran.cli.migration.job.Retry;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -73,8 +72,7 @@ final class OtherWriters {
   void check() {
     Map<String, Long> counts = counts();
     if (!overwrites && differ(counts)) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "TARGET_CHANGED",
           HAS_WRITTEN + " during the import",
           "to discard those writes, stop that client and run the same command with --overwrite");
@@ -99,12 +97,12 @@ final class OtherWriters {
   /** Returns the counts of the nodes that are available. */
   private Map<String, Long> counts() {
     Map<String, Long> counts = new HashMap<>();
-    CliError failure = null;
+    TrimaranException failure = null;
     for (String address : target.addresses()) {
       try {
         counts.putAll(
             target.forNode(address).execute(node -> count(new Server("the target", node))));
-      } catch (CliError e) {
+      } catch (TrimaranException e) {
         if (!Retry.isTransient(e)) {
           throw e;
         }

@@ -2,8 +2,7 @@ package dev.trimaran.cli.migration.redis;
 
 import dev.trimaran.cli.migration.job.ImportState;
 import dev.trimaran.cli.migration.job.SourceHistory;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -82,9 +81,8 @@ final class RedisHistory implements SourceHistory {
   /** A replica without a link is stale, and is empty while it loads its primary's data. */
   private static void requireLink(Server replica, Map<String, String> replication) {
     if (!"up".equals(replication.get("master_link_status"))) {
-      throw new CliError(
-          ExitCode.UNREACHABLE,
-          "UNAVAILABLE",
+      throw new Unreachable(
+          Unreachable.Reason.UNAVAILABLE,
           replica.name() + " is a replica whose link to its primary is down",
           "run the same command again once the replica is in sync; if its primary is lost, first"
               + " promote the replica with REPLICAOF NO ONE");

@@ -8,8 +8,7 @@ import dev.trimaran.cli.migration.job.Importer;
 import dev.trimaran.cli.migration.job.OwnedData;
 import dev.trimaran.cli.migration.job.Retry;
 import dev.trimaran.cli.migration.job.SourceGuard;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -142,7 +141,7 @@ public final class RedisImporter implements Importer {
         follow(synchronizer);
       }
       return Optional.of(synchronizer.compare());
-    } catch (CliError e) {
+    } catch (TrimaranException e) {
       boolean hasProgressed = synchronizer.hasCompletedPass() || synchronizer.repairedKeys() > 0;
       if (!Retry.isTransient(e) || !hasProgressed || ++interruptedPasses > MAX_INTERRUPTED_PASSES) {
         throw e;
@@ -165,7 +164,7 @@ public final class RedisImporter implements Importer {
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new CliError(ExitCode.INTERRUPTED, "INTERRUPTED", "the import was interrupted", "");
+      throw TrimaranException.interrupted("the import was interrupted", "");
     }
     synchronizer.cutOver();
   }

@@ -2,10 +2,10 @@ package dev.trimaran.cli.migration.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.cache.InfoFields;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.model.Failures;
+import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +24,7 @@ import redis.clients.jedis.util.IOUtils;
 
 /**
  * A pipelined connection to the target or to one node of the source. A failure becomes a {@link
- * CliError}, which is transient if a retry can succeed.
+ * TrimaranException}, which is transient if a retry can succeed.
  */
 final class Server implements AutoCloseable {
 
@@ -234,19 +234,17 @@ final class Server implements AutoCloseable {
     return reply instanceof byte[] bytes ? new String(bytes, UTF_8) : String.valueOf(reply);
   }
 
-  CliError error(String request, Rejection rejection) {
+  TrimaranException error(String request, Rejection rejection) {
     String text = rejection.text();
     String message = name + " rejected " + request + ": " + text;
     if (text.startsWith("NOPERM") || text.startsWith("NOAUTH")) {
-      return new CliError(
-          ExitCode.DENIED,
+      return TrimaranException.denied(
           "DENIED",
           message,
           "use a user with the permissions listed in docs/cache/migrating-from-redis.md");
     }
     if (text.startsWith("OOM")) {
-      return new CliError(
-          ExitCode.FAILED,
+      return TrimaranException.failed(
           "TARGET_FULL",
           name + " is out of memory, and rejected " + request + ": " + text,
           RAISE_MEMORY);
@@ -255,8 +253,7 @@ final class Server implements AutoCloseable {
       return unavailable(message); // A key was replaced between two pieces.
     }
     boolean isDisabled = text.startsWith("ERR unknown command");
-    return new CliError(
-        ExitCode.FAILED,
+    return TrimaranException.failed(
         "REFUSED",
         message,
         isDisabled
@@ -265,11 +262,11 @@ final class Server implements AutoCloseable {
   }
 
   /** Returns the error for a failure that may be temporary, such as a failover. */
-  static CliError unavailable(String message) {
-    return new CliError(ExitCode.UNREACHABLE, "UNAVAILABLE", message, "run the same command again");
+  static TrimaranException unavailable(String message) {
+    return new Unreachable(Unreachable.Reason.UNAVAILABLE, message, "run the same command again");
   }
 
-  private CliError lost(JedisConnectionException failure) {
+  private TrimaranException lost(JedisConnectionException failure) {
     return Server.unavailable("the connection to " + name + " failed: " + Failures.reason(failure));
   }
 

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.migration.redis;
 
 import dev.trimaran.cli.migration.job.Source;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.transport.ClientConfigs;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import dev.trimaran.client.transport.ClientConfigs;
 import java.time.Duration;
 import java.util.List;
 import redis.clients.jedis.Connection;
@@ -28,7 +28,7 @@ final class SourceConnector {
     try {
       Compatibility.checkServer(server);
       return server;
-    } catch (CliError e) {
+    } catch (TrimaranException e) {
       server.close();
       throw e;
     }
@@ -51,12 +51,11 @@ final class SourceConnector {
     }
   }
 
-  private static CliError explain(Source node, RuntimeException failure) {
+  private static TrimaranException explain(Source node, RuntimeException failure) {
     String text = String.valueOf(failure.getMessage());
     if (text.startsWith("Unknown reply")) {
-      return new CliError(
-          ExitCode.UNREACHABLE,
-          "WRONG_PORT",
+      return new Unreachable(
+          Unreachable.Reason.WRONG_PORT,
           "the source at " + node + " does not use the Redis protocol",
           "check the scheme and the port in the URL");
     }
@@ -66,8 +65,7 @@ final class SourceConnector {
       return node.unreachable(attempts.length > 0 ? attempts[0] : failure);
     }
     if (text.startsWith("NOAUTH")) {
-      return new CliError(
-          ExitCode.DENIED,
+      return TrimaranException.denied(
           "DENIED",
           "the source at " + node + " requires a password",
           "set TRIMARAN_SOURCE_PASSWORD; for an ACL user, also add --source-user NAME");

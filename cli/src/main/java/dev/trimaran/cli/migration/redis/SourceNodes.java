@@ -1,9 +1,9 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.cache.InfoFields;
 import dev.trimaran.cli.migration.job.Retry;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -55,8 +55,8 @@ final class SourceNodes implements AutoCloseable {
       seed = seeds.get(i);
       try {
         return connector.apply(seed);
-      } catch (CliError e) {
-        if (e.exit() != ExitCode.UNREACHABLE || i == seeds.size() - 1) {
+      } catch (TrimaranException e) {
+        if (!(e instanceof Unreachable) || i == seeds.size() - 1) {
           throw e;
         }
       }
@@ -75,8 +75,7 @@ final class SourceNodes implements AutoCloseable {
     }
     int unassigned = Arrays.asList(owners).indexOf(null);
     if (unassigned >= 0) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "SOURCE_INCOMPLETE",
           "no node of the source cluster serves slot " + unassigned,
           "repair the cluster; redis-cli --cluster check " + seed + " shows its state");
@@ -107,7 +106,7 @@ final class SourceNodes implements AutoCloseable {
           if (Compatibility.hasClient(node, peer)) {
             ids.add(peer.info("server").getOrDefault("run_id", ""));
           }
-        } catch (CliError e) {
+        } catch (TrimaranException e) {
           if (!Retry.isTransient(e)) {
             throw e;
           }

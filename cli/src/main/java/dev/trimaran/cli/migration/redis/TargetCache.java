@@ -8,9 +8,8 @@ import dev.trimaran.cache.core.commands.stream.StreamValue;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
-import dev.trimaran.cli.cache.InfoFields;
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,8 +32,7 @@ final class TargetCache {
   TargetCache(Server server) {
     this.server = server;
     if (server.isClusterNode()) {
-      throw new CliError(
-          ExitCode.USAGE,
+      throw TrimaranException.invalid(
           "CLUSTER_PORT",
           "the target's port serves Redis Cluster clients, and accepts only the keys of one node",
           "pass the cache's regular port, normally 6379, as the endpoint");
@@ -49,8 +47,7 @@ final class TargetCache {
 
   void select(int database) {
     if (!server.select(database)) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "TOO_FEW_DATABASES",
           "the source has keys in database " + database + ", which the target does not have",
           "start the target with --cache-databases " + (database + 1) + " or more");
@@ -117,8 +114,7 @@ final class TargetCache {
   /** Fails if the connected node has evicted keys. The comparison finds those of other nodes. */
   void checkEvictions() {
     if (evictedKeys() > evictedAtStart) {
-      throw new CliError(
-          ExitCode.FAILED,
+      throw TrimaranException.failed(
           "TARGET_FULL",
           "the target has reached its memory limit and is evicting keys",
           Server.RAISE_MEMORY);

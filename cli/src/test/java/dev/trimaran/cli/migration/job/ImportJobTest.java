@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.model.CliError;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -88,7 +88,7 @@ class ImportJobTest {
         .forEach((line, message) ->
             assertThatThrownBy(() -> Source.of(options(line), ""))
                 .isInstanceOfSatisfying(
-                    CliError.class,
+                    TrimaranException.class,
                     e ->
                         assertThat(e.message() + e.hint())
                             .contains(message)
@@ -168,15 +168,18 @@ class ImportJobTest {
   void onlyTransientFailuresAreRetriedAndOnlyForALimitedTime() {
     Retry retry = new Retry(Duration.ZERO, _ -> {});
     AtomicInteger attempts = new AtomicInteger();
-    for (ExitCode exit : List.of(ExitCode.DENIED, ExitCode.UNREACHABLE)) {
+    for (TrimaranException failure :
+        List.of(
+            TrimaranException.denied("DENIED", "failed", ""),
+            TrimaranException.unreachable("failed", ""))) {
       attempts.set(0);
       assertThatThrownBy(() ->
               retry.call(() -> {
                 attempts.incrementAndGet();
-                throw new CliError(exit, exit.name(), "failed", "");
+                throw failure;
               }))
-          .hasMessageContaining(exit == ExitCode.DENIED ? "failed" : "stopped after retrying");
-      assertThat(attempts).hasValue(exit == ExitCode.DENIED ? 1 : 2);
+          .hasMessageContaining(failure instanceof Denied ? "failed" : "stopped after retrying");
+      assertThat(attempts).hasValue(failure instanceof Denied ? 1 : 2);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.cache.InfoFields;
+import dev.trimaran.client.cache.InfoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

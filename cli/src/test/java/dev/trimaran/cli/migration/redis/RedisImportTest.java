@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.cli.migration.job.Source;
-import dev.trimaran.cli.transport.Credentials;
-import dev.trimaran.cli.transport.Service;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,230 @@
+package dev.trimaran.client.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.client.failure.TrimaranException;
+import java.net.URL;
+import java.net.URLDecoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The parsed value of {@code --endpoints}, which is a comma-separated list of {@code host:port}
+ * pairs or URLs. It accepts the addresses that {@code trimaran up} prints, and the URLs that the
+ * clients of etcd, Redis and KurrentDB use.
+ *
+ * @param addresses the {@code host:port} of each node; never empty
+ * @param transport the transport (plaintext or TLS), if the URL specifies it
+ * @param identity the client certificate in an event store URL, if any
+ * @param user the user name in the URL, or an empty string
+ * @param password the password in the URL, or an empty string
+ * @param database the database number in the path of a Redis URL, if any
+ */
+public record Endpoints(
+    List<String> addresses,
+    Optional<Transport> transport,
+    Optional<Credentials.Identity> identity,
+    String user,
+    String password,
+    Optional<Integer> database) {
+
+  private static final int MAX_PORT = 65_535;
+  private static final Pattern URL =
+      Pattern.compile(
+          "(?:(?<scheme>[A-Za-z+]+)://(?:(?<user>[^:@/]*)(?::(?<password>.*))?@)?)?"
+              + "(?<hosts>[^/?]*)(?:/(?<path>[^?]*))?(?:\\?(?<query>.*))?");
+  private static final Pattern HOST =
+      Pattern.compile("(?<host>\\[[0-9a-fA-F:.]+]|[\\w.-]+)(?::(?<port>\\d{1,9}))?");
+
+  /** Returns endpoints without TLS settings or credentials. */
+  public static Endpoints of(List<String> addresses) {
+    return new Endpoints(addresses, Optional.empty(), Optional.empty(), "", "", Optional.empty());
+  }
+
+  /**
+   * Parses a list of addresses.
+   *
+   * @throws TrimaranException if an address is malformed, or contains a setting that the CLI does
+   *     not support
+   */
+  public static Endpoints parse(Service service, String text) {
+    List<String> addresses = new ArrayList<>();
+    Endpoints first = null;
+    for (String url : text.split(",\\s*(?=[A-Za-z+]+://)", -1)) {
+      Endpoints next;
+      try {
+        next = parseUrl(service, url.strip());
+      } catch (IllegalArgumentException e) {
+        throw invalidAddress(service, text, String.valueOf(e.getMessage()));
+      }
+      first = first == null ? next : first;
+      if (!first.agreesWith(next)) {
+        throw invalidAddress(service, text, "the URLs differ in TLS, user or database");
+      }
+      addresses.addAll(next.addresses);
+    }
+    return Objects.requireNonNull(first).withAddresses(addresses);
+  }
+
+  private Endpoints withAddresses(List<String> others) {
+    return new Endpoints(List.copyOf(others), transport, identity, user, password, database);
+  }
+
+  private boolean agreesWith(Endpoints other) {
+    return isEncrypted() == other.isEncrypted()
+        && identity.equals(other.identity)
+        && user.equals(other.user)
+        && password.equals(other.password)
+        && database.equals(other.database);
+  }
+
+  /** Returns whether the URL requires TLS. */
+  public boolean isEncrypted() {
+    return transport.filter(requested -> !(requested instanceof Transport.Plaintext)).isPresent();
+  }
+
+  private static Endpoints parseUrl(Service service, String text) {
+    Matcher url = URL.matcher(text);
+    Checks.argument(url.matches(), "it is not host:port");
+    String scheme = group(url, "scheme").toLowerCase(Locale.ROOT);
+    if (!scheme.isEmpty() && !service.hasScheme(scheme)) {
+      throw new IllegalArgumentException(
+          Stream.of(Service.values())
+              .filter(other -> other.hasScheme(scheme))
+              .findFirst()
+              .map(other -> "it is " + other.usage())
+              .orElse("the scheme " + scheme + " is not supported"));
+    }
+    List<String> addresses =
+        Stream.of(group(url, "hosts").split(","))
+            .map(host -> address(service, host.strip(), !scheme.isEmpty()))
+            .toList();
+    Checks.argument(!addresses.isEmpty(), "it is not host:port");
+    String path = group(url, "path").replaceFirst("/+$", "");
+    Checks.argument(
+        path.isEmpty() || service == Service.CACHE && path.matches("\\d{1,9}"),
+        "the path /" + path + " is not supported");
+    Map<String, String> parameters = parameters(service, group(url, "query"));
+    Endpoints parsed =
+        new Endpoints(
+            addresses,
+            transport(scheme, parameters),
+            identity(parameters),
+            decoded(group(url, "user")),
+            decoded(group(url, "password")),
+            path.isEmpty() ? Optional.empty() : Optional.of(Integer.parseInt(path)));
+    Checks.argument(
+        service != Service.KV || url.group("user") == null,
+        "a URL of the key-value store cannot contain a user; pass the user to --user");
+    Checks.argument(
+        parsed.isEncrypted() || parsed.identity.isEmpty(),
+        "userCertFile cannot be used without TLS");
+    return parsed;
+  }
+
+  /**
+   * Parses one address. The port may be omitted only in a URL, because a word with neither a scheme
+   * nor a port is more likely to be a mistake than a host name.
+   */
+  private static String address(Service service, String text, boolean isUrl) {
+    Matcher host = HOST.matcher(text);
+    Checks.argument(host.matches() && (isUrl || host.group("port") != null), "it is not host:port");
+    int port =
+        host.group("port") == null ? service.defaultPort() : Integer.parseInt(host.group("port"));
+    Checks.argument(port >= 1 && port <= MAX_PORT, "the port is not between 1 and " + MAX_PORT);
+    return host.group("host") + ":" + port;
+  }
+
+  /**
+   * Returns the transport that the URL specifies. As in KurrentDB's clients, an event store
+   * connection string implies TLS unless it contains {@code tls=false}.
+   */
+  private static Optional<Transport> transport(String scheme, Map<String, String> parameters) {
+    boolean isTlsScheme = !Set.of("", "http", "etcd", "redis", "valkey").contains(scheme);
+    boolean tls = isTrue("tls", parameters.getOrDefault("tls", String.valueOf(isTlsScheme)));
+    boolean verifiesCertificate =
+        isTrue("tlsVerifyCert", parameters.getOrDefault("tlsverifycert", "true"));
+    String authority = parameters.getOrDefault("tlscafile", "");
+    if (!tls) {
+      return scheme.isEmpty() ? Optional.empty() : Optional.of(new Transport.Plaintext());
+    }
+    Checks.argument(
+        verifiesCertificate,
+        "certificates are always verified; specify the node's certificate in tlsCaFile");
+    return Optional.of(
+        authority.isEmpty()
+            ? new Transport.DefaultTls()
+            : new Transport.CustomTls(Path.of(authority)));
+  }
+
+  /** Returns the parameters of a connection string by their lowercase names. */
+  private static Map<String, String> parameters(Service service, String query) {
+    Map<String, String> parameters = new HashMap<>();
+    for (String parameter : query.isEmpty() ? new String[0] : query.split("&")) {
+      Checks.argument(service == Service.EVENTS, "parameters after ? are not supported");
+      String[] pair = parameter.split("=", 2);
+      String name = pair[0].toLowerCase(Locale.ROOT);
+      Checks.argument(
+          name.matches("tls|tlsverifycert|tlscafile|usercertfile|userkeyfile"),
+          "the parameter "
+              + pair[0]
+              + " is not supported; only tls, tlsCaFile, userCertFile and userKeyFile are");
+      parameters.put(name, pair.length < 2 ? "" : decoded(pair[1]));
+    }
+    return parameters;
+  }
+
+  private static Optional<Credentials.Identity> identity(Map<String, String> parameters) {
+    String certificate = parameters.getOrDefault("usercertfile", "");
+    String key = parameters.getOrDefault("userkeyfile", "");
+    Checks.argument(
+        certificate.isEmpty() == key.isEmpty(),
+        "userCertFile and userKeyFile must be given together");
+    return certificate.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Credentials.Identity(Path.of(certificate), Path.of(key)));
+  }
+
+  private static boolean isTrue(String name, String value) {
+    Checks.argument(value.matches("(?i)true|false"), name + " must be true or false");
+    return Boolean.parseBoolean(value);
+  }
+
+  private static String group(Matcher url, String name) {
+    return Objects.requireNonNullElse(url.group(name), "");
+  }
+
+  /**
+   * Decodes the percent escapes in part of a URL. Plus signs are left unchanged, as are percent
+   * signs that do not start an escape.
+   */
+  private static String decoded(String text) {
+    return URLDecoder.decode(
+        text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
+  }
+
+  private static TrimaranException invalidAddress(Service service, String text, String reason) {
+    String redacted = text.replaceFirst("^(\\s*[A-Za-z+]+://)?.*@", "$1***@");
+    return TrimaranException.invalid(
+        "BAD_ENDPOINT",
+        "cannot use the address '" + redacted + "': " + reason,
+        "specify a host and a port, as in --endpoints 127.0.0.1:" + service.defaultPort());
+  }
+
+  /** Returns the addresses without the credentials. */
+  @Override
+  public String toString() {
+    return String.join(",", addresses);
+  }
+}

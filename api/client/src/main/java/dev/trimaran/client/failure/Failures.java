@@ -1,0 +1,48 @@
+package dev.trimaran.client.failure;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+
+/** Describes file and connection exceptions for users, without Java class names. */
+public final class Failures {
+
+  private Failures() {}
+
+  /** Returns the reason for a failure, taken from its root cause. */
+  public static String reason(Throwable failure) {
+    Throwable root = failure;
+    boolean isConnecting = root instanceof ConnectException;
+    while (root.getCause() != null) {
+      root = root.getCause();
+      isConnecting |= root instanceof ConnectException;
+    }
+    String message = root.getMessage();
+    return switch (root) {
+      case NoSuchFileException e -> e.getFile() + ": no such file or directory";
+      case AccessDeniedException e -> e.getFile() + ": permission denied";
+      case NotDirectoryException e -> e.getFile() + ": not a directory";
+      case FileAlreadyExistsException e -> e.getFile() + ": a file with this name already exists";
+      case DirectoryNotEmptyException e -> e.getFile() + ": the directory is not empty";
+      case UnknownHostException ignored -> "unknown host " + message;
+      case Throwable ignored when message != null -> message;
+      case Throwable ignored -> isConnecting ? "connection refused" : "the connection was closed";
+    };
+  }
+
+  /**
+   * Describes an I/O exception. For a file system exception, the description is its {@link
+   * #reason}. For any other exception, it is the exception's own message, if there is one.
+   */
+  public static String describe(IOException failure) {
+    return failure instanceof FileSystemException || failure.getMessage() == null
+        ? reason(failure)
+        : failure.getMessage();
+  }
+}

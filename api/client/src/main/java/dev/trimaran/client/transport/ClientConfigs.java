@@ -1,0 +1,137 @@
+package dev.trimaran.client.transport;
+
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.events.toolkit.remote.RemoteConfig;
+import dev.trimaran.events.toolkit.remote.TlsFiles;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvSecurity;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.TlsChannelCredentials;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import redis.clients.jedis.DefaultJedisClientConfig;
+
+/**
+ * Converts {@link Credentials} to the configuration of each client library. All methods throw a
+ * {@link TrimaranException} if a certificate, key or revocation list cannot be used.
+ */
+public final class ClientConfigs {
+
+  /**
+   * The loaded TLS files, by credentials without a login. The instance that made a connection also
+   * knows best why its handshake failed.
+   */
+  private static final Map<Credentials, Tls> LOADED = new ConcurrentHashMap<>();
+
+  private ClientConfigs() {}
+
+  static Tls tls(Credentials credentials) {
+    return LOADED.computeIfAbsent(credentials.withoutLogin(), ClientConfigs::load);
+  }
+
+  private static Tls load(Credentials credentials) {
+    Tls.Builder builder = Tls.builder().autoReload();
+    if (credentials.transport() instanceof Transport.CustomTls(Path file)) {
+      builder.trust(file);
+    }
+    credentials.identity().ifPresent(own -> builder.identity(own.certificate(), own.key()));
+    credentials.revocationList().ifPresent(builder::revocations);
+    try {
+      return builder.load();
+    } catch (IOException e) {
+      throw unusableFile(credentials, e);
+    }
+  }
+
+  private static TrimaranException unusableFile(Credentials credentials, IOException failure) {
+    boolean hasOnlyAuthority =
+        credentials.identity().isEmpty() && credentials.revocationList().isEmpty();
+    return TrimaranException.invalid(
+        hasOnlyAuthority ? "BAD_AUTHORITY" : "BAD_TLS_FILE",
+        String.valueOf(failure.getMessage()),
+        hasOnlyAuthority
+            ? "--tls-ca must name a PEM file that contains certificates"
+            : "check the PEM files of --tls-ca, --tls-cert, --tls-key and --tls-crl");
+  }
+
+  /** Returns the context for the JDK's HTTP clients. The credentials must use TLS. */
+  public static SSLContext sslContext(Credentials credentials) {
+    return tls(credentials).context();
+  }
+
+  /** Returns the transport of a gRPC channel. The login is not included. */
+  public static ChannelCredentials grpc(Credentials credentials) {
+    if (!credentials.usesTls()) {
+      return InsecureChannelCredentials.create();
+    }
+    Tls tls = tls(credentials);
+    return TlsChannelCredentials.newBuilder()
+        .keyManager(tls.keyManager())
+        .trustManager(tls.trustManager())
+        .build();
+  }
+
+  /** Returns the start of a configuration for the cache, which uses RESP2. */
+  public static DefaultJedisClientConfig.Builder jedis(Credentials credentials) {
+    DefaultJedisClientConfig.Builder config = DefaultJedisClientConfig.builder().resp2();
+    if (credentials.usesTls()) {
+      config.ssl(true).sslSocketFactory(sslContext(credentials).getSocketFactory());
+    }
+    if (credentials.hasLogin()) {
+      config.password(credentials.password());
+    }
+    return credentials.user().isEmpty() ? config : config.user(credentials.user());
+  }
+
+  /** Returns the toolkit's configuration for the event store at the given addresses. */
+  public static RemoteConfig remote(List<String> addresses, Credentials credentials) {
+    RemoteConfig config = RemoteConfig.of(String.join(",", addresses));
+    if (credentials.usesTls()) {
+      TlsFiles files =
+          credentials.transport() instanceof Transport.CustomTls(Path file)
+              ? TlsFiles.trusting(file)
+              : TlsFiles.trustingJvm();
+      if (credentials.identity().orElse(null) instanceof Credentials.Identity(Path own, Path key)) {
+        files = files.withCertificate(own, key);
+      }
+      files = credentials.revocationList().map(files::withRevocationList).orElse(files);
+      try {
+        config = config.withTlsFiles(files);
+      } catch (IOException e) {
+        throw unusableFile(credentials, e);
+      }
+    }
+    return credentials.hasLogin()
+        ? config.withLogin(credentials.user(), credentials.password())
+        : config;
+  }
+
+  /** Creates a gRPC client of the key-value store. */
+  public static KvClient kvClient(KvClientConfig config, Credentials credentials) {
+    KvSecurity security = KvSecurity.none();
+    if (credentials.usesTls()) {
+      tls(credentials); // Reports an unusable file in the CLI's terms.
+      security =
+          credentials.transport() instanceof Transport.CustomTls(Path file)
+              ? security.withTrusted(file)
+              : security.withTls();
+    }
+    if (credentials.identity().orElse(null) instanceof Credentials.Identity(Path own, Path key)) {
+      security = security.withCertificate(own, key);
+    }
+    security = credentials.revocationList().map(security::withRevocationList).orElse(security);
+    if (credentials.hasLogin()) {
+      security = security.withLogin(credentials.user(), credentials.password());
+    }
+    return KvClient.connect(config, security);
+  }
+}
