@@ -89,7 +89,7 @@ final class StoreDownload {
           "the nodes run a release that cannot send a snapshot of the key-value store",
           "upgrade at least one node, or back up the other systems with --no-store");
     }
-    throw connection.error(failure);
+    throw connection.connect().error(failure);
   }
 
   private BackupManifest.Store download(Channel channel, Path file)

@@ -49,14 +49,16 @@ public final class CacheDownload {
   /** Writes all databases and function libraries to a file, and returns the number of keys. */
   public long saveTo(Path file, RdbFormat format) throws IOException {
     try (RdbWriter out = new RdbWriter(file, format)) {
-      options.execute(connection -> {
-        try {
-          copy(connection, out);
-          return keys;
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
-      });
+      options
+          .connect()
+          .execute(connection -> {
+            try {
+              copy(connection, out);
+              return keys;
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
       out.finish();
       return keys;
     } catch (UncheckedIOException e) {

@@ -5,30 +5,19 @@ import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.Converters;
+import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.failure.TrimaranException.Unreachable;
-import dev.trimaran.client.transport.ClientConfigs;
-import dev.trimaran.client.transport.TransportErrors;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import redis.clients.jedis.Connection;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.exceptions.JedisAccessControlException;
-import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Options for connecting to the cache. The address is taken from {@code --endpoint}, the
@@ -109,13 +98,6 @@ public final class CacheOptions {
     return options;
   }
 
-  /** Returns options for one node of the same cache, with the same credentials. */
-  public CacheOptions forNode(String address) {
-    CacheOptions options = of(address, directory, lookup(), timeout);
-    options.credentials = credentials();
-    return options;
-  }
-
   private CredentialLookup lookup() {
     return lookup == null
         ? new CredentialLookup(Service.CACHE, tls, Login.of(user, passwordFile))
@@ -180,104 +162,10 @@ public final class CacheOptions {
     return Endpoints.of(local.isEmpty() ? List.of(DEFAULT_ENDPOINT) : local);
   }
 
-  /** Connects, runs {@code work}, and converts any failure to a {@link TrimaranException}. */
-  public <T extends @Nullable Object> T execute(Function<Connection, T> work) {
-    Endpoints explicitEndpoints = endpoints();
-    List<String> all =
-        Stream.concat(explicitEndpoints.addresses().stream(), fallbacks.stream())
-            .distinct()
-            .toList();
-    for (int i = 0; ; i++) {
-      String address = all.get(i);
-      Connection connection;
-      try {
-        connection = translateErrors(address, () -> connect(address, explicitEndpoints));
-      } catch (TrimaranException e) {
-        if (!(e instanceof Unreachable) || i == all.size() - 1) {
-          throw e;
-        }
-        continue;
-      }
-      return translateErrors(
-          address,
-          () -> {
-            try (connection) {
-              return work.apply(connection);
-            } catch (JedisConnectionException e) {
-              throw connectionLost(address, e);
-            }
-          });
-    }
-  }
-
-  private <T extends @Nullable Object> T translateErrors(String address, Supplier<T> work) {
-    try {
-      return work.get();
-    } catch (JedisAccessControlException e) {
-      throw denied(String.valueOf(e.getMessage()));
-    } catch (JedisDataException e) {
-      String text = String.valueOf(e.getMessage());
-      throw text.startsWith("ERR this port requires TLS")
-          ? TransportErrors.tlsRequired(address)
-          : rejected(text);
-    } catch (JedisConnectionException e) {
-      throw TransportErrors.of(List.of(address), credentials(), e)
-          .orElseGet(() -> unreachable(address, e));
-    }
-  }
-
-  private Connection connect(String address, Endpoints explicitEndpoints) {
-    DefaultJedisClientConfig config =
-        ClientConfigs.jedis(credentials())
-            .timeoutMillis((int) timeout.toMillis())
-            .database(database == null ? explicitEndpoints.database().orElse(0) : database)
-            .clientName("trimaran-cli")
-            .build();
-    return new Connection(HostAndPort.from(address), config);
-  }
-
-  private TrimaranException denied(String text) {
-    return TrimaranException.denied("DENIED", text, lookup().deniedHint(credentials()));
-  }
-
-  private TrimaranException rejected(String text) {
-    if (text.contains("may or may not last")) {
-      return TrimaranException.outcomeUnknown(
-          "INDEFINITE", text, "check whether the write was applied before you retry it");
-    }
-    boolean denied =
-        text.startsWith("NOAUTH") || text.startsWith("WRONGPASS") || text.startsWith("NOPERM");
-    return denied ? denied(text) : TrimaranException.failed("REFUSED", text, "");
-  }
-
-  /**
-   * Returns the error for a connection that was lost after the request was sent. In that case, the
-   * cache may have executed the request.
-   */
-  private static TrimaranException connectionLost(
-      String address, JedisConnectionException failure) {
-    return TrimaranException.outcomeUnknown(
-        "INDEFINITE",
-        "no reply from the cache at "
-            + address
-            + " ("
-            + Failures.reason(failure)
-            + "); a write may or may not have happened",
-        "check whether a write was applied before you retry it; for a blocking command, increase"
-            + " --timeout");
-  }
-
-  private static TrimaranException unreachable(String address, JedisConnectionException failure) {
-    if (String.valueOf(failure.getMessage()).startsWith("Unknown reply")) {
-      return Service.CACHE.wrongProtocolError(address);
-    }
-    // Jedis reports the failure to connect to each address of the host as a suppressed exception.
-    Throwable cause = failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure;
-    return TrimaranException.unreachable(
-        "cannot connect to the cache at " + address + ": " + Failures.reason(cause),
-        TransportErrors.isHangUp(cause)
-            ? Service.CACHE.portHint()
-            : "check the nodes with trimaran ps, start a cluster with trimaran up, or select"
-                + " another cluster with --endpoint");
+  /** Returns the connection that the options describe. */
+  public CacheConnection connect() {
+    List<String> all = Stream.concat(addresses().stream(), fallbacks.stream()).distinct().toList();
+    return new CacheConnection(
+        lookup().config(all, credentials(), timeout), selectedDatabase().orElse(0));
   }
 }

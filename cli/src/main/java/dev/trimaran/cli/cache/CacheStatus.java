@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cache;
 
+import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.cache.InfoFields;
-import dev.trimaran.client.cache.RedisReply;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,11 +55,11 @@ public record CacheStatus(
   /**
    * Fetches the statistics of the cache at {@code host:port}.
    *
-   * @param options the options for connecting to that address
+   * @param connection the connection to that address
    * @throws dev.trimaran.client.failure.TrimaranException if the request fails
    */
-  public static CacheStatus fetch(String endpoint, CacheOptions options) {
-    Object text = options.execute(open -> RedisReply.request(open, "INFO", List.of("everything")));
+  public static CacheStatus fetch(String endpoint, CacheConnection connection) {
+    Object text = connection.request("INFO", List.of("everything"));
     return of(endpoint, InfoFields.of(String.valueOf(text)));
   }
 

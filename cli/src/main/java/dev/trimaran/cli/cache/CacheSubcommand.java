@@ -7,7 +7,6 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.cache.InfoFields;
-import dev.trimaran.client.cache.RedisReply;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -37,7 +36,7 @@ abstract sealed class CacheSubcommand implements Runnable {
   }
 
   @Nullable Object send(String command, List<String> arguments) {
-    return connection.execute(open -> RedisReply.request(open, command, arguments));
+    return connection.connect().request(command, arguments);
   }
 
   Output printer() {
@@ -71,10 +70,12 @@ abstract sealed class CacheSubcommand implements Runnable {
     @Override
     public void run() {
       byte[] value =
-          connection.execute(open -> {
-            open.sendCommand(Protocol.Command.GET, key.getBytes(UTF_8));
-            return open.getBinaryBulkReply();
-          });
+          connection
+              .connect()
+              .execute(open -> {
+                open.sendCommand(Protocol.Command.GET, key.getBytes(UTF_8));
+                return open.getBinaryBulkReply();
+              });
       if (value == null) {
         throw keyNotFound(key);
       }

@@ -6,7 +6,6 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.cache.InfoFields;
-import dev.trimaran.client.cache.RedisReply;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
@@ -112,7 +111,7 @@ final class ExportCommand implements Runnable {
     if (!Files.isDirectory(directory())) {
       throw cannotWrite("the directory " + directory() + " does not exist");
     }
-    Object server = connection.execute(open -> RedisReply.request(open, "INFO", List.of("server")));
+    Object server = connection.connect().request("INFO", List.of("server"));
     if (!InfoFields.isTrimaran(InfoFields.of(String.valueOf(server)))) {
       throw TrimaranException.invalid(
           "NOT_TRIMARAN",

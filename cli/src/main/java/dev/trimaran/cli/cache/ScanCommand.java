@@ -47,7 +47,7 @@ final class ScanCommand implements Runnable {
 
   @Override
   public void run() {
-    List<String> keys = List.copyOf(connection.execute(this::scan));
+    List<String> keys = List.copyOf(connection.connect().execute(this::scan));
     // Redis modules can define new types, so an unknown type is an error only if the scan found no
     // key of that type.
     if (keys.isEmpty() && type != null && !type.matches("(?i)string|hash|list|set|zset|stream")) {

@@ -3,7 +3,6 @@ package dev.trimaran.cli.cache;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
-import dev.trimaran.client.cache.RedisReply;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,7 +38,7 @@ abstract sealed class TopKeysCommand implements Runnable {
           "--count is " + count + ", but must be at least 1",
           "specify a positive number, such as --count 10");
     }
-    Object reply = connection.execute(open -> RedisReply.request(open, command, arguments));
+    Object reply = connection.connect().request(command, arguments);
     List<Map<String, Object>> rows = new ArrayList<>();
     if (reply instanceof List<?> all) {
       all.forEach(each -> rows.add(row((List<?>) each)));

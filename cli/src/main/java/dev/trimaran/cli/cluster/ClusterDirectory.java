@@ -8,7 +8,6 @@ import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -342,10 +341,10 @@ final class ClusterDirectory {
    * Returns how clients connect to the event store of a cluster that is not secure: with TLS if the
    * nodes were started with {@code --events-tls-cert}, and in plaintext otherwise.
    */
-  Transport eventsTransport() {
+  Optional<Path> eventsAuthority() {
     String file =
         Files.isRegularFile(layoutFile()) ? properties().getProperty(EVENTS_AUTHORITY, "") : "";
-    return file.isEmpty() ? new Transport.Plaintext() : new Transport.CustomTls(Path.of(file));
+    return file.isEmpty() ? Optional.empty() : Optional.of(Path.of(file));
   }
 
   /** Returns the cluster's credentials, or empty if it was created without {@code --secure}. */
@@ -359,8 +358,10 @@ final class ClusterDirectory {
   Credentials credentials(Service service) {
     return credentials()
         .map(files -> files.credentials(service))
-        .orElseGet(
-            () -> service == Service.EVENTS ? Credentials.of(eventsTransport()) : Credentials.NONE);
+        .orElseGet(() ->
+            service == Service.EVENTS
+                ? eventsAuthority().map(Credentials.NONE::withTrusted).orElse(Credentials.NONE)
+                : Credentials.NONE);
   }
 
   private int number(Properties properties, String key) {
@@ -479,10 +480,10 @@ final class ClusterDirectory {
 
   /** Writes a changed layout, and keeps the cluster's security settings. */
   void write(Layout layout) throws IOException {
-    write(layout, eventsTransport(), credentials().isPresent());
+    write(layout, eventsAuthority(), credentials().isPresent());
   }
 
-  void write(Layout layout, Transport events, boolean isSecure) throws IOException {
+  void write(Layout layout, Optional<Path> events, boolean isSecure) throws IOException {
     Properties properties = new Properties();
     int format = layout.hasRing() ? RING_FORMAT_VERSION : FORMAT_VERSION;
     if (layout.hasChangedMembers()) {
@@ -505,7 +506,7 @@ final class ClusterDirectory {
       properties.setProperty(CLUSTER_PORT, Integer.toString(ring.clusterPort()));
       properties.setProperty(ADDED, joined(ring.added()));
     }
-    if (events instanceof Transport.CustomTls(Path authority)) {
+    if (events.orElse(null) instanceof Path authority) {
       properties.setProperty(EVENTS_AUTHORITY, authority.toAbsolutePath().normalize().toString());
     }
     var text = new StringWriter();

@@ -4,7 +4,6 @@ import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
@@ -92,8 +91,7 @@ public final class LocalCredentials {
    */
   Credentials certificateOnly() {
     requireUnexpired();
-    return Credentials.of(new Transport.CustomTls(authority()))
-        .withCertificate(certificate(), key());
+    return Credentials.NONE.withTrusted(authority()).withCertificate(certificate(), key());
   }
 
   /** Returns the client certificate, and the login that a system needs in addition. */

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a local cluster from a backup. The cluster is left stopped. */
@@ -130,7 +130,7 @@ final class LocalRestore {
     if (credentials != null) {
       new LocalSecurity(cluster).copyFrom(credentials);
     }
-    cluster.write(layout, new Transport.Plaintext(), credentials != null);
+    cluster.write(layout, Optional.empty(), credentials != null);
     cluster.endRestore();
     String start = "trimaran up " + cluster.dirOption() + upFlags;
     printer.result(

@@ -10,7 +10,7 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.ClientConfigs;
-import dev.trimaran.client.transport.EventHttpClient;
+import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
 import dev.trimaran.raft.client.etcd.AuthenticateRequest;
 import io.grpc.Grpc;
@@ -92,13 +92,12 @@ final class LoginSetup {
 
   private int status(Member member, String path, Credentials credentials)
       throws IOException, InterruptedException {
-    try (var http = new EventHttpClient(member.events(), credentials, REQUEST_TIMEOUT)) {
-      int status = http.get(path).statusCode();
-      if (status >= HTTP_INTERNAL_ERROR) {
-        throw new IOException(http.address(path) + " returned " + status);
-      }
-      return status;
+    var http = new HttpConnection(member.events(), credentials, REQUEST_TIMEOUT);
+    int status = http.get(path).statusCode();
+    if (status >= HTTP_INTERNAL_ERROR) {
+      throw new IOException(http.address(path) + " returned " + status);
     }
+    return status;
   }
 
   /** Reports if the users that the key-value store already had prevent the generated login. */

@@ -11,7 +11,7 @@ import dev.trimaran.client.kv.EndpointStatus;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdClient;
 import dev.trimaran.client.kv.EtcdMessage;
-import dev.trimaran.client.transport.EventHttpClient;
+import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
@@ -20,7 +20,6 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URL;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +80,7 @@ final class Readiness {
     // handshakes, or loads gRPC because the JSON gateway does not answer yet.
     for (Member member : layout.raftMembers()) {
       if (store.usesTls()) {
-        var http = new EventHttpClient(member.client(), store, TLS_ATTEMPT_TIMEOUT);
+        var http = new HttpConnection(member.client(), store, TLS_ATTEMPT_TIMEOUT);
         await(member, http, "/version", deadline);
       } else {
         pollInClearText(member, member.client() + "/version", deadline);
@@ -158,14 +157,14 @@ final class Readiness {
       Member member, String endpoint, Credentials credentials, String path, long deadline)
       throws InterruptedException, IOException {
     if (credentials.usesTls() || !pollInClearText(member, endpoint + path, deadline)) {
-      var http = new EventHttpClient(endpoint, credentials, attemptTimeout(credentials));
+      var http = new HttpConnection(endpoint, credentials, attemptTimeout(credentials));
       await(member, http, path, deadline);
     }
   }
 
   /**
    * Polls a URL while the node is unavailable, and returns whether it finally reported success.
-   * This avoids {@link EventHttpClient}, which explains failures but takes a second to initialize.
+   * This avoids {@link HttpConnection}, which explains failures but takes a second to initialize.
    */
   private boolean pollInClearText(Member member, String location, long deadline)
       throws InterruptedException, IOException {
@@ -196,28 +195,27 @@ final class Readiness {
   }
 
   /** Sends GET requests for {@code path} until one succeeds, and then closes the HTTP client. */
-  private void await(Member member, EventHttpClient http, String path, long deadline)
+  private void await(Member member, HttpConnection http, String path, long deadline)
       throws InterruptedException, IOException {
-    try (http) {
-      while (!cluster.isRemoved(member)) {
-        String reason;
-        try {
-          HttpResponse<String> response = http.get(path);
-          if (response.statusCode() < 300) {
-            return;
-          }
-          reason =
-              (http.address(path) + " returned " + response.statusCode() + " " + response.body())
-                  .strip();
-        } catch (IOException e) {
-          reason =
-              http.address(path)
-                  + ": "
-                  + Failures.reason(e)
-                  + (path.equals(READY_PATH) && mayUseTls(e) ? TLS_HINT : "");
+
+    while (!cluster.isRemoved(member)) {
+      String reason;
+      try {
+        HttpConnection.Response response = http.get(path);
+        if (response.statusCode() < 300) {
+          return;
         }
-        checkAndSleep(member, reason, deadline);
+        reason =
+            (http.address(path) + " returned " + response.statusCode() + " " + response.body())
+                .strip();
+      } catch (IOException e) {
+        reason =
+            http.address(path)
+                + ": "
+                + Failures.reason(e)
+                + (path.equals(READY_PATH) && mayUseTls(e) ? TLS_HINT : "");
       }
+      checkAndSleep(member, reason, deadline);
     }
   }
 

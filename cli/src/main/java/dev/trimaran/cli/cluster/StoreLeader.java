@@ -3,7 +3,7 @@ package dev.trimaran.cli.cluster;
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.kv.EndpointStatus;
-import dev.trimaran.client.transport.EventHttpClient;
+import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,15 +36,13 @@ final class StoreLeader {
 
   private static OptionalLong fromMetrics(
       Member member, Credentials credentials, Duration timeout) {
-    try (var http = new EventHttpClient(member.client(), credentials.withoutLogin(), timeout)) {
+    var http = new HttpConnection(member.client(), credentials.withoutLogin(), timeout);
+    try {
       String metrics = http.get("/metrics").body();
       return gauge(metrics, "etcd_server_is_leader") == 1
           ? OptionalLong.of(gauge(metrics, "trimaran_raft_term"))
           : OptionalLong.empty();
     } catch (IOException _) {
-      return OptionalLong.empty();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
       return OptionalLong.empty();
     }
   }

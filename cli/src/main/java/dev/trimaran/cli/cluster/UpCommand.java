@@ -7,7 +7,6 @@ import dev.trimaran.cli.output.Confirmation;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -195,7 +194,7 @@ public final class UpCommand implements Callable<Integer> {
         layout.members().stream()
             .filter(member -> existing.isEmpty() && !Files.exists(cluster.data(member)))
             .toList();
-    Transport transport = cluster.eventsTransport();
+    Optional<Path> transport = cluster.eventsAuthority();
     configure(cluster, layout, next, isDown, printer);
     Member first = layout.members().getFirst();
     boolean hasDashboard = stopped.contains(first) == PortCheck.isFree(layout.dashboardPort(first));
@@ -259,7 +258,7 @@ public final class UpCommand implements Callable<Integer> {
     if (isSecure) {
       next.nodes().values().forEach(each -> LocalSecurity.requireNoReservedFlag(each.words()));
     }
-    Transport events = events(cluster, layout, next.of(layout.members().getFirst()), isDown);
+    Optional<Path> events = events(cluster, layout, next.of(layout.members().getFirst()), isDown);
     // The flags and the layout come first, so that no start after an interruption is less
     // protected.
     next.write(cluster);
@@ -345,24 +344,23 @@ public final class UpCommand implements Callable<Integer> {
    * Returns the transport (plaintext or TLS) of the event store. If the flags of this command do
    * not specify a transport, the saved transport is used.
    */
-  private Transport events(
+  private Optional<Path> events(
       ClusterDirectory cluster, Layout layout, ServerFlags node, boolean isDown) {
-    Transport saved = cluster.eventsTransport();
+    Optional<Path> saved = cluster.eventsAuthority();
     boolean mayUseTls =
-        layout.eventsPort() != 0
-            && (mayEnableTls(node) || (!isDown && saved instanceof Transport.CustomTls));
+        layout.eventsPort() != 0 && (mayEnableTls(node) || (!isDown && saved.isPresent()));
     if (authority != null && !mayUseTls) {
       throw TrimaranException.usage(
           "--tls-ca is specified, but the nodes run no event store with TLS",
           "omit --tls-ca, or pass --events-tls-cert and --events-tls-key after --");
     }
     if (authority != null) {
-      return new Transport.CustomTls(authority);
+      return Optional.of(authority);
     }
     return Spawner.flagValue(flags.given().words(), "--events-tls-cert")
         .filter(certificate -> !certificate.isEmpty())
-        .<Transport>map(certificate -> new Transport.CustomTls(Path.of(certificate)))
-        .orElse(mayUseTls && !(flags.isReset && isDown) ? saved : new Transport.Plaintext());
+        .map(Path::of)
+        .or(() -> mayUseTls && !(flags.isReset && isDown) ? saved : Optional.empty());
   }
 
   private static boolean mayEnableTls(ServerFlags node) {

@@ -2,7 +2,6 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.client.config.Transport;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,7 +107,7 @@ record UpSummary(
     if (first.eventsPort() != 0) {
       String events = join(layout.raftMembers(), Member::events);
       String tls =
-          cluster.eventsTransport() instanceof Transport.CustomTls(Path authority)
+          cluster.eventsAuthority().orElse(null) instanceof Path authority
               ? "true&tlsCaFile=" + authority
               : Boolean.toString(secure.isPresent());
       out.printf("  KurrentDB esdb://%s?tls=%s%n", events, tls);

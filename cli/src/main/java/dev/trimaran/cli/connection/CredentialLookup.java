@@ -1,14 +1,16 @@
 package dev.trimaran.cli.connection;
 
+import dev.trimaran.base.tls.ClientTls;
+import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.cluster.LocalCredentials;
 import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.config.Credentials.Identity;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.config.Transport;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,8 +81,8 @@ public final class CredentialLookup {
   private boolean isSecureCluster(Endpoints endpoints, Path cluster) {
     boolean hasOwnSettings =
         tls.isGiven()
-            || endpoints.identity().isPresent()
-            || endpoints.transport().filter(t -> !(t instanceof Transport.DefaultTls)).isPresent();
+            || endpoints.isClearText()
+            || !endpoints.credentials().tls().orElse(ClientTls.DEFAULT).equals(ClientTls.DEFAULT);
     if (hasOwnSettings || LocalCredentials.in(cluster).isEmpty()) {
       return false;
     }
@@ -101,39 +103,27 @@ public final class CredentialLookup {
 
   private Credentials combine(Endpoints url, Optional<Credentials> local) {
     Credentials found = local.orElse(Credentials.NONE);
-    Credentials connection = Credentials.of(transport(url, local));
-    if (connection.usesTls()) {
-      // The variables describe a remote cluster, so they do not apply to a local cluster's CA.
-      boolean usesVariables = !found.usesTls();
-      Optional<Identity> identity =
-          tls.identity()
-              .or(url::identity)
-              .or(() -> usesVariables ? identityFromVariables() : found.identity());
-      Optional<Path> revoked =
-          Optional.ofNullable(tls.revocationList)
-              .or(() -> usesVariables ? file(CRL_VARIABLE) : found.revocationList());
-      connection = new Credentials(connection.transport(), identity, revoked, "", "");
-    }
-    return withLogin(connection, url, found);
+    return withLogin(new Credentials(tlsFiles(url, local), "", ""), url.credentials(), found);
   }
 
-  private Transport transport(Endpoints url, Optional<Credentials> local) {
-    if (tls.authority != null) {
-      return new Transport.CustomTls(tls.authority);
+  private Optional<ClientTls> tlsFiles(Endpoints url, Optional<Credentials> local) {
+    Optional<ClientTls> known = local.flatMap(Credentials::tls);
+    Optional<Path> eventsAuthority =
+        service == Service.EVENTS && local.isEmpty() && !url.isClearText()
+            ? file(EVENTS_CA_VARIABLE)
+            : Optional.empty();
+    if (!tls.isGiven() && !url.isEncrypted() && known.isEmpty() && eventsAuthority.isEmpty()) {
+      return Optional.empty();
     }
-    Transport known =
-        url.transport()
-            .filter(requested -> !(requested instanceof Transport.DefaultTls))
-            .or(() -> local.map(Credentials::transport))
-            .or(() -> service == Service.EVENTS ? trusting(EVENTS_CA_VARIABLE) : Optional.empty())
-            .orElseGet(Transport.Plaintext::new);
-    return known instanceof Transport.Plaintext && (tls.isGiven() || url.isEncrypted())
-        ? trusting(CA_VARIABLE).orElseGet(Transport.DefaultTls::new)
-        : known;
-  }
-
-  private Optional<Transport> trusting(String variable) {
-    return file(variable).map(Transport.CustomTls::new);
+    ClientTls given = tls.files().orElse(url.credentials().tls().orElse(ClientTls.DEFAULT));
+    // The variables describe a remote cluster, so they do not apply to a local cluster's CA.
+    ClientTls defaults =
+        known.orElseGet(() ->
+            new ClientTls(
+                eventsAuthority.or(() -> file(CA_VARIABLE)),
+                given.identity().or(this::identityFromVariables),
+                file(CRL_VARIABLE)));
+    return Optional.of(given.orElse(defaults));
   }
 
   private Optional<Identity> identityFromVariables() {
@@ -151,7 +141,7 @@ public final class CredentialLookup {
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
   }
 
-  private Credentials withLogin(Credentials connection, Endpoints url, Credentials local) {
+  private Credentials withLogin(Credentials connection, Credentials url, Credentials local) {
     String named = login.user() == null ? url.user() : login.user();
     String user = named.isEmpty() ? local.user() : named;
     boolean hasDefaultUser = service == Service.CACHE;
@@ -181,8 +171,17 @@ public final class CredentialLookup {
     return connection.withLogin(user, password.orElse(""));
   }
 
+  /** Returns the settings of a connection whose hints name the options. */
+  public ServiceConfig config(List<String> addresses, Credentials used, Duration timeout) {
+    return new ServiceConfig(
+        addresses,
+        used,
+        timeout,
+        failure -> failure instanceof TrimaranException.Denied ? deniedHint(used) : failure.hint());
+  }
+
   /** Returns the advice for a request that the server denied. */
-  public String deniedHint(Credentials used) {
+  private String deniedHint(Credentials used) {
     String password = service.passwordVariable() + " or " + login.fileOption();
     if (used.hasLogin()) {
       String user = used.user().isEmpty() ? "the default user" : "the user " + used.user();

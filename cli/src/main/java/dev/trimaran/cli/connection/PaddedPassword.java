@@ -6,7 +6,7 @@ import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.transport.ClientConfigs;
-import dev.trimaran.client.transport.EventHttpClient;
+import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
 import dev.trimaran.raft.client.etcd.AuthenticateRequest;
 import io.grpc.Grpc;
@@ -87,13 +87,12 @@ final class PaddedPassword {
 
   private static boolean eventStoreRejects(String address, Credentials login)
       throws IOException, InterruptedException {
-    try (var http = new EventHttpClient(address, login, TIMEOUT)) {
-      int status = http.get("/stats").statusCode();
-      if (status >= HTTP_INTERNAL_ERROR) {
-        throw new IOException(address + " returned " + status);
-      }
-      return status == HTTP_UNAUTHORIZED;
+    var http = new HttpConnection(address, login, TIMEOUT);
+    int status = http.get("/stats").statusCode();
+    if (status >= HTTP_INTERNAL_ERROR) {
+      throw new IOException(address + " returned " + status);
     }
+    return status == HTTP_UNAUTHORIZED;
   }
 
   private static boolean cacheRejects(String address, Credentials login) {

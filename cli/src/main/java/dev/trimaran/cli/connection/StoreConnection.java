@@ -5,15 +5,7 @@ import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdClient;
-import dev.trimaran.client.kv.EtcdMessage;
-import dev.trimaran.client.kv.LeaderCheck;
-import dev.trimaran.client.kv.RequestErrors;
-import dev.trimaran.client.transport.TransportErrors;
-import dev.trimaran.raft.client.KvClientConfig;
-import dev.trimaran.raft.client.KvException;
+import dev.trimaran.client.kv.KvConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -161,51 +153,8 @@ public abstract class StoreConnection {
     return timeout;
   }
 
-  /**
-   * Sends one request and returns the response. A failure is thrown as a {@link TrimaranException}.
-   */
-  public EtcdMessage execute(EtcdCall call, EtcdMessage request) {
-    try {
-      return client().call(call, request);
-    } catch (KvException e) {
-      if (e.kind() != KvException.Kind.NO_ANSWER) {
-        throw error(e);
-      }
-      throw LeaderCheck.reason(endpoints(), credentials())
-          .map(reason -> RequestErrors.leaderless(e, reason))
-          .orElseGet(() -> error(e));
-    }
-  }
-
-  /**
-   * Returns a client that can send several requests. Pass any exception from the client to {@link
-   * #error} to obtain the error to show the user.
-   */
-  public EtcdClient client() {
-    return new EtcdClient(config(), credentials());
-  }
-
-  /** Returns the client configuration with the endpoints and the timeout. */
-  public KvClientConfig config() {
-    return KvClientConfig.of(endpoints()).withTimeout(timeout()).withoutWaiting();
-  }
-
-  /** Converts the exception from a failed request to the error to show the user. */
-  public TrimaranException error(KvException failure) {
-    return error(failure, endpoints());
-  }
-
-  /** Like {@link #error(KvException)}, for a request that was sent to the given addresses. */
-  public TrimaranException error(KvException failure, List<String> addresses) {
-    if (failure.kind() == KvException.Kind.DENIED) {
-      return RequestErrors.denied(failure, lookup().deniedHint(credentials()));
-    }
-    boolean isConnectionFailure =
-        failure.kind() == KvException.Kind.UNREACHABLE
-            || failure.kind() == KvException.Kind.NO_ANSWER && failure.definite();
-    return (isConnectionFailure
-            ? TransportErrors.of(addresses, credentials(), failure)
-            : Optional.<TrimaranException>empty())
-        .orElseGet(() -> RequestErrors.of(failure, addresses));
+  /** Returns the connection that the options describe. */
+  public KvConnection connect() {
+    return new KvConnection(lookup().config(endpoints(), credentials(), timeout));
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.client.config.Credentials.Identity;
+import dev.trimaran.base.tls.ClientTls;
+import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -68,8 +69,11 @@ public final class TlsOptions {
         || revocationList != null;
   }
 
-  Optional<Identity> identity() {
-    return identity(certificate, key, "--tls-cert and --tls-key");
+  ClientTls files() {
+    return new ClientTls(
+        Optional.ofNullable(authority),
+        identity(certificate, key, "--tls-cert and --tls-key"),
+        Optional.ofNullable(revocationList));
   }
 
   /**

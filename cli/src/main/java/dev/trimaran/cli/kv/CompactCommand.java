@@ -44,9 +44,11 @@ public final class CompactCommand implements Runnable {
   @Override
   public void run() {
     EtcdMessage response =
-        connection.execute(
-            EtcdCall.COMPACT,
-            new EtcdMessage().with("revision", revision).with("physical", physical));
+        connection
+            .connect()
+            .execute(
+                EtcdCall.COMPACT,
+                new EtcdMessage().with("revision", revision).with("physical", physical));
     output
         .on(console)
         .result(

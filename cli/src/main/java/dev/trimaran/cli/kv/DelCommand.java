@@ -28,7 +28,7 @@ public final class DelCommand implements Runnable {
 
   @Override
   public void run() {
-    EtcdMessage response = connection.execute(EtcdCall.DELETE, options.request());
+    EtcdMessage response = connection.connect().execute(EtcdCall.DELETE, options.request());
     output
         .on(console)
         .result(KvResponses.deleted(response), out -> KvResponses.printDeleted(out, response));

@@ -42,7 +42,7 @@ public final class GetCommand implements Runnable {
 
   @Override
   public void run() {
-    EtcdMessage response = connection.execute(EtcdCall.RANGE, options.request());
+    EtcdMessage response = connection.connect().execute(EtcdCall.RANGE, options.request());
     if (options.range.isOneKey() && response.number("count") == 0 && !options.countOnly) {
       throw TrimaranException.wrongState("NOT_FOUND", "there is no key " + options.range.key, "");
     }

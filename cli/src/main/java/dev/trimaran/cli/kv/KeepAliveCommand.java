@@ -47,7 +47,7 @@ final class KeepAliveCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     long lease = PutOptions.leaseId(id);
     Output printer = output.on(console);
-    EtcdClient client = connection.client();
+    EtcdClient client = connection.connect().client();
     EtcdMessage request = new EtcdMessage().with("ID", lease);
     try {
       while (true) {
@@ -68,7 +68,7 @@ final class KeepAliveCommand implements Callable<Integer> {
         Thread.sleep(Math.max(ttl * 1000 / 3, 100));
       }
     } catch (KvException e) {
-      throw connection.error(e);
+      throw connection.connect().error(e);
     }
   }
 }

@@ -64,7 +64,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
     @Override
     public void run() {
       EtcdMessage response =
-          connection.execute(EtcdCall.LEASE_GRANT, new EtcdMessage().with("TTL", ttl));
+          connection.connect().execute(EtcdCall.LEASE_GRANT, new EtcdMessage().with("TTL", ttl));
       long id = response.number("ID");
       Map<String, Object> data = data(id);
       data.put("ttl_seconds", response.number("TTL"));
@@ -98,7 +98,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
     @Override
     public void run() {
       long lease = PutOptions.leaseId(id);
-      connection.execute(EtcdCall.LEASE_REVOKE, new EtcdMessage().with("ID", lease));
+      connection.connect().execute(EtcdCall.LEASE_REVOKE, new EtcdMessage().with("ID", lease));
       output.on(console).result(data(lease), "lease " + formatId(lease) + " revoked");
     }
   }
@@ -125,8 +125,11 @@ abstract sealed class LeaseSubcommand implements Runnable {
     public void run() {
       long lease = PutOptions.leaseId(id);
       EtcdMessage response =
-          connection.execute(
-              EtcdCall.LEASE_TIME_TO_LIVE, new EtcdMessage().with("ID", lease).with("keys", keys));
+          connection
+              .connect()
+              .execute(
+                  EtcdCall.LEASE_TIME_TO_LIVE,
+                  new EtcdMessage().with("ID", lease).with("keys", keys));
       if (response.number("TTL") < 0 && response.number("grantedTTL") == 0) {
         throw TrimaranException.wrongState(
             "NOT_FOUND",
@@ -176,7 +179,11 @@ abstract sealed class LeaseSubcommand implements Runnable {
     @Override
     public void run() {
       List<String> ids =
-          connection.execute(EtcdCall.LEASES, new EtcdMessage()).messages("leases").stream()
+          connection
+              .connect()
+              .execute(EtcdCall.LEASES, new EtcdMessage())
+              .messages("leases")
+              .stream()
               .map(lease -> formatId(lease.number("ID")))
               .toList();
       output.on(console).result(Map.of("leases", ids), out -> ids.forEach(out::println));

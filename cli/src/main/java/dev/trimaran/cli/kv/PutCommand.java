@@ -35,7 +35,8 @@ public final class PutCommand implements Runnable {
 
   @Override
   public void run() {
-    EtcdMessage response = connection.execute(EtcdCall.PUT, options.request(this::standardInput));
+    EtcdMessage response =
+        connection.connect().execute(EtcdCall.PUT, options.request(this::standardInput));
     output
         .on(console)
         .result(KvResponses.put(response), out -> KvResponses.printPut(out, response));

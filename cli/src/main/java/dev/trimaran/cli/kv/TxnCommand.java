@@ -87,7 +87,7 @@ public final class TxnCommand implements Runnable {
             .with("compare", compares.stream().map(TxnText::compare).toList())
             .with("success", success.stream().map(TxnText::operation).toList())
             .with("failure", failure.stream().map(TxnText::operation).toList());
-    EtcdMessage response = connection.execute(EtcdCall.TXN, request);
+    EtcdMessage response = connection.connect().execute(EtcdCall.TXN, request);
     output
         .on(console)
         .result(KvResponses.txn(response), out -> KvResponses.printTxn(out, response));

@@ -7,7 +7,6 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.kv.EtcdMessage;
-import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.Watch;
@@ -82,7 +81,7 @@ public final class WatchCommand implements Runnable {
             .setPrevKv(previous)
             .build();
     BlockingQueue<QueueItem> queue = new LinkedBlockingQueue<>(MAX_QUEUED_RESPONSES);
-    try (KvClient client = ClientConfigs.kvClient(connection.config(), connection.credentials());
+    try (KvClient client = connection.connect().open();
         Watch _ = client.watch(request, new QueueingListener(queue))) {
       print(queue);
     } catch (InterruptedException _) {
@@ -95,7 +94,7 @@ public final class WatchCommand implements Runnable {
     long remaining = maxEvents;
     while (remaining > 0 && !console.out().checkError()) {
       switch (queue.take()) {
-        case QueueItem.End(KvException reason) -> throw connection.error(reason);
+        case QueueItem.End(KvException reason) -> throw connection.connect().error(reason);
         case QueueItem.Response(WatchResponse response) -> {
           for (Event event : response.getEventsList()) {
             if (remaining-- > 0) {

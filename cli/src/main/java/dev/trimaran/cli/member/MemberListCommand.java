@@ -76,7 +76,7 @@ final class MemberListCommand implements Runnable {
   /** Lists the members of etcd or of an earlier release, which have only etcd's member API. */
   private void printEtcdMembers() {
     List<ClusterMember> members =
-        options.execute(EtcdCall.MEMBERS, new EtcdMessage()).messages("members").stream()
+        options.connect().execute(EtcdCall.MEMBERS, new EtcdMessage()).messages("members").stream()
             .map(member ->
                 ClusterMember.newBuilder()
                     .setId(member.number("ID"))

@@ -42,7 +42,7 @@ final class RebuildCommand implements Runnable {
     Output printer = output.on(console);
     var bar = new ProgressBar(printer);
     DatabaseOptions.translateErrors(() -> {
-      try (EventLog log = connection.log()) {
+      try (EventLog log = connection.connect().log()) {
         projector.projector(log).rebuild(projection, workers.count, bar::show);
         return true;
       } finally {

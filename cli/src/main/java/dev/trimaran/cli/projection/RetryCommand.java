@@ -56,7 +56,7 @@ final class RetryCommand implements Runnable {
               + " --db URL");
     }
     DatabaseOptions.translateErrors(() -> {
-      try (EventLog log = connection.log()) {
+      try (EventLog log = connection.connect().log()) {
         if (skip) {
           projector.projector(log).skip(projection, stream);
         } else {

@@ -52,7 +52,7 @@ final class RunCommand implements Runnable {
   public void run() {
     Projection projection = projector.projection();
     DatabaseOptions.translateErrors(() -> {
-      try (EventLog log = connection.log();
+      try (EventLog log = connection.connect().log();
           RunningProjection running = projector.projector(log).async(projection, workers.count)) {
         // On Ctrl-C, close the projection to release its lease.
         var stop = new Thread(running::close);

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.ring;
 
 import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.client.cache.RedisReply;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +17,7 @@ record RingReply(Map<String, Object> data) {
   /** Sends {@code RING} with the given arguments. */
   static RingReply fetch(CacheOptions connection, List<String> words) {
     try {
-      return of(connection.execute(open -> RedisReply.request(open, "RING", words)));
+      return of(connection.connect().request("RING", words));
     } catch (TrimaranException e) {
       if (e.message().startsWith("ERR unknown command")) {
         throw TrimaranException.failed(

@@ -4,6 +4,7 @@ import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.CacheStatus;
 import dev.trimaran.cli.cache.RingHealth;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.client.text.ByteSize;
@@ -36,7 +37,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
     List<CompletableFuture<Outcome>> pending =
         endpoints.stream()
             .map(endpoint -> {
-              CacheOptions node = cache.forNode(endpoint);
+              CacheConnection node = cache.connect().forNode(endpoint);
               return CompletableFuture.supplyAsync(
                   () -> fetch(endpoint, node), Thread::startVirtualThread);
             })
@@ -44,7 +45,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
     return new CacheStatusReport(pending.stream().map(CompletableFuture::join).toList());
   }
 
-  private static Outcome fetch(String endpoint, CacheOptions node) {
+  private static Outcome fetch(String endpoint, CacheConnection node) {
     try {
       return new Answer(CacheStatus.fetch(endpoint, node));
     } catch (TrimaranException e) {

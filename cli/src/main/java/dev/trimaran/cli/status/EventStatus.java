@@ -4,10 +4,9 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.transport.EventHttpClient;
+import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,8 +39,9 @@ record EventStatus(
    * @throws TrimaranException if the request fails
    */
   static EventStatus fetch(String endpoint, Credentials credentials, Duration timeout) {
-    try (EventHttpClient http = new EventHttpClient(endpoint, credentials, timeout)) {
-      HttpResponse<String> response = http.get("/metrics");
+    HttpConnection http = new HttpConnection(endpoint, credentials, timeout);
+    try {
+      HttpConnection.Response response = http.get("/metrics");
       if (response.statusCode() == UNAUTHORIZED) {
         throw TrimaranException.denied(
             "DENIED",
@@ -58,9 +58,6 @@ record EventStatus(
     } catch (IOException e) {
       throw TransportErrors.of(List.of(endpoint), credentials, e)
           .orElseGet(() -> unreachable(endpoint, Failures.reason(e)));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw unreachable(endpoint, "interrupted");
     }
   }
 

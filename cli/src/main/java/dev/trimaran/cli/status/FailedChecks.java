@@ -2,7 +2,7 @@ package dev.trimaran.cli.status;
 
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.transport.EventHttpClient;
+import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +25,8 @@ final class FailedChecks {
         && failure.kind() != KvException.Kind.UNAVAILABLE) {
       return Optional.empty();
     }
-    try (var http = new EventHttpClient(endpoint, credentials.withoutLogin(), TIMEOUT)) {
+    var http = new HttpConnection(endpoint, credentials.withoutLogin(), TIMEOUT);
+    try {
       return http.get("/readyz")
           .body()
           .lines()
@@ -34,9 +35,6 @@ final class FailedChecks {
           .reduce((first, second) -> first + "; " + second);
     } catch (IOException | TrimaranException _) {
       return Optional.empty(); // The caller reports the original failure.
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
     }
   }
 }

@@ -84,7 +84,7 @@ public final class StatusCommand implements Callable<Integer> {
   /** Prints the status once, and returns the exit code for it. */
   private ExitCode report(CacheOptions cacheOptions, Credentials eventCredentials) {
     Map<String, EndpointStatus> reports =
-        EndpointStatus.ofEach(connection.config(), connection.credentials());
+        EndpointStatus.ofEach(connection.connect().clientConfig(), connection.credentials());
     OtherMembers others = addOtherMembers(reports);
     CacheStatusReport cache = CacheStatusReport.of(connection.cacheEndpoints(), cacheOptions);
     EventStatusReport events =
@@ -119,7 +119,7 @@ public final class StatusCommand implements Callable<Integer> {
     boolean isDenied = false;
     for (Map.Entry<String, EndpointStatus> report : reports.entrySet()) {
       if (report.getValue() instanceof EndpointStatus.NoAnswer(KvException reason)) {
-        TrimaranException error = connection.error(reason, List.of(report.getKey()));
+        TrimaranException error = connection.connect().error(reason, List.of(report.getKey()));
         Optional<String> checks =
             FailedChecks.of(report.getKey(), connection.credentials(), reason);
         String message =

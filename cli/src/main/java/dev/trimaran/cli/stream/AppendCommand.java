@@ -104,7 +104,7 @@ final class AppendCommand implements Runnable {
           "standard input has no events, so nothing was appended to " + stream,
           "check the file or the program that provides the input");
     }
-    AppendResp response = connection.executeWrite(client -> client.append(messages));
+    AppendResp response = connection.connect().executeWrite(client -> client.append(messages));
     if (response.hasWrongExpectedVersion()) {
       throw conflict(response.getWrongExpectedVersion());
     }

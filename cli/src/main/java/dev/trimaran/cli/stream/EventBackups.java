@@ -39,13 +39,15 @@ public final class EventBackups {
     while (true) {
       long before = writer.lastIndex();
       try {
-        return connection.execute(client -> {
-          try {
-            return transfer.run(client::log);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+        return connection
+            .connect()
+            .execute(client -> {
+              try {
+                return transfer.run(client::log);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
       } catch (UncheckedIOException e) {
         IOException cause = e.getCause();
         throw cause == null ? new IOException(e) : cause;
@@ -65,11 +67,13 @@ public final class EventBackups {
    */
   public long exportKeys(Path path, boolean force) throws IOException {
     List<SubjectKey> exported =
-        connection.execute(client -> {
-          List<SubjectKey> all = new ArrayList<>();
-          client.exportKeys().forEachRemaining(all::add);
-          return all;
-        });
+        connection
+            .connect()
+            .execute(client -> {
+              List<SubjectKey> all = new ArrayList<>();
+              client.exportKeys().forEachRemaining(all::add);
+              return all;
+            });
     KeyFile file = new KeyFile(path);
     if (!force) {
       file.checkNothingIsLost(exported);

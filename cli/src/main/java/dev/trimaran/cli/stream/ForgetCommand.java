@@ -41,7 +41,7 @@ final class ForgetCommand implements Runnable {
   @Override
   public void run() {
     confirmation.require(console, "All data of '" + subject + "' will be erased permanently.");
-    boolean forgotten = connection.executeWrite(client -> client.forget(subject));
+    boolean forgotten = connection.connect().executeWrite(client -> client.forget(subject));
     if (!forgotten) {
       throw TrimaranException.wrongState(
           "NO_SUBJECT",

@@ -75,7 +75,7 @@ abstract sealed class GroupCommand implements Runnable {
         options.setStreamIdentifier(Requests.stream(stream));
       }
       DeleteReq request = DeleteReq.newBuilder().setOptions(options).build();
-      var unused = connection.executeOnLeader(client -> client.groups().delete(request));
+      var unused = connection.connect().executeOnLeader(client -> client.groups().delete(request));
       printer().result(Map.of("stream", stream, "group", group, "deleted", true), "OK");
     }
   }
@@ -118,18 +118,20 @@ abstract sealed class GroupCommand implements Runnable {
 
     @Override
     public void run() {
-      connection.executeOnLeader(client -> {
-        requireGroup(client);
-        Iterator<ReadResp> responses = Requests.read(client, parkedStream(), -1, false, max);
-        while (responses.hasNext()) {
-          ReadResp response = responses.next();
-          if (response.hasEvent()) {
-            var event = Events.recordedEvent(response);
-            printer().result(Events.data(event), out -> Events.print(out, event));
-          }
-        }
-        return true;
-      });
+      connection
+          .connect()
+          .executeOnLeader(client -> {
+            requireGroup(client);
+            Iterator<ReadResp> responses = Requests.read(client, parkedStream(), -1, false, max);
+            while (responses.hasNext()) {
+              ReadResp response = responses.next();
+              if (response.hasEvent()) {
+                var event = Events.recordedEvent(response);
+                printer().result(Events.data(event), out -> Events.print(out, event));
+              }
+            }
+            return true;
+          });
     }
   }
 
@@ -168,16 +170,18 @@ abstract sealed class GroupCommand implements Runnable {
         options.setStreamIdentifier(Requests.stream(stream));
       }
       var unused =
-          connection.executeOnLeader(client -> {
-            if (max == null) {
-              options.setNoLimit(EMPTY);
-            } else {
-              options.setStopAt(first(client) + max);
-            }
-            return client
-                .groups()
-                .replayParked(ReplayParkedReq.newBuilder().setOptions(options).build());
-          });
+          connection
+              .connect()
+              .executeOnLeader(client -> {
+                if (max == null) {
+                  options.setNoLimit(EMPTY);
+                } else {
+                  options.setStopAt(first(client) + max);
+                }
+                return client
+                    .groups()
+                    .replayParked(ReplayParkedReq.newBuilder().setOptions(options).build());
+              });
       printer().result(Map.of("stream", stream, "group", group, "replayed", true), "OK");
     }
 

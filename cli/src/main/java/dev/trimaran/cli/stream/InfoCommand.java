@@ -33,7 +33,7 @@ final class InfoCommand implements Runnable {
 
   @Override
   public void run() {
-    Map<String, Object> info = connection.execute(this::info);
+    Map<String, Object> info = connection.connect().execute(this::info);
     output
         .on(console)
         .result(info, out -> info.forEach((name, value) -> out.println(name + "  " + value)));

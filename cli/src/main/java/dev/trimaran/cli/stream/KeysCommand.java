@@ -92,7 +92,7 @@ final class KeysCommand implements Callable<Integer> {
 
   private void read(Path path) throws IOException {
     List<SubjectKey> keys = new KeyFile(path).read();
-    ImportResp answer = connection.execute(client -> client.importKeys(keys));
+    ImportResp answer = connection.connect().execute(client -> client.importKeys(keys));
     output
         .on(console)
         .result(

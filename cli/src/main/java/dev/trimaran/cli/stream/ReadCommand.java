@@ -72,13 +72,15 @@ final class ReadCommand implements Runnable {
   @Override
   public void run() {
     Output printer = output.on(console);
-    connection.execute(client -> {
-      Iterator<ReadResp> responses = Requests.read(client, stream, from, backwards, max);
-      while (!isAtStart && responses.hasNext() && !console.out().checkError()) {
-        print(printer, responses.next());
-      }
-      return true;
-    });
+    connection
+        .connect()
+        .execute(client -> {
+          Iterator<ReadResp> responses = Requests.read(client, stream, from, backwards, max);
+          while (!isAtStart && responses.hasNext() && !console.out().checkError()) {
+            print(printer, responses.next());
+          }
+          return true;
+        });
   }
 
   private void print(Output printer, ReadResp response) {

@@ -61,11 +61,13 @@ final class ScavengeCommand implements Runnable {
     if (stop != null) {
       String id = stop;
       String stopped =
-          connection.execute(client -> client.stopScavenge(id.isEmpty() ? now(client) : id));
+          connection
+              .connect()
+              .execute(client -> client.stopScavenge(id.isEmpty() ? now(client) : id));
       printer.result(Map.of("id", stopped, "result", "stopped"), "stopped " + stopped);
       return;
     }
-    ScavengeResp response = connection.execute(EventClient::startScavenge);
+    ScavengeResp response = connection.connect().execute(EventClient::startScavenge);
     String id = response.getScavengeId();
     boolean started = response.getScavengeResult() == ScavengeResp.ScavengeResult.Started;
     String outcome = started ? "started" : "in progress";
@@ -74,9 +76,11 @@ final class ScavengeCommand implements Runnable {
       return;
     }
     Map<String, NodeScavenge> results =
-        connection.executeOnEach(
-            (endpoint, client) -> await(endpoint, client, id, printer),
-            NodeScavenge.unreachable(id));
+        connection
+            .connect()
+            .executeOnEach(
+                (endpoint, client) -> await(endpoint, client, id, printer),
+                NodeScavenge.unreachable(id));
     report(printer, id, results);
   }
 

@@ -38,10 +38,12 @@ abstract sealed class StreamDeleteCommand implements Runnable {
   @Override
   public void run() {
     ExpectedVersion expected = ExpectedVersion.parse(expect);
-    connection.executeWrite(client -> {
-      delete(client, expected);
-      return true;
-    });
+    connection
+        .connect()
+        .executeWrite(client -> {
+          delete(client, expected);
+          return true;
+        });
     output.on(console).result(Map.of("stream", stream, "ended", true), "OK");
   }
 

@@ -44,7 +44,7 @@ final class StreamListCommand implements Runnable {
 
   @Override
   public void run() {
-    List<String> names = connection.execute(this::names);
+    List<String> names = connection.connect().execute(this::names);
     output.on(console).result(Map.of("streams", names), out -> names.forEach(out::println));
   }
 

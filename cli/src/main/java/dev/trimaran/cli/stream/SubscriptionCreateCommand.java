@@ -91,7 +91,7 @@ final class SubscriptionCreateCommand implements Runnable {
           "--max-retries is negative", "specify 0 or more, such as --max-retries 10");
     }
     CreateReq request = request();
-    var unused = connection.executeOnLeader(client -> client.groups().create(request));
+    var unused = connection.connect().executeOnLeader(client -> client.groups().create(request));
     output.on(console).result(Map.of("stream", stream, "group", group, "created", true), "OK");
   }
 

@@ -36,7 +36,8 @@ final class SubscriptionListCommand implements Runnable {
 
   @Override
   public void run() {
-    List<SubscriptionInfo> groups = connection.executeOnLeader(SubscriptionListCommand::list);
+    List<SubscriptionInfo> groups =
+        connection.connect().executeOnLeader(SubscriptionListCommand::list);
     output
         .on(console)
         .result(

@@ -62,23 +62,25 @@ final class TailCommand implements Runnable {
     Output printer = output.on(console);
     // The fields {@code after} and {@code maxEvents} are updated for each event. If the node fails,
     // the read then continues on another node without repeating or skipping events.
-    connection.execute(client -> {
-      if (after == Long.MIN_VALUE) {
-        ReadResp.ReadEvent last = Events.first(client.read(Requests.read(stream, -1, true, 1)));
-        after = last == null ? -1 : Events.revisionOrPosition(stream, last);
-      }
-      Iterator<ReadResp> responses =
-          client.readWithoutTimeout(Requests.read(stream, after, false, -1));
-      while (maxEvents > 0 && responses.hasNext() && !console.out().checkError()) {
-        ReadResp response = responses.next();
-        if (response.hasEvent()) {
-          maxEvents--;
-          after = Events.revisionOrPosition(stream, response.getEvent());
-          var event = Events.recordedEvent(response);
-          printer.result(Events.data(event), out -> Events.print(out, event));
-        }
-      }
-      return true;
-    });
+    connection
+        .connect()
+        .execute(client -> {
+          if (after == Long.MIN_VALUE) {
+            ReadResp.ReadEvent last = Events.first(client.read(Requests.read(stream, -1, true, 1)));
+            after = last == null ? -1 : Events.revisionOrPosition(stream, last);
+          }
+          Iterator<ReadResp> responses =
+              client.readWithoutTimeout(Requests.read(stream, after, false, -1));
+          while (maxEvents > 0 && responses.hasNext() && !console.out().checkError()) {
+            ReadResp response = responses.next();
+            if (response.hasEvent()) {
+              maxEvents--;
+              after = Events.revisionOrPosition(stream, response.getEvent());
+              var event = Events.recordedEvent(response);
+              printer.result(Events.data(event), out -> Events.print(out, event));
+            }
+          }
+          return true;
+        });
   }
 }

@@ -7,13 +7,13 @@ import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
 import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.pki.CertificateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class LocalSecurityTest {
   @BeforeEach
   void secure() throws IOException {
     cluster = new ClusterDirectory(temporary.resolve("ann's cluster"));
-    cluster.write(LAYOUT, new Transport.Plaintext(), true);
+    cluster.write(LAYOUT, Optional.empty(), true);
     security = new LocalSecurity(cluster);
     assertThat(security.prepare(LAYOUT, true)).isEmpty();
     files = cluster.credentials().orElseThrow();

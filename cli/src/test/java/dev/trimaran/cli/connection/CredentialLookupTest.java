@@ -3,12 +3,12 @@ package dev.trimaran.cli.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.cluster.LocalCredentials;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ class CredentialLookupTest {
   }
 
   private static Credentials trusting(String file) {
-    return Credentials.of(new Transport.CustomTls(Path.of(file)));
+    return Credentials.NONE.withTrusted(Path.of(file));
   }
 
   private LocalCredentials secureCluster() throws IOException {
@@ -111,11 +112,14 @@ class CredentialLookupTest {
     LocalCredentials local = secureCluster();
     environment.put("TRIMARAN_CLIENT_TLS_CERT", "of another cluster");
     assertThat(lookup(Service.EVENTS).forCluster(directory))
-        .extracting(Credentials::transport, Credentials::user, Credentials::password)
-        .containsExactly(new Transport.CustomTls(local.authority()), "admin", "local-EVENTS");
+        .extracting(
+            found -> found.tls().flatMap(ClientTls::authorities),
+            Credentials::user,
+            Credentials::password)
+        .containsExactly(Optional.of(local.authority()), "admin", "local-EVENTS");
     assertThat(lookup(Service.CACHE).forCluster(directory).password()).isEqualTo("local-CACHE");
     assertThat(lookup(Service.KV).forCluster(directory).identity())
-        .contains(new Credentials.Identity(local.certificate(), local.key()));
+        .contains(new ClientTls.Identity(local.certificate(), local.key()));
     login = Login.of("ann", null);
     assertThatThrownBy(() -> lookup(Service.EVENTS).forCluster(directory))
         .hasMessageContaining("ann needs a password");

@@ -2,6 +2,7 @@ package dev.trimaran.client.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.tls.ClientTls;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
@@ -9,39 +10,33 @@ import java.util.Optional;
 /**
  * The TLS settings and the login for connecting to one system.
  *
- * @param transport whether to use TLS, and which certificates to trust
- * @param identity the client certificate, if any; requires TLS
- * @param revocationList a PEM file with the revoked server certificates, if any; requires TLS
+ * @param tls the TLS files, or empty for clear text
  * @param user the user name; empty if there is no login, and for the cache's default user
  * @param password the password, or an empty string if there is no login
  */
-public record Credentials(
-    Transport transport,
-    Optional<Identity> identity,
-    Optional<Path> revocationList,
-    String user,
-    String password) {
+public record Credentials(Optional<ClientTls> tls, String user, String password) {
 
   /** Clear text without a login. */
-  public static final Credentials NONE = of(new Transport.Plaintext());
+  public static final Credentials NONE = new Credentials(Optional.empty(), "", "");
 
-  /** The PEM files of a client certificate and its private key. */
-  public record Identity(Path certificate, Path key) {}
-
-  /** Returns credentials without a client certificate or a login. */
-  public static Credentials of(Transport transport) {
-    return new Credentials(transport, Optional.empty(), Optional.empty(), "", "");
+  /** Returns a copy that uses TLS with the given files. */
+  public Credentials withTls(ClientTls files) {
+    return new Credentials(Optional.of(files), user, password);
   }
 
-  /** Returns a copy that presents a client certificate. */
+  /** Returns a copy that uses TLS and trusts only the certificates in a file. */
+  public Credentials withTrusted(Path certificates) {
+    return withTls(tls.orElse(ClientTls.DEFAULT).withTrusted(certificates));
+  }
+
+  /** Returns a copy that uses TLS and presents a client certificate. */
   public Credentials withCertificate(Path certificate, Path key) {
-    Optional<Identity> presented = Optional.of(new Identity(certificate, key));
-    return new Credentials(transport, presented, revocationList, user, password);
+    return withTls(tls.orElse(ClientTls.DEFAULT).withCertificate(certificate, key));
   }
 
   /** Returns a copy that authenticates as a user. */
   public Credentials withLogin(String newUser, String newPassword) {
-    return new Credentials(transport, identity, revocationList, newUser, newPassword);
+    return new Credentials(tls, newUser, newPassword);
   }
 
   /** Returns a copy that sends no password. */
@@ -50,7 +45,12 @@ public record Credentials(
   }
 
   public boolean usesTls() {
-    return !(transport instanceof Transport.Plaintext);
+    return tls.isPresent();
+  }
+
+  /** Returns the client certificate, if any. */
+  public Optional<ClientTls.Identity> identity() {
+    return tls.flatMap(ClientTls::identity);
   }
 
   public boolean hasLogin() {
@@ -65,6 +65,6 @@ public record Credentials(
   /** Describes the credentials without the password. */
   @Override
   public String toString() {
-    return "Credentials[" + transport + ", " + identity + ", user=" + user + "]";
+    return "Credentials[" + tls + ", user=" + user + "]";
   }
 }

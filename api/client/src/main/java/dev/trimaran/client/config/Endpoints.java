@@ -3,6 +3,7 @@ package dev.trimaran.client.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.client.failure.TrimaranException;
 import java.net.URL;
 import java.net.URLDecoder;
@@ -20,23 +21,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The parsed value of {@code --endpoints}, which is a comma-separated list of {@code host:port}
- * pairs or URLs. It accepts the addresses that {@code trimaran up} prints, and the URLs that the
- * clients of etcd, Redis and KurrentDB use.
+ * A parsed, comma-separated list of {@code host:port} pairs or URLs. It accepts the addresses that
+ * {@code trimaran up} prints, and the URLs that the clients of etcd, Redis and KurrentDB use.
  *
  * @param addresses the {@code host:port} of each node; never empty
- * @param transport the transport (plaintext or TLS), if the URL specifies it
- * @param identity the client certificate in an event store URL, if any
- * @param user the user name in the URL, or an empty string
- * @param password the password in the URL, or an empty string
+ * @param credentials the TLS settings and the login in the URL
+ * @param isClearText whether the URL asks for clear text; a bare address leaves that open
  * @param database the database number in the path of a Redis URL, if any
  */
 public record Endpoints(
     List<String> addresses,
-    Optional<Transport> transport,
-    Optional<Credentials.Identity> identity,
-    String user,
-    String password,
+    Credentials credentials,
+    boolean isClearText,
     Optional<Integer> database) {
 
   private static final int MAX_PORT = 65_535;
@@ -49,7 +45,7 @@ public record Endpoints(
 
   /** Returns endpoints without TLS settings or credentials. */
   public static Endpoints of(List<String> addresses) {
-    return new Endpoints(addresses, Optional.empty(), Optional.empty(), "", "", Optional.empty());
+    return new Endpoints(addresses, Credentials.NONE, false, Optional.empty());
   }
 
   /**
@@ -78,20 +74,20 @@ public record Endpoints(
   }
 
   private Endpoints withAddresses(List<String> others) {
-    return new Endpoints(List.copyOf(others), transport, identity, user, password, database);
+    return new Endpoints(List.copyOf(others), credentials, isClearText, database);
   }
 
   private boolean agreesWith(Endpoints other) {
     return isEncrypted() == other.isEncrypted()
-        && identity.equals(other.identity)
-        && user.equals(other.user)
-        && password.equals(other.password)
+        && credentials.identity().equals(other.credentials.identity())
+        && credentials.user().equals(other.credentials.user())
+        && credentials.password().equals(other.credentials.password())
         && database.equals(other.database);
   }
 
   /** Returns whether the URL requires TLS. */
   public boolean isEncrypted() {
-    return transport.filter(requested -> !(requested instanceof Transport.Plaintext)).isPresent();
+    return credentials.usesTls();
   }
 
   private static Endpoints parseUrl(Service service, String text) {
@@ -116,19 +112,18 @@ public record Endpoints(
         path.isEmpty() || service == Service.CACHE && path.matches("\\d{1,9}"),
         "the path /" + path + " is not supported");
     Map<String, String> parameters = parameters(service, group(url, "query"));
+    Optional<ClientTls> tls = tls(scheme, parameters);
     Endpoints parsed =
         new Endpoints(
             addresses,
-            transport(scheme, parameters),
-            identity(parameters),
-            decoded(group(url, "user")),
-            decoded(group(url, "password")),
+            new Credentials(tls, decoded(group(url, "user")), decoded(group(url, "password"))),
+            tls.isEmpty() && !scheme.isEmpty(),
             path.isEmpty() ? Optional.empty() : Optional.of(Integer.parseInt(path)));
     Checks.argument(
         service != Service.KV || url.group("user") == null,
         "a URL of the key-value store cannot contain a user; pass the user to --user");
     Checks.argument(
-        parsed.isEncrypted() || parsed.identity.isEmpty(),
+        parsed.isEncrypted() || identity(parameters).isEmpty(),
         "userCertFile cannot be used without TLS");
     return parsed;
   }
@@ -147,25 +142,24 @@ public record Endpoints(
   }
 
   /**
-   * Returns the transport that the URL specifies. As in KurrentDB's clients, an event store
+   * Returns the TLS settings that the URL specifies. As in KurrentDB's clients, an event store
    * connection string implies TLS unless it contains {@code tls=false}.
    */
-  private static Optional<Transport> transport(String scheme, Map<String, String> parameters) {
+  private static Optional<ClientTls> tls(String scheme, Map<String, String> parameters) {
     boolean isTlsScheme = !Set.of("", "http", "etcd", "redis", "valkey").contains(scheme);
     boolean tls = isTrue("tls", parameters.getOrDefault("tls", String.valueOf(isTlsScheme)));
     boolean verifiesCertificate =
         isTrue("tlsVerifyCert", parameters.getOrDefault("tlsverifycert", "true"));
     String authority = parameters.getOrDefault("tlscafile", "");
     if (!tls) {
-      return scheme.isEmpty() ? Optional.empty() : Optional.of(new Transport.Plaintext());
+      return Optional.empty();
     }
     Checks.argument(
         verifiesCertificate,
         "certificates are always verified; specify the node's certificate in tlsCaFile");
-    return Optional.of(
-        authority.isEmpty()
-            ? new Transport.DefaultTls()
-            : new Transport.CustomTls(Path.of(authority)));
+    Optional<Path> trusted =
+        authority.isEmpty() ? Optional.empty() : Optional.of(Path.of(authority));
+    return Optional.of(new ClientTls(trusted, identity(parameters), Optional.empty()));
   }
 
   /** Returns the parameters of a connection string by their lowercase names. */
@@ -185,7 +179,7 @@ public record Endpoints(
     return parameters;
   }
 
-  private static Optional<Credentials.Identity> identity(Map<String, String> parameters) {
+  private static Optional<ClientTls.Identity> identity(Map<String, String> parameters) {
     String certificate = parameters.getOrDefault("usercertfile", "");
     String key = parameters.getOrDefault("userkeyfile", "");
     Checks.argument(
@@ -193,7 +187,7 @@ public record Endpoints(
         "userCertFile and userKeyFile must be given together");
     return certificate.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Credentials.Identity(Path.of(certificate), Path.of(key)));
+        : Optional.of(new ClientTls.Identity(Path.of(certificate), Path.of(key)));
   }
 
   private static boolean isTrue(String name, String value) {

@@ -1,7 +1,7 @@
 package dev.trimaran.client.events;
 
 import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.GrpcChannels;
 import dev.trimaran.events.client.backup.BackupGrpc;
 import dev.trimaran.events.client.backup.ReadLogReq;
 import dev.trimaran.events.client.backup.ReadLogResp;
@@ -29,7 +29,6 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Iterator;
@@ -38,10 +37,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** The requests that the CLI sends to one node of an event store. */
+/** The requests to one node of an event store. */
 public final class EventClient {
-
-  private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
   /** Idle time after which a keepalive ping is sent to the node. */
   private static final int KEEP_ALIVE_SECONDS = 20;
@@ -58,10 +55,8 @@ public final class EventClient {
 
   /** Creates a channel. No connection is made until the first request. */
   public static ManagedChannel channel(String address, Credentials credentials) {
-    return NettyChannelBuilder.forTarget(address, ClientConfigs.grpc(credentials))
-        .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+    return GrpcChannels.builder(address, credentials)
         .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-        .directExecutor()
         .build();
   }
 

@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EtcdClient {
 
-  static final String AUTH_DISABLED = "etcdserver: authentication is not enabled";
-
   private final KvClientConfig config;
   private final Credentials credentials;
   private final @Nullable SSLSocketFactory tls;
@@ -119,7 +117,7 @@ public final class EtcdClient {
     try {
       return post(endpoint, "", EtcdCall.AUTHENTICATE, login.write(), deadline).text("token");
     } catch (KvException e) {
-      if (e.text().equals(AUTH_DISABLED)) {
+      if (EtcdError.AUTH_DISABLED.matches(e)) {
         return "";
       }
       throw e;

@@ -9,19 +9,19 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Checks whether a request timed out because the cluster has no leader. */
-public final class LeaderCheck {
+final class LeaderCheck {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private LeaderCheck() {}
 
   /** Returns an explanation if some nodes respond but none of them knows a leader. */
-  public static Optional<String> reason(List<String> endpoints, Credentials credentials) {
+  static Optional<String> reason(List<String> endpoints, Credentials credentials) {
     KvClientConfig config = KvClientConfig.of(endpoints).withTimeout(TIMEOUT);
     return reason(EndpointStatus.ofEach(config, credentials).values());
   }
 
-  public static Optional<String> reason(Collection<EndpointStatus> statuses) {
+  static Optional<String> reason(Collection<EndpointStatus> statuses) {
     List<EndpointStatus.Answer> responses =
         statuses.stream()
             .filter(EndpointStatus.Answer.class::isInstance)

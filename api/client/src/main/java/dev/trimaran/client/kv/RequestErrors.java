@@ -8,11 +8,11 @@ import dev.trimaran.raft.client.KvException;
 import java.util.List;
 
 /** Converts failed key-value requests to errors with a cause and a suggested next step. */
-public final class RequestErrors {
+final class RequestErrors {
 
   private RequestErrors() {}
 
-  public static TrimaranException of(KvException failure, List<String> endpoints) {
+  static TrimaranException of(KvException failure, List<String> endpoints) {
     if (TransportErrors.isOtherProtocol(failure)) {
       return Service.KV.wrongProtocolError(String.join(", ", endpoints));
     }
@@ -24,18 +24,19 @@ public final class RequestErrors {
                   + " another cluster with --endpoints");
       case UNAVAILABLE -> unavailable(failure.text());
       case REFUSED -> rejected(failure);
-      case DENIED -> denied(failure, "check your credentials and permissions");
+      case DENIED -> denied(failure);
       case NO_ANSWER -> unanswered(failure, endpoints);
     };
   }
 
   /** Returns the error for a failed login or a missing permission. */
-  public static TrimaranException denied(KvException failure, String hint) {
+  private static TrimaranException denied(KvException failure) {
     String message =
-        failure.text().endsWith("user name is empty")
+        EtcdError.NO_USER.matches(failure)
             ? "the key-value store requires authentication (" + failure.text() + ")"
             : failure.text();
-    return TrimaranException.denied("DENIED", message, hint);
+    return TrimaranException.denied(
+        "DENIED", message, "check the password and the permissions of the user");
   }
 
   private static TrimaranException unanswered(KvException failure, List<String> endpoints) {
@@ -54,7 +55,7 @@ public final class RequestErrors {
   }
 
   /** Returns the error for a request that timed out because no node knows a leader. */
-  public static TrimaranException leaderless(KvException failure, String reason) {
+  static TrimaranException leaderless(KvException failure, String reason) {
     return failure.definite() ? unavailable(reason) : indefinite(reason);
   }
 

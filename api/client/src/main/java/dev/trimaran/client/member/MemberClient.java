@@ -5,7 +5,7 @@ import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.kv.GrpcLogin;
-import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.GrpcChannels;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.members.ListMembersRequest;
@@ -16,7 +16,6 @@ import dev.trimaran.raft.client.members.MembersGrpc.MembersBlockingStub;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,11 +128,7 @@ public final class MemberClient implements AutoCloseable {
   private MembersBlockingStub stub() {
     ManagedChannel channel =
         channels.computeIfAbsent(
-            endpoints.get(current),
-            address ->
-                NettyChannelBuilder.forTarget(address, ClientConfigs.grpc(credentials))
-                    .directExecutor()
-                    .build());
+            endpoints.get(current), address -> GrpcChannels.builder(address, credentials).build());
     channel.resetConnectBackoff(); // A node that has restarted is used again immediately.
     if (authorization == null) {
       authorization = logIn(channel);

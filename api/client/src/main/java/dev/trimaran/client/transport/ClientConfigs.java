@@ -1,11 +1,10 @@
 package dev.trimaran.client.transport;
 
+import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
-import dev.trimaran.events.toolkit.remote.TlsFiles;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvSecurity;
@@ -13,7 +12,6 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,34 +25,27 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 public final class ClientConfigs {
 
   /**
-   * The loaded TLS files, by credentials without a login. The instance that made a connection also
-   * knows best why its handshake failed.
+   * The loaded TLS files. The instance that made a connection also knows best why its handshake
+   * failed.
    */
-  private static final Map<Credentials, Tls> LOADED = new ConcurrentHashMap<>();
+  private static final Map<ClientTls, Tls> LOADED = new ConcurrentHashMap<>();
 
   private ClientConfigs() {}
 
   static Tls tls(Credentials credentials) {
-    return LOADED.computeIfAbsent(credentials.withoutLogin(), ClientConfigs::load);
+    return LOADED.computeIfAbsent(credentials.tls().orElseThrow(), ClientConfigs::load);
   }
 
-  private static Tls load(Credentials credentials) {
-    Tls.Builder builder = Tls.builder().autoReload();
-    if (credentials.transport() instanceof Transport.CustomTls(Path file)) {
-      builder.trust(file);
-    }
-    credentials.identity().ifPresent(own -> builder.identity(own.certificate(), own.key()));
-    credentials.revocationList().ifPresent(builder::revocations);
+  private static Tls load(ClientTls files) {
     try {
-      return builder.load();
+      return files.load();
     } catch (IOException e) {
-      throw unusableFile(credentials, e);
+      throw unusableFile(files, e);
     }
   }
 
-  private static TrimaranException unusableFile(Credentials credentials, IOException failure) {
-    boolean hasOnlyAuthority =
-        credentials.identity().isEmpty() && credentials.revocationList().isEmpty();
+  private static TrimaranException unusableFile(ClientTls files, IOException failure) {
+    boolean hasOnlyAuthority = files.identity().isEmpty() && files.revocationList().isEmpty();
     return TrimaranException.invalid(
         hasOnlyAuthority ? "BAD_AUTHORITY" : "BAD_TLS_FILE",
         String.valueOf(failure.getMessage()),
@@ -96,18 +87,11 @@ public final class ClientConfigs {
   public static RemoteConfig remote(List<String> addresses, Credentials credentials) {
     RemoteConfig config = RemoteConfig.of(String.join(",", addresses));
     if (credentials.usesTls()) {
-      TlsFiles files =
-          credentials.transport() instanceof Transport.CustomTls(Path file)
-              ? TlsFiles.trusting(file)
-              : TlsFiles.trustingJvm();
-      if (credentials.identity().orElse(null) instanceof Credentials.Identity(Path own, Path key)) {
-        files = files.withCertificate(own, key);
-      }
-      files = credentials.revocationList().map(files::withRevocationList).orElse(files);
+      ClientTls files = credentials.tls().orElseThrow();
       try {
-        config = config.withTlsFiles(files);
+        config = config.withClientTls(files);
       } catch (IOException e) {
-        throw unusableFile(credentials, e);
+        throw unusableFile(files, e);
       }
     }
     return credentials.hasLogin()
@@ -119,16 +103,9 @@ public final class ClientConfigs {
   public static KvClient kvClient(KvClientConfig config, Credentials credentials) {
     KvSecurity security = KvSecurity.none();
     if (credentials.usesTls()) {
-      tls(credentials); // Reports an unusable file in the CLI's terms.
-      security =
-          credentials.transport() instanceof Transport.CustomTls(Path file)
-              ? security.withTrusted(file)
-              : security.withTls();
+      tls(credentials); // Reports an unusable file as a TrimaranException.
+      security = security.withTls(credentials.tls().orElseThrow());
     }
-    if (credentials.identity().orElse(null) instanceof Credentials.Identity(Path own, Path key)) {
-      security = security.withCertificate(own, key);
-    }
-    security = credentials.revocationList().map(security::withRevocationList).orElse(security);
     if (credentials.hasLogin()) {
       security = security.withLogin(credentials.user(), credentials.password());
     }

@@ -1,8 +1,8 @@
 package dev.trimaran.client.transport;
 
+import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.TlsProblem;
 import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import dev.trimaran.raft.client.KvException;
@@ -84,7 +84,7 @@ public final class TransportErrors {
   }
 
   /** Like {@link #of}, but only explains a failed TLS handshake, and makes no connection. */
-  public static Optional<TrimaranException> ofHandshake(
+  static Optional<TrimaranException> ofHandshake(
       String endpoints, Credentials credentials, Throwable failure) {
     boolean isHandshake =
         hasCause(failure, SSLException.class)
@@ -167,7 +167,7 @@ public final class TransportErrors {
     String host = address.substring(0, colon);
     int port = Integer.parseInt(address.substring(colon + 1));
     SSLSocketFactory tls =
-        ClientConfigs.sslContext(Credentials.of(new Transport.DefaultTls())).getSocketFactory();
+        ClientConfigs.sslContext(Credentials.NONE.withTls(ClientTls.DEFAULT)).getSocketFactory();
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(host, port), PROBE_TIMEOUT_MS);
       socket.setSoTimeout(PROBE_TIMEOUT_MS);
@@ -179,7 +179,7 @@ public final class TransportErrors {
   }
 
   /** Returns whether a TLS handshake failed only because the connection was closed. */
-  public static boolean wasClosed(Credentials credentials, Throwable failure) {
+  static boolean wasClosed(Credentials credentials, Throwable failure) {
     return ClientConfigs.tls(credentials).explainAsClient(failure).kind() == TlsProblem.Kind.CLOSED;
   }
 

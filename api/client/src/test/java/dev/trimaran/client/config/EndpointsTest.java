@@ -3,6 +3,7 @@ package dev.trimaran.client.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,14 +38,12 @@ class EndpointsTest {
     assertThat(Endpoints.parse(Service.CACHE, "redis://ann:p%40s+s,@a:1/3"))
         .isEqualTo(
             new Endpoints(
-                List.of("a:1"),
-                Optional.of(new Transport.Plaintext()),
-                Optional.empty(),
-                "ann",
-                "p@s+s,",
-                Optional.of(3)));
-    assertThat(Endpoints.parse(Service.EVENTS, "esdb://a:1?tls=true&tlsCaFile=/ca.pem").transport())
-        .contains(new Transport.CustomTls(Path.of("/ca.pem")));
+                List.of("a:1"), Credentials.NONE.withLogin("ann", "p@s+s,"), true, Optional.of(3)));
+    assertThat(
+            Endpoints.parse(Service.EVENTS, "esdb://a:1?tls=true&tlsCaFile=/ca.pem")
+                .credentials()
+                .tls())
+        .contains(ClientTls.DEFAULT.withTrusted(Path.of("/ca.pem")));
   }
 
   @ParameterizedTest

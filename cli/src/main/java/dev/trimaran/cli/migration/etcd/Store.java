@@ -114,7 +114,7 @@ final class Store implements AutoCloseable {
                     + " 'etcdctl alarm disarm'"
                     + " for the target, and run the same command again");
           }
-          TrimaranException error = options.error(failure);
+          TrimaranException error = options.connect().error(failure);
           boolean isBusy = failure.text().endsWith("too many requests");
           String message = "the target: " + error.message();
           return isBusy

@@ -53,7 +53,7 @@ public final class EventImporter implements Importer {
                 targets,
                 targetOptions.credentials(),
                 job,
-                failure -> targetOptions.error(failure, targets))) {
+                failure -> targetOptions.connect().error(failure, targets))) {
       Optional<String> checkpoint = job.positionToTranslate();
       if (checkpoint.isPresent()) {
         translate(checkpoint.get(), new Checkpoints(source, target));

@@ -3,7 +3,6 @@ package dev.trimaran.cli.migration.job;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.config.Transport;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.ClientConfigs;
@@ -48,8 +47,9 @@ public record Source(
     } catch (TrimaranException e) {
       throw e.withHint(URL_HINT);
     }
-    String user = options.sourceUser == null ? url.user() : options.sourceUser;
-    String secret = url.password().isEmpty() ? password : url.password();
+    String user = options.sourceUser == null ? url.credentials().user() : options.sourceUser;
+    String secret =
+        url.credentials().password().isEmpty() ? password : url.credentials().password();
     if (!user.isEmpty() && secret.isEmpty()) {
       throw usage("the source's user needs a password", "set " + PASSWORD_VARIABLE);
     }
@@ -82,13 +82,10 @@ public record Source(
           "a client certificate and its private key must be given together",
           "specify both --source-cert and --source-key");
     }
-    Transport transport = url.transport().orElseGet(Transport.Plaintext::new);
+    Credentials credentials = url.credentials().withoutLogin();
     if (options.sourceAuthority != null) {
-      transport = new Transport.CustomTls(options.sourceAuthority);
-    } else if (options.sourceCertificate != null && !url.isEncrypted()) {
-      transport = new Transport.DefaultTls();
+      credentials = credentials.withTrusted(options.sourceAuthority);
     }
-    Credentials credentials = new Credentials(transport, url.identity(), Optional.empty(), "", "");
     if (options.sourceCertificate != null && options.sourceKey != null) {
       credentials = credentials.withCertificate(options.sourceCertificate, options.sourceKey);
     }

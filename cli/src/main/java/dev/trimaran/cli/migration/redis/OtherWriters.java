@@ -101,7 +101,10 @@ final class OtherWriters {
     for (String address : target.addresses()) {
       try {
         counts.putAll(
-            target.forNode(address).execute(node -> count(new Server("the target", node))));
+            target
+                .connect()
+                .forNode(address)
+                .execute(node -> count(new Server("the target", node))));
       } catch (TrimaranException e) {
         if (!Retry.isTransient(e)) {
           throw e;

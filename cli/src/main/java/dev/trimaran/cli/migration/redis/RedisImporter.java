@@ -74,8 +74,10 @@ public final class RedisImporter implements Importer {
             .toList();
     try (var source = new SourceNodes(addresses, connector::connect)) {
       source.connect();
-      return cache.execute(
-          connection -> work.apply(source, new TargetCache(new Server("the target", connection))));
+      return cache
+          .connect()
+          .execute(connection ->
+              work.apply(source, new TargetCache(new Server("the target", connection))));
     }
   }
 

@@ -38,19 +38,17 @@ final class Endpoints implements AutoCloseable {
     this.config = config;
     this.addresses = config.addresses();
     this.tls =
-        security.usesTls || config.requiresTls() ? Optional.of(load(security)) : Optional.empty();
+        security.tls.isPresent() || config.requiresTls()
+            ? Optional.of(load(security))
+            : Optional.empty();
     ChannelCredentials credentials =
         tls.map(Endpoints::credentials).orElseGet(InsecureChannelCredentials::create);
     this.channels = addresses.stream().map(address -> open(config, address, credentials)).toList();
   }
 
   private static Tls load(KvSecurity security) {
-    Tls.Builder builder = Tls.builder().autoReload();
-    security.authorities.ifPresent(builder::trust);
-    security.revocationList.ifPresent(builder::revocations);
-    security.identity.ifPresent(own -> builder.identity(own.certificate(), own.key()));
     try {
-      return builder.load();
+      return security.files().load();
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }

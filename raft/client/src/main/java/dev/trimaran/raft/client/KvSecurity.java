@@ -1,6 +1,7 @@
 package dev.trimaran.raft.client;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.tls.ClientTls;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -18,9 +19,6 @@ import java.util.Optional;
  */
 public final class KvSecurity {
 
-  /** A client certificate, followed by any intermediate certificates, and its private key. */
-  record Identity(Path certificate, Path key) {}
-
   /** A user name and password. {@code toString} omits the password. */
   record Login(String user, String password) {
     @Override
@@ -29,25 +27,13 @@ public final class KvSecurity {
     }
   }
 
-  private static final KvSecurity NONE =
-      new KvSecurity(false, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  private static final KvSecurity NONE = new KvSecurity(Optional.empty(), Optional.empty());
 
-  final boolean usesTls;
-  final Optional<Path> authorities;
-  final Optional<Identity> identity;
-  final Optional<Path> revocationList;
+  final Optional<ClientTls> tls;
   final Optional<Login> login;
 
-  private KvSecurity(
-      boolean usesTls,
-      Optional<Path> authorities,
-      Optional<Identity> identity,
-      Optional<Path> revocationList,
-      Optional<Login> login) {
-    this.usesTls = usesTls;
-    this.authorities = authorities;
-    this.identity = identity;
-    this.revocationList = revocationList;
+  private KvSecurity(Optional<ClientTls> tls, Optional<Login> login) {
+    this.tls = tls;
     this.login = login;
   }
 
@@ -61,12 +47,21 @@ public final class KvSecurity {
    * store, unless {@link #withTrusted} is used too.
    */
   public KvSecurity withTls() {
-    return new KvSecurity(true, authorities, identity, revocationList, login);
+    return withTls(files());
+  }
+
+  /** Returns a copy that uses TLS with the given files, instead of any files set before. */
+  public KvSecurity withTls(ClientTls files) {
+    return new KvSecurity(Optional.of(files), login);
+  }
+
+  ClientTls files() {
+    return tls.orElse(ClientTls.DEFAULT);
   }
 
   /** Returns a copy that uses TLS and trusts only the CA or node certificates in a file. */
   public KvSecurity withTrusted(Path certificates) {
-    return new KvSecurity(true, Optional.of(certificates), identity, revocationList, login);
+    return withTls(files().withTrusted(certificates));
   }
 
   /**
@@ -76,13 +71,12 @@ public final class KvSecurity {
    * @param key the certificate's unencrypted private key
    */
   public KvSecurity withCertificate(Path certificate, Path key) {
-    Optional<Identity> presented = Optional.of(new Identity(certificate, key));
-    return new KvSecurity(true, authorities, presented, revocationList, login);
+    return withTls(files().withCertificate(certificate, key));
   }
 
   /** Returns a copy that uses TLS and rejects nodes that a certificate revocation list names. */
   public KvSecurity withRevocationList(Path file) {
-    return new KvSecurity(true, authorities, identity, Optional.of(file), login);
+    return withTls(files().withRevocationList(file));
   }
 
   /**
@@ -93,12 +87,15 @@ public final class KvSecurity {
   public KvSecurity withLogin(String user, String password) {
     Checks.argument(!user.isEmpty(), "the user name must not be empty");
     Optional<Login> given = Optional.of(new Login(user, password));
-    return new KvSecurity(usesTls, authorities, identity, revocationList, given);
+    return new KvSecurity(tls, given);
   }
 
   /** Describes the settings without the password. */
   @Override
   public String toString() {
-    return "KvSecurity[tls=" + usesTls + login.map(user -> ", user=" + user).orElse("") + "]";
+    return "KvSecurity[tls="
+        + tls.isPresent()
+        + login.map(user -> ", user=" + user).orElse("")
+        + "]";
   }
 }

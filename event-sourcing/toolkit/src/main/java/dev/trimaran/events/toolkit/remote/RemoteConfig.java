@@ -1,7 +1,7 @@
 package dev.trimaran.events.toolkit.remote;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.tls.Tls;
+import dev.trimaran.base.tls.ClientTls;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
@@ -94,7 +94,7 @@ public record RemoteConfig(
    */
   public RemoteConfig withTls() {
     try {
-      return withTls(Tls.builder());
+      return withClientTls(ClientTls.DEFAULT);
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
@@ -108,7 +108,7 @@ public record RemoteConfig(
    * @throws IOException if the file cannot be read
    */
   public RemoteConfig withTls(Path trusted) throws IOException {
-    return withTls(Tls.builder().trust(trusted));
+    return withClientTls(ClientTls.DEFAULT.withTrusted(trusted));
   }
 
   /**
@@ -119,11 +119,12 @@ public record RemoteConfig(
    * @throws IOException if a file cannot be used
    */
   public RemoteConfig withTlsFiles(TlsFiles files) throws IOException {
-    return withTls(files.builder());
+    return withClientTls(files.files);
   }
 
-  private RemoteConfig withTls(Tls.Builder builder) throws IOException {
-    return withTransport(Handshakes.credentials(builder.autoReload().load()));
+  /** Like {@link #withTlsFiles}, for the settings that all of Trimaran's clients share. */
+  public RemoteConfig withClientTls(ClientTls files) throws IOException {
+    return withTransport(Handshakes.credentials(files.load()));
   }
 
   /** Returns a copy that uses the given gRPC credentials. */

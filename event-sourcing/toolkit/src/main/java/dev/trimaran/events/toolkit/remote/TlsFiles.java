@@ -1,8 +1,7 @@
 package dev.trimaran.events.toolkit.remote;
 
-import dev.trimaran.base.tls.Tls;
+import dev.trimaran.base.tls.ClientTls;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The PEM files for a TLS connection to a cluster. Instances are immutable.
@@ -13,27 +12,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TlsFiles {
 
-  private record Identity(Path certificate, Path key) {}
+  final ClientTls files;
 
-  private final @Nullable Path authorities;
-  private final @Nullable Identity identity;
-  private final @Nullable Path revocationList;
-
-  private TlsFiles(
-      @Nullable Path authorities, @Nullable Identity identity, @Nullable Path revocationList) {
-    this.authorities = authorities;
-    this.identity = identity;
-    this.revocationList = revocationList;
+  private TlsFiles(ClientTls files) {
+    this.files = files;
   }
 
   /** Verifies the nodes' certificates against the JVM's trust store. */
   public static TlsFiles trustingJvm() {
-    return new TlsFiles(null, null, null);
+    return new TlsFiles(ClientTls.DEFAULT);
   }
 
   /** Trusts only the CA or node certificates in a file. */
   public static TlsFiles trusting(Path certificates) {
-    return new TlsFiles(certificates, null, null);
+    return new TlsFiles(ClientTls.DEFAULT.withTrusted(certificates));
   }
 
   /**
@@ -43,22 +35,11 @@ public final class TlsFiles {
    * @param key the certificate's unencrypted private key
    */
   public TlsFiles withCertificate(Path certificate, Path key) {
-    return new TlsFiles(authorities, new Identity(certificate, key), revocationList);
+    return new TlsFiles(files.withCertificate(certificate, key));
   }
 
   /** Returns a copy that rejects the nodes that a certificate revocation list names. */
   public TlsFiles withRevocationList(Path file) {
-    return new TlsFiles(authorities, identity, file);
-  }
-
-  Tls.Builder builder() {
-    Tls.Builder builder = Tls.builder();
-    if (authorities != null) {
-      builder.trust(authorities);
-    }
-    if (identity != null) {
-      builder.identity(identity.certificate(), identity.key());
-    }
-    return revocationList == null ? builder : builder.revocations(revocationList);
+    return new TlsFiles(files.withRevocationList(file));
   }
 }

@@ -1,0 +1,140 @@
+package dev.trimaran.client.cache;
+
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.TransportErrors;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * Sends requests to the first node of the cache that accepts a connection, and converts their
+ * failures. A request is never sent twice. An instance holds no socket, and is thread-safe.
+ */
+public final class CacheConnection {
+
+  private final ServiceConfig config;
+  private final int database;
+
+  public CacheConnection(ServiceConfig config, int database) {
+    this.config = config;
+    this.database = database;
+  }
+
+  public ServiceConfig config() {
+    return config;
+  }
+
+  /** Returns the connection to database 0 on one node of the same cache. */
+  public CacheConnection forNode(String address) {
+    return new CacheConnection(config.withAddresses(List.of(address)), 0);
+  }
+
+  /** Sends one command, and returns its reply as described in {@link RedisReply}. */
+  public @Nullable Object request(String command, List<String> arguments) {
+    return execute(open -> RedisReply.request(open, command, arguments));
+  }
+
+  /** Connects, runs {@code work}, and converts any failure to a {@link TrimaranException}. */
+  public <T extends @Nullable Object> T execute(Function<Connection, T> work) {
+    List<String> all = config.addresses();
+    for (int i = 0; ; i++) {
+      String address = all.get(i);
+      Connection connection;
+      try {
+        connection = translateErrors(address, () -> connect(address));
+      } catch (TrimaranException e) {
+        if (!(e instanceof TrimaranException.Unreachable) || i == all.size() - 1) {
+          throw e;
+        }
+        continue;
+      }
+      return translateErrors(
+          address,
+          () -> {
+            try (connection) {
+              return work.apply(connection);
+            } catch (JedisConnectionException e) {
+              throw connectionLost(address, e);
+            }
+          });
+    }
+  }
+
+  private <T extends @Nullable Object> T translateErrors(String address, Supplier<T> work) {
+    try {
+      return work.get();
+
+    } catch (JedisDataException e) {
+      String text = String.valueOf(e.getMessage());
+      throw config.advise(
+          switch (RedisError.of(text)) {
+            case TLS_REQUIRED -> TransportErrors.tlsRequired(address);
+            case DENIED ->
+                TrimaranException.denied(
+                    "DENIED", text, "check the password and the permissions of the user");
+            case OUTCOME_UNKNOWN ->
+                TrimaranException.outcomeUnknown(
+                    "INDEFINITE", text, "check whether the write was applied before you retry it");
+            case UNKNOWN_COMMAND ->
+                new TrimaranException.Rejected(
+                    TrimaranException.Rejected.Reason.UNSUPPORTED, "REFUSED", text, "");
+            default -> TrimaranException.failed("REFUSED", text, "");
+          });
+    } catch (JedisConnectionException e) {
+      throw config.advise(
+          TransportErrors.of(List.of(address), config.credentials(), e)
+              .orElseGet(() -> unreachable(address, e)));
+    }
+  }
+
+  private Connection connect(String address) {
+    DefaultJedisClientConfig jedis =
+        ClientConfigs.jedis(config.credentials())
+            .timeoutMillis((int) config.timeout().toMillis())
+            .database(database)
+            .clientName("trimaran-cli")
+            .build();
+    return new Connection(HostAndPort.from(address), jedis);
+  }
+
+  /**
+   * Returns the error for a connection that was lost after the request was sent. In that case, the
+   * cache may have executed the request.
+   */
+  private static TrimaranException connectionLost(
+      String address, JedisConnectionException failure) {
+    return TrimaranException.outcomeUnknown(
+        "INDEFINITE",
+        "no reply from the cache at "
+            + address
+            + " ("
+            + Failures.reason(failure)
+            + "); a write may or may not have happened",
+        "check whether a write was applied before you retry it; for a blocking command, increase"
+            + " --timeout");
+  }
+
+  private static TrimaranException unreachable(String address, JedisConnectionException failure) {
+    if (String.valueOf(failure.getMessage()).startsWith("Unknown reply")) {
+      return Service.CACHE.wrongProtocolError(address);
+    }
+    // Jedis reports the failure to connect to each address of the host as a suppressed exception.
+    Throwable cause = failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure;
+    return TrimaranException.unreachable(
+        "cannot connect to the cache at " + address + ": " + Failures.reason(cause),
+        TransportErrors.isHangUp(cause)
+            ? Service.CACHE.portHint()
+            : "check the nodes with trimaran ps, start a cluster with trimaran up, or select"
+                + " another cluster with --endpoint");
+  }
+}

@@ -1,0 +1,55 @@
+package dev.trimaran.base.tls;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The PEM files of a client's TLS connections.
+ *
+ * @param authorities the trusted CA or node certificates; if empty, the JVM's trust store is used
+ * @param identity the client certificate, if any
+ * @param revocationList the revoked server certificates, if any
+ */
+public record ClientTls(
+    Optional<Path> authorities, Optional<Identity> identity, Optional<Path> revocationList) {
+
+  /** Trusts the JVM's certificate authorities, and presents no certificate. */
+  public static final ClientTls DEFAULT =
+      new ClientTls(Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** A certificate, followed by any intermediate certificates, and its unencrypted private key. */
+  public record Identity(Path certificate, Path key) {}
+
+  /** Returns a copy that trusts only the CA or node certificates in a file. */
+  public ClientTls withTrusted(Path certificates) {
+    return new ClientTls(Optional.of(certificates), identity, revocationList);
+  }
+
+  /** Returns a copy that presents a client certificate. */
+  public ClientTls withCertificate(Path certificate, Path key) {
+    return new ClientTls(authorities, Optional.of(new Identity(certificate, key)), revocationList);
+  }
+
+  /** Returns a copy that rejects the servers that a certificate revocation list names. */
+  public ClientTls withRevocationList(Path file) {
+    return new ClientTls(authorities, identity, Optional.of(file));
+  }
+
+  /** Returns a copy that takes each missing file from other settings. */
+  public ClientTls orElse(ClientTls other) {
+    return new ClientTls(
+        authorities.or(other::authorities),
+        identity.or(other::identity),
+        revocationList.or(other::revocationList));
+  }
+
+  /** Reads the files. The result reads changed files again when it opens a connection. */
+  public Tls load() throws IOException {
+    Tls.Builder builder = Tls.builder().autoReload();
+    authorities.ifPresent(builder::trust);
+    identity.ifPresent(own -> builder.identity(own.certificate(), own.key()));
+    revocationList.ifPresent(builder::revocations);
+    return builder.load();
+  }
+}
