@@ -3,10 +3,10 @@ package dev.trimaran.cache.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
-import dev.trimaran.cache.core.commands.digest.Sha1;
 import dev.trimaran.cache.core.model.Slots;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,7 +74,7 @@ record ClusterTopology(List<SlotRange> ranges, List<Shard> shards) {
 
     static String idOf(NodeFacts node) {
       byte[] name = node.name().getBytes(UTF_8);
-      return new Sha1().hex(name, 0, name.length);
+      return Digests.sha1Hex(name, 0, name.length);
     }
 
     private static String portOf(String address) {

@@ -1,13 +1,11 @@
 package dev.trimaran.base.tls;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.file.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,12 +48,7 @@ record Sources(
         throw new IOException(
             file + " is a pipe or device, which cannot be read twice; use a regular file");
       }
-      try {
-        byte[] hash = MessageDigest.getInstance("SHA-256").digest(PemFile.bytes(file));
-        hashes.append(HexFormat.of().formatHex(hash));
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("every JVM supports SHA-256", e);
-      }
+      hashes.append(Digests.sha256Hex(PemFile.bytes(file)));
     }
     return hashes.toString();
   }

@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.lua;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cache.core.commands.digest.Sha1;
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.core.commands.script.ScriptHost;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
@@ -27,7 +27,6 @@ final class RedisLibrary {
   private final ByteSink bytes;
   private final ReplyPusher replies;
   private final Arguments request = new Arguments();
-  private final Sha1 sha1 = new Sha1();
   private @Nullable ScriptHost host;
 
   RedisLibrary(Lua lua) {
@@ -163,7 +162,7 @@ final class RedisLibrary {
     }
     byte[] text = lua.bytes(1);
     lua.addWork(text.length);
-    lua.push(sha1.hex(text, 0, text.length));
+    lua.push(Digests.sha1Hex(text, 0, text.length));
     return 1;
   }
 

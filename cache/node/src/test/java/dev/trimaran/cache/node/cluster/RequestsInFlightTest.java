@@ -3,8 +3,8 @@ package dev.trimaran.cache.node.cluster;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.core.commands.digest.Sha1;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class RequestsInFlightTest {
   }
 
   private static String digest(String script) {
-    return new Sha1().hex(script.getBytes(US_ASCII), 0, script.length());
+    return Digests.sha1Hex(script.getBytes(US_ASCII), 0, script.length());
   }
 
   private static String await(Scenario story, List<String> reply) {

@@ -1,10 +1,10 @@
 package dev.trimaran.events.node.vault;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -70,11 +70,7 @@ public final class MasterKeys {
   }
 
   private static int fingerprint(byte[] key) {
-    try {
-      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(key)).getInt();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
+    return ByteBuffer.wrap(Digests.sha256().digest(key)).getInt();
   }
 
   private static byte[] associatedData(KeyId id) {

@@ -5,8 +5,6 @@ import dev.trimaran.raft.kv.bolt.MalformedFileException;
 import dev.trimaran.raft.kv.lease.LeaseTable.Lease;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /** The names and encodings in etcd's database, which are the same in etcd 3.4 to 3.6. */
@@ -97,13 +95,5 @@ final class EtcdSchema {
   private static long varint(UnknownFieldSet fields, int number) {
     List<Long> values = fields.getField(number).getVarintList();
     return values.isEmpty() ? 0 : values.getLast();
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.mvcc.KeyValue;
@@ -108,7 +109,7 @@ public final class EtcdSnapshotReader {
     if (excess != EtcdSchema.CHECKSUM_BYTES) {
       throw new MalformedFileException("it is truncated: it does not end with a whole checksum");
     }
-    MessageDigest digest = EtcdSchema.sha256();
+    MessageDigest digest = Digests.sha256();
     InputStream in = Channels.newInputStream(file.position(0));
     for (long rest = file.size() - excess; rest > 0; rest -= BUFFER_BYTES) {
       digest.update(in.readNBytes((int) Math.min(rest, BUFFER_BYTES)));

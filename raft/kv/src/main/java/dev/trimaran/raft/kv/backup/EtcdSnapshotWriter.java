@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import dev.trimaran.raft.kv.backup.EtcdSchema.Revision;
 import dev.trimaran.raft.kv.bolt.BoltWriter;
@@ -44,7 +45,7 @@ public final class EtcdSnapshotWriter {
 
   /** Writes the database, and returns the checksum that must follow it in a snapshot file. */
   public byte[] writeDatabase(OutputStream out) throws IOException {
-    var hashing = new DigestOutputStream(out, EtcdSchema.sha256());
+    var hashing = new DigestOutputStream(out, Digests.sha256());
     database.writeTo(hashing);
     return hashing.getMessageDigest().digest();
   }

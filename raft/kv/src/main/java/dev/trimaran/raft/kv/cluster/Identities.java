@@ -1,10 +1,10 @@
 package dev.trimaran.raft.kv.cluster;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.codec.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
 
@@ -21,7 +21,7 @@ public final class Identities {
    * Returns a member's ID, which is a hash of its sorted peer URLs followed by the cluster token.
    */
   public static NodeId member(List<String> peerUrls, String token) {
-    MessageDigest digest = sha1();
+    MessageDigest digest = Digests.sha1();
     peerUrls.stream().sorted().forEach(url -> digest.update(url.getBytes(StandardCharsets.UTF_8)));
     digest.update(token.getBytes(StandardCharsets.UTF_8));
     return new NodeId(first8(digest));
@@ -29,7 +29,7 @@ public final class Identities {
 
   /** Returns a cluster's ID, which is a hash of the initial members' IDs in unsigned order. */
   public static long cluster(Collection<NodeId> members) {
-    MessageDigest digest = sha1();
+    MessageDigest digest = Digests.sha1();
     members.stream()
         .sorted()
         .forEach(id -> digest.update(ByteBuffer.allocate(Long.BYTES).putLong(id.value()).flip()));
@@ -38,13 +38,5 @@ public final class Identities {
 
   private static long first8(MessageDigest digest) {
     return ByteBuffer.wrap(digest.digest()).getLong();
-  }
-
-  private static MessageDigest sha1() {
-    try {
-      return MessageDigest.getInstance("SHA-1");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK does not provide SHA-1", e);
-    }
   }
 }

@@ -1,8 +1,10 @@
 package dev.trimaran.cache.core.commands.acl;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
 import dev.trimaran.cache.core.protocol.session.Identity;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -112,10 +114,10 @@ public final class User implements Identity {
     if (!enabled) {
       return false;
     }
-    String hash = Sha256.hex(password);
+    byte[] hash = Digests.sha256Hex(password).getBytes(StandardCharsets.US_ASCII);
     boolean found = noPassword;
     for (String each : hashes) {
-      found |= Sha256.constantTimeEquals(each, hash);
+      found |= MessageDigest.isEqual(each.getBytes(StandardCharsets.US_ASCII), hash);
     }
     return found;
   }
@@ -153,11 +155,11 @@ public final class User implements Identity {
       }
       selectors.add(selector);
     } else if (rule.startsWith(">")) {
-      password(Sha256.hex(rule.substring(1).getBytes(StandardCharsets.UTF_8)));
+      password(Digests.sha256Hex(rule.substring(1).getBytes(StandardCharsets.UTF_8)));
     } else if (rule.startsWith("#")) {
       password(validateHash(rule.substring(1)));
     } else if (rule.startsWith("<")) {
-      removePassword(Sha256.hex(rule.substring(1).getBytes(StandardCharsets.UTF_8)));
+      removePassword(Digests.sha256Hex(rule.substring(1).getBytes(StandardCharsets.UTF_8)));
     } else if (rule.startsWith("!")) {
       removePassword(validateHash(rule.substring(1)));
     } else {

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.commands.acl;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
 import dev.trimaran.cache.core.commands.spec.Flag;
@@ -172,7 +173,7 @@ public final class Users {
 
   /** Returns a password's hash, as {@code ACL LIST} prints it. */
   public static String hash(String password) {
-    return Sha256.hex(password.getBytes(StandardCharsets.UTF_8));
+    return Digests.sha256Hex(password.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Returns the hashes of a user's passwords, which are none if the user does not exist. */

@@ -2,6 +2,7 @@ package dev.trimaran.cache.core.commands.digest;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.core.commands.hash.HashValue;
 import dev.trimaran.cache.core.commands.list.ListValue;
 import dev.trimaran.cache.core.commands.set.SetValue;
@@ -12,6 +13,7 @@ import dev.trimaran.cache.core.protocol.text.Numbers;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
+import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
@@ -28,8 +30,8 @@ public final class Digest {
   private static final byte[] EXPIRES = "!!expire!!".getBytes(US_ASCII);
   private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(US_ASCII);
 
-  private final Sha1 sha1 = new Sha1();
-  private final byte[] sum = new byte[Sha1.BYTES];
+  private final MessageDigest sha1 = Digests.sha1();
+  private final byte[] sum = new byte[sha1.getDigestLength()];
 
   /** Creates an empty digest, which consists of zeros. */
   public Digest() {}
@@ -128,11 +130,12 @@ public final class Digest {
   }
 
   private void add(Digest other) {
-    add(other.sum, 0, Sha1.BYTES);
+    add(other.sum, 0, other.sum.length);
   }
 
   private void add(byte[] array, int offset, int length) {
-    byte[] digest = sha1.digest(array, offset, length);
+    sha1.update(array, offset, length);
+    byte[] digest = sha1.digest();
     for (int i = 0; i < sum.length; i++) {
       sum[i] ^= digest[i];
     }
@@ -151,7 +154,7 @@ public final class Digest {
 
   private void mix(byte[] array, int offset, int length) {
     add(array, offset, length);
-    System.arraycopy(sha1.digest(sum, 0, sum.length), 0, sum, 0, sum.length);
+    System.arraycopy(sha1.digest(sum), 0, sum, 0, sum.length);
   }
 
   /** Returns the digest as 40 lower-case hexadecimal digits. */

@@ -2,7 +2,7 @@ package dev.trimaran.cache.core.commands.script;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimaran.cache.core.commands.digest.Sha1;
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import java.util.EnumSet;
@@ -46,7 +46,6 @@ public final class ScriptCache {
   private record Entry(Script script, Source source) {}
 
   private final Interpreter interpreter;
-  private final Sha1 sha1 = new Sha1();
   private final Map<String, Entry> loaded = new HashMap<>();
   private final LinkedHashMap<String, Entry> evaluated = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -105,7 +104,7 @@ public final class ScriptCache {
 
   /** Returns the script whose source is the given argument, compiling it if necessary. */
   Script getOrCompile(Arguments request, int index) {
-    String name = sha1.hex(request.array(), request.offset(index), request.length(index));
+    String name = Digests.sha1Hex(request.array(), request.offset(index), request.length(index));
     Script script = find(name);
     if (script == null) {
       byte[] code = request.copy(index);
