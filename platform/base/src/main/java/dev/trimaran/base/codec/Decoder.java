@@ -35,6 +35,20 @@ public final class Decoder {
     return frame.get() & 0xff;
   }
 
+  /** Reads a byte that must be 0 (false) or 1 (true). */
+  public boolean flag() throws DecodeException {
+    int value = u8();
+    if (value > 1) {
+      throw new DecodeException("invalid flag value " + value, frame.position() - 1);
+    }
+    return value == 1;
+  }
+
+  /** Reads an unsigned big-endian 16-bit integer. */
+  public int u16() throws DecodeException {
+    return u8() << 8 | u8();
+  }
+
   /** Reads a big-endian 32-bit integer. */
   public int i32() throws DecodeException {
     requireBytes(Integer.BYTES, "an i32");
@@ -69,8 +83,16 @@ public final class Decoder {
    * @param minBytesEach the minimum encoded size of one item
    */
   public int count(int minBytesEach) throws DecodeException {
+    return checkedCount(varint(), minBytesEach);
+  }
+
+  /** Like {@link #count}, for a length that is a 32-bit integer. */
+  public int count32(int minBytesEach) throws DecodeException {
+    return checkedCount(Integer.toUnsignedLong(i32()), minBytesEach);
+  }
+
+  private int checkedCount(long count, int minBytesEach) throws DecodeException {
     Checks.argument(minBytesEach > 0, "minBytesEach must be positive");
-    long count = varint();
     if (count < 0 || count > frame.remaining() / minBytesEach) {
       throw new DecodeException(
           Long.toUnsignedString(count) + " items cannot fit in " + frame.remaining() + " bytes",
@@ -81,7 +103,22 @@ public final class Decoder {
 
   /** Reads length-prefixed bytes and returns them as a view of the frame, without copying. */
   public ByteBuffer bytes() throws DecodeException {
-    int length = count(1);
+    return view(count(1));
+  }
+
+  /** Reads a 32-bit length and returns a copy of that many bytes. */
+  public byte[] bytes32() throws DecodeException {
+    byte[] copy = new byte[count32(1)];
+    frame.get(copy);
+    return copy;
+  }
+
+  /** Like {@link #bytes32}, but returns a view of the frame. */
+  public ByteBuffer view32() throws DecodeException {
+    return view(count32(1));
+  }
+
+  private ByteBuffer view(int length) {
     ByteBuffer view = frame.slice(frame.position(), length);
     frame.position(frame.position() + length);
     return view;

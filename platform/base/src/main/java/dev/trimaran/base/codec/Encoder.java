@@ -3,14 +3,27 @@ package dev.trimaran.base.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Encodes a frame into a growable array. {@link Decoder} reads the result. */
-public final class Encoder {
+/**
+ * Encodes a frame into a growable array. {@link Decoder} reads the result. A subclass can add the
+ * types of its own protocol.
+ */
+public class Encoder {
 
-  private byte[] bytes;
-  private int size;
+  private static final VarHandle INT =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+  /** The first {@link #size} bytes have been written. */
+  protected byte[] bytes;
+
+  protected int size;
 
   /**
    * Creates an empty encoder.
@@ -34,18 +47,25 @@ public final class Encoder {
     return this;
   }
 
+  /** Writes one byte: 1 for true, 0 for false. */
+  public Encoder flag(boolean value) {
+    return u8(value ? 1 : 0);
+  }
+
   /** Writes a big-endian 32-bit integer. */
   public Encoder i32(int value) {
     reserve(Integer.BYTES);
-    for (int shift = 24; shift >= 0; shift -= 8) {
-      bytes[size++] = (byte) (value >>> shift);
-    }
+    INT.set(bytes, size, value);
+    size += Integer.BYTES;
     return this;
   }
 
   /** Writes a big-endian 64-bit integer. */
   public Encoder i64(long value) {
-    return i32((int) (value >>> 32)).i32((int) value);
+    reserve(Long.BYTES);
+    LONG.set(bytes, size, value);
+    size += Long.BYTES;
+    return this;
   }
 
   /** Writes an unsigned integer in 1 to 10 bytes, seven bits per byte, lowest bits first. */
@@ -65,7 +85,20 @@ public final class Encoder {
     int length = data.remaining();
     varint(length);
     reserve(length);
-    data.duplicate().get(bytes, size, length);
+    data.get(data.position(), bytes, size, length);
+    size += length;
+    return this;
+  }
+
+  /** Writes a 32-bit length followed by the bytes. */
+  public Encoder bytes32(byte[] data) {
+    return i32(data.length).raw(data, 0, data.length);
+  }
+
+  /** Writes bytes without a length prefix. */
+  public Encoder raw(byte[] data, int offset, int length) {
+    reserve(length);
+    System.arraycopy(data, offset, bytes, size, length);
     size += length;
     return this;
   }
@@ -77,7 +110,12 @@ public final class Encoder {
 
   /** Returns the encoded frame. The encoder must not be used afterwards. */
   public ByteBuffer toBuffer() {
-    return ByteBuffer.wrap(bytes, 0, size).slice();
+    return ByteBuffer.wrap(bytes, 0, size);
+  }
+
+  /** Returns a copy of the bytes written so far. */
+  public byte[] copy() {
+    return Arrays.copyOf(bytes, size);
   }
 
   private void reserve(int length) {

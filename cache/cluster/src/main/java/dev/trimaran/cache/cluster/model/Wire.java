@@ -2,78 +2,69 @@ package dev.trimaran.cache.cluster.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.LittleEndian;
-import java.util.Arrays;
 
-/** A reusable buffer in which messages are encoded. Fixed-width numbers are little-endian. */
-public final class Wire implements EntryRequests.Sink {
+/**
+ * A reusable {@link Encoder} for the messages of the cache cluster, which {@link WireReader} reads.
+ * Its {@link #fixed} numbers and message lengths are little-endian.
+ */
+public final class Wire extends Encoder implements EntryRequests.Sink {
 
   private static final int FIRST_BYTES = 256;
   private static final int KEPT_BYTES = 1 << 20;
 
-  private byte[] array = new byte[FIRST_BYTES];
-  private int length;
+  public Wire() {
+    super(FIRST_BYTES);
+  }
 
   public byte[] array() {
-    return array;
+    return bytes;
   }
 
   public int length() {
-    return length;
-  }
-
-  public byte[] copy() {
-    return Arrays.copyOf(array, length);
+    return size;
   }
 
   /** Empties the buffer, and releases its array if that is large. */
   public Wire clear() {
-    length = 0;
-    if (array.length > KEPT_BYTES) {
-      array = new byte[FIRST_BYTES];
+    size = 0;
+    if (bytes.length > KEPT_BYTES) {
+      bytes = new byte[FIRST_BYTES];
     }
     return this;
   }
 
+  @Override
   public Wire flag(boolean is) {
     return number(is ? 1 : 0);
   }
 
   /** Writes a varint: seven bits in each byte, least significant first. */
   public Wire number(long value) {
-    reserve(10);
-    long rest = value;
-    while ((rest & ~0x7FL) != 0) {
-      array[length++] = (byte) (rest | 0x80);
-      rest >>>= 7;
-    }
-    array[length++] = (byte) rest;
+    varint(value);
     return this;
   }
 
   public Wire fixed(long value) {
-    reserve(Long.BYTES);
-    LittleEndian.putLong(array, length, value);
-    length += Long.BYTES;
+    i64(Long.reverseBytes(value));
     return this;
   }
 
-  /** Writes bytes without a length prefix. */
-  public Wire raw(byte[] bytes, int offset, int size) {
-    reserve(size);
-    System.arraycopy(bytes, offset, array, length, size);
-    length += size;
+  @Override
+  public Wire raw(byte[] data, int offset, int count) {
+    super.raw(data, offset, count);
     return this;
   }
 
-  public Wire bytes(byte[] bytes, int offset, int size) {
-    return number(size).raw(bytes, offset, size);
+  public Wire bytes(byte[] data, int offset, int count) {
+    return number(count).raw(data, offset, count);
   }
 
-  public Wire bytes(byte[] bytes) {
-    return bytes(bytes, 0, bytes.length);
+  public Wire bytes(byte[] data) {
+    return bytes(data, 0, data.length);
   }
 
   public Wire text(String text) {
@@ -94,35 +85,27 @@ public final class Wire implements EntryRequests.Sink {
   }
 
   @Override
-  public void argument(byte[] bytes, int offset, int size) {
-    bytes(bytes, offset, size);
+  public void argument(byte[] data, int offset, int count) {
+    bytes(data, offset, count);
   }
 
   /** Reserves a length prefix. Returns the position to pass to {@link #endMessage}. */
   public int beginMessage() {
-    reserve(Integer.BYTES);
-    length += Integer.BYTES;
-    return length;
+    i32(0);
+    return size;
   }
 
   public void endMessage(int begin) {
-    LittleEndian.putInt(array, begin - Integer.BYTES, length - begin);
+    LittleEndian.putInt(bytes, begin - Integer.BYTES, size - begin);
   }
 
   /** Removes bytes from the start of the buffer. */
-  public void drop(int size) {
-    if (size == length) {
+  public void drop(int count) {
+    if (count == size) {
       clear();
-    } else if (size > 0) {
-      length -= size;
-      System.arraycopy(array, size, array, 0, length);
-    }
-  }
-
-  private void reserve(int more) {
-    if (array.length - length < more) {
-      long wanted = Math.max(2L * array.length, Math.addExact(length, more));
-      array = Arrays.copyOf(array, (int) Math.min(wanted, Integer.MAX_VALUE - 8));
+    } else if (count > 0) {
+      size -= count;
+      System.arraycopy(bytes, count, bytes, 0, size);
     }
   }
 }

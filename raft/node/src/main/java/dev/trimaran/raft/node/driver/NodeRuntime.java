@@ -2,6 +2,7 @@ package dev.trimaran.raft.node.driver;
 
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
@@ -44,7 +45,6 @@ import dev.trimaran.raft.node.wal.SegmentRewriter;
 import dev.trimaran.raft.node.wal.Wal;
 import dev.trimaran.raft.node.wire.Frame;
 import dev.trimaran.raft.node.wire.FrameCodec;
-import dev.trimaran.raft.node.wire.MalformedFrameException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -364,13 +364,12 @@ public final class NodeRuntime {
     @Override
     public void received(NodeId from, ByteBuffer frame) {
       try {
-        ByteBuffer original = frame.duplicate().slice();
         Frame decoded = codec.decode(frame);
-        long storage = FrameCodec.storageId(original);
+        long storage = FrameCodec.storageId(frame);
         if (!context.inbox().offer(new Event.Received(from, storage, decoded))) {
           framesDropped.incrementAndGet();
         }
-      } catch (MalformedFrameException e) {
+      } catch (DecodeException e) {
         framesDropped.incrementAndGet();
       }
     }

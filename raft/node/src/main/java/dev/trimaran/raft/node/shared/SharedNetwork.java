@@ -2,11 +2,11 @@ package dev.trimaran.raft.node.shared;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Poller;
 import dev.trimaran.raft.node.wire.Bundle;
-import dev.trimaran.raft.node.wire.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,12 +130,12 @@ public final class SharedNetwork implements Poller, Network.Receiver {
       } else {
         route(from, frame);
       }
-    } catch (MalformedFrameException e) {
+    } catch (DecodeException e) {
       dropped.incrementAndGet();
     }
   }
 
-  private void route(NodeId from, ByteBuffer frame) throws MalformedFrameException {
+  private void route(NodeId from, ByteBuffer frame) throws DecodeException {
     Network.Receiver group = receivers.get(Bundle.group(frame));
     if (group == null) {
       dropped.incrementAndGet();

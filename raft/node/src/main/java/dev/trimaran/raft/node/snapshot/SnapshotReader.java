@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node.snapshot;
 
+import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.raft.core.model.SnapshotMeta;
@@ -8,7 +9,6 @@ import dev.trimaran.raft.node.model.OtherReleaseException;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.model.WrongDirectoryException;
 import dev.trimaran.raft.node.wire.FrameCodec;
-import dev.trimaran.raft.node.wire.MalformedFrameException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -120,7 +120,7 @@ public final class SnapshotReader implements Closeable {
     }
     try {
       return FrameCodec.decodeMeta(encoded);
-    } catch (MalformedFrameException e) {
+    } catch (DecodeException e) {
       throw damagedFileError(e.getMessage());
     }
   }

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.node.wire;
 
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.codec.Decoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +18,6 @@ public final class Bundle {
 
   private static final int KIND = 5;
   private static final int KIND_OFFSET = 1;
-  private static final int COUNT_OFFSET = 2;
   private static final int GROUP_OFFSET = 4;
   private static final int HEADER_BYTES = 12;
 
@@ -51,33 +52,32 @@ public final class Bundle {
   /**
    * Splits a bundle into its frames.
    *
-   * @throws MalformedFrameException if the version is unsupported or the lengths are inconsistent
+   * @throws DecodeException if the version is unsupported or the lengths are inconsistent
    */
-  public static List<ByteBuffer> split(ByteBuffer bundle) throws MalformedFrameException {
-    int start = bundle.position();
-    if (Byte.toUnsignedInt(bundle.get(start)) != FrameCodec.VERSION) {
-      throw new MalformedFrameException("unsupported bundle version");
+  public static List<ByteBuffer> split(ByteBuffer bundle) throws DecodeException {
+    Decoder in = new Decoder(bundle);
+    if (in.u8() != FrameCodec.VERSION) {
+      throw new DecodeException("unsupported bundle version");
     }
-    int count = Short.toUnsignedInt(bundle.getShort(start + COUNT_OFFSET));
-    WireDecoder in = new WireDecoder(bundle.duplicate().position(start + HEADER_BYTES));
+    in.u8(); // kind
+    int count = in.u16();
+    in.i64(); // group ID
     List<ByteBuffer> frames = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      frames.add(in.slice());
+      frames.add(in.view32());
     }
-    if (in.hasRemaining()) {
-      throw new MalformedFrameException("the bundle has trailing bytes");
-    }
+    in.end();
     return frames;
   }
 
   /**
    * Returns the group ID of a frame.
    *
-   * @throws MalformedFrameException if the frame is too short to contain one
+   * @throws DecodeException if the frame is too short to contain one
    */
-  public static long group(ByteBuffer frame) throws MalformedFrameException {
+  public static long group(ByteBuffer frame) throws DecodeException {
     if (frame.remaining() < HEADER_BYTES) {
-      throw new MalformedFrameException("the frame is too short to contain a group ID");
+      throw new DecodeException("the frame is too short to contain a group ID");
     }
     return frame.getLong(frame.position() + GROUP_OFFSET);
   }

@@ -1,5 +1,8 @@
 package dev.trimaran.raft.node.wire;
 
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.codec.Decoder;
+import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.SnapshotMeta;
@@ -56,10 +59,10 @@ public final class FrameCodec {
   /**
    * Returns the sender's storage ID from a frame that has been decoded successfully.
    *
-   * @param frame a buffer in which the frame starts at index 0
+   * @param frame a buffer in which the frame starts at the current position
    */
   public static long storageId(ByteBuffer frame) {
-    return frame.getLong(STORAGE_ID_OFFSET);
+    return frame.getLong(frame.position() + STORAGE_ID_OFFSET);
   }
 
   /** Changes this node's storage ID. */
@@ -70,7 +73,7 @@ public final class FrameCodec {
   /** Encodes messages in order, starting a new frame after about 1 MiB. */
   public List<ByteBuffer> encode(List<Message> messages) {
     List<ByteBuffer> frames = new ArrayList<>(1);
-    WireEncoder out = null;
+    Encoder out = null;
     int count = 0;
     for (Message message : messages) {
       if (out == null) {
@@ -78,14 +81,14 @@ public final class FrameCodec {
         count = 0;
       }
       MessageEncoder.encode(message, out);
-      out.u16At(COUNT_OFFSET, ++count);
+      count++;
       if (out.size() >= TARGET_FRAME_BYTES || count == MAX_MESSAGES) {
-        frames.add(out.toBuffer());
+        frames.add(out.toBuffer().putShort(COUNT_OFFSET, (short) count));
         out = null;
       }
     }
     if (out != null) {
-      frames.add(out.toBuffer());
+      frames.add(out.toBuffer().putShort(COUNT_OFFSET, (short) count));
     }
     return frames;
   }
@@ -94,7 +97,7 @@ public final class FrameCodec {
   public ByteBuffer encode(Frame.Ask ask) {
     return header(ASK, BASE_CAPACITY_BYTES + ask.question().length)
         .i64(ask.id())
-        .bytes(ask.question())
+        .bytes32(ask.question())
         .toBuffer();
   }
 
@@ -103,7 +106,7 @@ public final class FrameCodec {
     return header(
             answer.failed() ? FAILED_ANSWER : ANSWER, BASE_CAPACITY_BYTES + answer.answer().length)
         .i64(answer.id())
-        .bytes(answer.answer())
+        .bytes32(answer.answer())
         .toBuffer();
   }
 
@@ -118,7 +121,7 @@ public final class FrameCodec {
 
   /** Encodes the response to a request for entries. */
   public ByteBuffer encode(Frame.EntriesFound found) {
-    WireEncoder out =
+    Encoder out =
         header(ENTRIES_FOUND, BASE_CAPACITY_BYTES + size(found.entries()))
             .i64(found.id())
             .i64(found.first());
@@ -167,27 +170,27 @@ public final class FrameCodec {
   /**
    * Decodes a frame.
    *
-   * @throws MalformedFrameException if the frame is invalid or belongs to another group or version
+   * @throws DecodeException if the frame is invalid or belongs to another group or version
    */
-  public Frame decode(ByteBuffer bytes) throws MalformedFrameException {
-    WireDecoder in = new WireDecoder(bytes);
+  public Frame decode(ByteBuffer bytes) throws DecodeException {
+    Decoder in = new Decoder(bytes);
     int version = in.u8();
     if (version != VERSION) {
-      throw new MalformedFrameException("frame version " + version + " is not supported");
+      throw new DecodeException("frame version " + version + " is not supported");
     }
     int kind = in.u8();
     int count = in.u16();
     long frameGroup = in.i64();
     if (frameGroup != group) {
-      throw new MalformedFrameException("the frame belongs to group " + frameGroup);
+      throw new DecodeException("the frame belongs to group " + frameGroup);
     }
     in.i64();
     Frame frame =
         switch (kind) {
           case MESSAGES -> messages(count, in);
-          case ASK -> new Frame.Ask(in.i64(), in.bytes());
-          case ANSWER -> new Frame.Answer(in.i64(), false, in.bytes());
-          case FAILED_ANSWER -> new Frame.Answer(in.i64(), true, in.bytes());
+          case ASK -> new Frame.Ask(in.i64(), in.bytes32());
+          case ANSWER -> new Frame.Answer(in.i64(), false, in.bytes32());
+          case FAILED_ANSWER -> new Frame.Answer(in.i64(), true, in.bytes32());
           case HANDSHAKE -> new Frame.Handshake(in.flag());
           case ENTRIES_WANTED -> new Frame.EntriesWanted(in.i64(), in.i64(), in.i64());
           case ENTRIES_FOUND -> found(in);
@@ -200,36 +203,31 @@ public final class FrameCodec {
                   in.flag() ? Frame.Members.RECOVERED : Frame.Members.CHANGED);
           case START_CHECK -> new Frame.StartCheck(in.i64(), in.i64(), in.i64());
           case START_CHECK_REPLY -> new Frame.StartCheckReply(in.i64(), in.flag());
-          default -> throw new MalformedFrameException("unknown frame kind " + kind);
+          default -> throw new DecodeException("unknown frame kind " + kind);
         };
-    if (in.hasRemaining()) {
-      throw new MalformedFrameException("the frame has trailing bytes");
-    }
+    in.end();
     return frame;
   }
 
   /** Encodes snapshot metadata for the header of a snapshot file. */
   public static byte[] encodeMeta(SnapshotMeta meta) {
-    WireEncoder out = new WireEncoder(BASE_CAPACITY_BYTES);
+    Encoder out = new Encoder(BASE_CAPACITY_BYTES);
     MessageEncoder.meta(meta, out);
-    ByteBuffer done = out.toBuffer();
-    byte[] bytes = new byte[done.remaining()];
-    done.get(bytes);
-    return bytes;
+    return out.copy();
   }
 
   /** Decodes the output of {@link #encodeMeta}. */
-  public static SnapshotMeta decodeMeta(byte[] bytes) throws MalformedFrameException {
-    return MessageDecoder.meta(new WireDecoder(ByteBuffer.wrap(bytes)));
+  public static SnapshotMeta decodeMeta(byte[] bytes) throws DecodeException {
+    return MessageDecoder.meta(new Decoder(ByteBuffer.wrap(bytes)));
   }
 
-  private static Frame.EntriesFound found(WireDecoder in) throws MalformedFrameException {
+  private static Frame.EntriesFound found(Decoder in) throws DecodeException {
     long id = in.i64();
     long first = in.i64();
     return new Frame.EntriesFound(id, first, MessageDecoder.entries(first, in));
   }
 
-  private static Frame.Messages messages(int count, WireDecoder in) throws MalformedFrameException {
+  private static Frame.Messages messages(int count, Decoder in) throws DecodeException {
     List<Message> messages = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       messages.add(MessageDecoder.decode(in));
@@ -260,7 +258,8 @@ public final class FrameCodec {
     return bytes;
   }
 
-  private WireEncoder header(int kind, int capacity) {
-    return new WireEncoder(capacity).u8(VERSION).u8(kind).u16(0).i64(group).i64(storageId);
+  /** Starts a frame whose two bytes of message count are zero. */
+  private Encoder header(int kind, int capacity) {
+    return new Encoder(capacity).u8(VERSION).u8(kind).u8(0).u8(0).i64(group).i64(storageId);
   }
 }

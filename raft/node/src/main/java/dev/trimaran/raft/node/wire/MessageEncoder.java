@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.wire;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Message.AppendRequest;
@@ -44,7 +45,7 @@ final class MessageEncoder {
 
   private MessageEncoder() {}
 
-  static void encode(Message message, WireEncoder out) {
+  static void encode(Message message, Encoder out) {
     switch (message) {
       case VoteRequest m ->
           writeHeader(VOTE_REQUEST, m, out)
@@ -65,7 +66,7 @@ final class MessageEncoder {
       case Message.RejoinResponse m -> writeHeader(REJOIN_RESPONSE, m, out).i64(m.barrier());
       case SnapshotChunk m -> {
         meta(m.meta(), writeHeader(SNAPSHOT_CHUNK, m, out));
-        out.i64(m.offset()).bytes(m.data()).flag(m.last());
+        out.i64(m.offset()).bytes32(m.data()).flag(m.last());
       }
       case SnapshotResponse m ->
           writeHeader(SNAPSHOT_RESPONSE, m, out)
@@ -86,18 +87,18 @@ final class MessageEncoder {
     }
   }
 
-  static void meta(SnapshotMeta meta, WireEncoder out) {
+  static void meta(SnapshotMeta meta, Encoder out) {
     out.i64(meta.index()).i64(meta.term());
     nodes(meta.configuration().voters(), out);
     nodes(meta.configuration().outgoing(), out);
     nodes(meta.configuration().learners(), out);
   }
 
-  private static WireEncoder writeHeader(int type, Message message, WireEncoder out) {
+  private static Encoder writeHeader(int type, Message message, Encoder out) {
     return out.u8(type).i64(message.term());
   }
 
-  private static void append(AppendRequest m, WireEncoder out) {
+  private static void append(AppendRequest m, Encoder out) {
     writeHeader(APPEND_REQUEST, m, out)
         .i64(m.prevIndex())
         .i64(m.prevTerm())
@@ -110,21 +111,21 @@ final class MessageEncoder {
    * Encodes consecutive entries. Their log indexes are omitted, because the decoder can compute
    * them from the index of the first entry, which the caller encodes separately.
    */
-  static void entries(List<Entry> entries, WireEncoder out) {
+  static void entries(List<Entry> entries, Encoder out) {
     out.i32(entries.size());
     for (Entry entry : entries) {
-      out.u8(entry.kind().ordinal()).i64(entry.term()).bytes(entry.data());
+      out.u8(entry.kind().ordinal()).i64(entry.term()).bytes32(entry.data());
     }
   }
 
-  private static void proposals(List<Proposal> proposals, WireEncoder out) {
+  private static void proposals(List<Proposal> proposals, Encoder out) {
     out.i32(proposals.size());
     for (Proposal proposal : proposals) {
-      out.i64(proposal.id()).bytes(proposal.data());
+      out.i64(proposal.id()).bytes32(proposal.data());
     }
   }
 
-  private static void nodes(Set<NodeId> nodes, WireEncoder out) {
+  private static void nodes(Set<NodeId> nodes, Encoder out) {
     out.i32(nodes.size());
     nodes.forEach(node -> out.i64(node.value()));
   }

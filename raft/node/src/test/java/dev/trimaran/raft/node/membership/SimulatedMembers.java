@@ -3,6 +3,7 @@ package dev.trimaran.raft.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.model.PlantedBug;
@@ -25,7 +26,6 @@ import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.wal.WalConfig;
 import dev.trimaran.raft.node.wire.Bundle;
-import dev.trimaran.raft.node.wire.MalformedFrameException;
 import dev.trimaran.simulation.Simulation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -267,7 +267,7 @@ final class SimulatedMembers {
             network.send(to, inner);
           }
         }
-      } catch (MalformedFrameException e) {
+      } catch (DecodeException e) {
         throw new AssertionError(e);
       }
       return true;

@@ -3,6 +3,7 @@ package dev.trimaran.raft.node.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.testsupport.Seeds;
@@ -30,7 +31,7 @@ class BundleTest {
   }
 
   @Test
-  void givesBackTheFramesOfEachGroup() throws MalformedFrameException {
+  void givesBackTheFramesOfEachGroup() throws DecodeException {
     List<ByteBuffer> frames = Bundle.split(bundle(5));
     assertThat(frames).hasSize(5);
     for (int i = 0; i < 5; i++) {
@@ -61,11 +62,10 @@ class BundleTest {
         for (ByteBuffer frame : Bundle.split(bundle)) {
           assertThat(frame.remaining()).isLessThan(200);
         }
-      } catch (MalformedFrameException e) {
+      } catch (DecodeException e) {
         assertThat(e).hasMessageNotContaining("null");
       }
     }
-    assertThatThrownBy(() -> Bundle.split(bundle(3).limit(40)))
-        .isInstanceOf(MalformedFrameException.class);
+    assertThatThrownBy(() -> Bundle.split(bundle(3).limit(40))).isInstanceOf(DecodeException.class);
   }
 }

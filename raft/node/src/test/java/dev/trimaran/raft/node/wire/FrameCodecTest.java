@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
@@ -59,7 +60,7 @@ class FrameCodecTest {
         new Message.ReadIndexResponse(5, 12, -1));
   }
 
-  private List<Message> decoded(List<ByteBuffer> frames) throws MalformedFrameException {
+  private List<Message> decoded(List<ByteBuffer> frames) throws DecodeException {
     List<Message> messages = new ArrayList<>();
     for (ByteBuffer frame : frames) {
       messages.addAll(((Frame.Messages) codec.decode(frame)).messages());
@@ -68,7 +69,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void everyMessageComesBack() throws MalformedFrameException {
+  void everyMessageComesBack() throws DecodeException {
     List<ByteBuffer> frames = codec.encode(everyMessage());
     assertThat(frames).hasSize(1);
     assertThat(decoded(frames))
@@ -77,7 +78,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void manyMessagesBecomeFewFramesInOrder() throws MalformedFrameException {
+  void manyMessagesBecomeFewFramesInOrder() throws DecodeException {
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < 70_000; i++) {
       messages.add(new Message.ReadIndexRequest(1, i));
@@ -92,7 +93,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void entriesAreAskedForAndGiven() throws MalformedFrameException {
+  void entriesAreAskedForAndGiven() throws DecodeException {
     Frame.EntriesWanted wanted = new Frame.EntriesWanted(9, 5, 7);
     assertThat(codec.decode(codec.encode(wanted))).isEqualTo(wanted);
     Entry entry = new Entry(6, 4, EntryKind.COMMAND, DATA);
@@ -103,7 +104,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void questionsAndAnswersComeBack() throws MalformedFrameException {
+  void questionsAndAnswersComeBack() throws DecodeException {
     assertThat(codec.decode(codec.encode(new Frame.Ask(9, DATA))))
         .usingRecursiveComparison()
         .isEqualTo(new Frame.Ask(9, DATA));
@@ -114,7 +115,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void aStartAndItsAnswersComeBack() throws MalformedFrameException {
+  void aStartAndItsAnswersComeBack() throws DecodeException {
     Frame.StartCheck found = new Frame.StartCheck(-7, 3, 1L << 40);
     assertThat(codec.decode(codec.encode(found))).isEqualTo(found);
     for (boolean more : new boolean[] {false, true}) {
@@ -137,7 +138,7 @@ class FrameCodecTest {
     ByteBuffer frame = codec.encode(everyMessage()).getFirst();
     for (int length = 0; length < frame.limit(); length++) {
       ByteBuffer cut = frame.duplicate().limit(length);
-      assertThatThrownBy(() -> codec.decode(cut)).isInstanceOf(MalformedFrameException.class);
+      assertThatThrownBy(() -> codec.decode(cut)).isInstanceOf(DecodeException.class);
     }
   }
 
@@ -160,7 +161,7 @@ class FrameCodecTest {
       }
       try {
         codec.decode(noise);
-      } catch (MalformedFrameException e) {
+      } catch (DecodeException e) {
         refused++;
       }
     }
