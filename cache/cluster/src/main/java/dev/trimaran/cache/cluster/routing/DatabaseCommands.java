@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
 import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;

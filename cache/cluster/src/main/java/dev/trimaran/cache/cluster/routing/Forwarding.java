@@ -10,6 +10,7 @@ import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayDeque;
 import java.util.Arrays;

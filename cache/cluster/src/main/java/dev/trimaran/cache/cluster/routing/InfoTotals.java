@@ -5,6 +5,7 @@ import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.commands.server.NodeTotals;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -7,6 +7,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
 import dev.trimaran.cache.core.protocol.text.Numbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;

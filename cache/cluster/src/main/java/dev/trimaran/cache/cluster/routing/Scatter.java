@@ -8,6 +8,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
