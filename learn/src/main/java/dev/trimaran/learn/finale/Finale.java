@@ -1,6 +1,7 @@
 package dev.trimaran.learn.finale;
 
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.Member;
 import dev.trimaran.chaos.process.cluster.NodeProbe;
 import dev.trimaran.chaos.process.cluster.Program;
@@ -17,7 +18,6 @@ import dev.trimaran.raft.client.etcd.StatusResponse;
 import dev.trimaran.raft.node.ConsensusFactory;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -185,8 +185,7 @@ public final class Finale {
   }
 
   private static void moveLeader(Member leader, long target) {
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", leader.clientPort()).usePlaintext().build();
+    ManagedChannel channel = Connector.CLEAR_TEXT.grpc(leader.endpoint()).build();
     try {
       var _ =
           MaintenanceGrpc.newBlockingStub(channel)

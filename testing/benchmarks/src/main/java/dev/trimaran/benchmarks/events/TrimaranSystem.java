@@ -1,20 +1,19 @@
 package dev.trimaran.benchmarks.events;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.load.LoadShape;
 import dev.trimaran.benchmarks.load.Workload;
 import dev.trimaran.benchmarks.process.Launcher;
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +27,6 @@ import java.util.Set;
 final class TrimaranSystem implements EventSystem {
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
   private static final int MAX_CONNECTIONS = 16;
 
   private final ServerGroup group;
@@ -57,9 +55,9 @@ final class TrimaranSystem implements EventSystem {
   }
 
   /** Sets {@link #leader} and returns true if a node reports itself as the leader. */
-  private boolean findLeader(ClusterLayout layout) throws InterruptedException {
+  private boolean findLeader(ClusterLayout layout) {
     for (int node : layout.founders()) {
-      if (isLeader(layout.port(node, Port.EVENTS))) {
+      if (isLeader(layout.address(node, Port.EVENTS))) {
         leader = layout.address(node, Port.EVENTS);
         return true;
       }
@@ -68,15 +66,9 @@ final class TrimaranSystem implements EventSystem {
   }
 
   /** Returns whether the node's {@code /info} page reports it as the leader. */
-  private static boolean isLeader(int port) throws InterruptedException {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      var request =
-          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/info"))
-              .timeout(PROBE_TIMEOUT)
-              .build();
-      HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-      return answer.statusCode() == 200
-          && answer.body().toLowerCase(Locale.ROOT).contains("leader");
+  private static boolean isLeader(String endpoint) {
+    try (var page = Connector.CLEAR_TEXT.http(endpoint, "/info").getInputStream()) {
+      return new String(page.readAllBytes(), UTF_8).toLowerCase(Locale.ROOT).contains("leader");
     } catch (IOException e) {
       return false;
     }

@@ -3,6 +3,8 @@ package dev.trimaran.benchmarks.kv;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.benchmarks.machine.Memory;
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
+import dev.trimaran.chaos.process.cluster.Connector;
+import dev.trimaran.chaos.process.cluster.NodeProbe;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.Role;
@@ -53,11 +55,18 @@ final class Cluster {
       cluster.launch(i);
     }
     for (int i = 0; i < nodes; i++) {
-      try (var status = new StatusClient(cluster.endpoint(i), cluster.clientTls())) {
-        group.await("the cluster has started", START_TIMEOUT, () -> status.leader() != 0);
+      try (var probe = cluster.probe(i)) {
+        group.await(
+            "the cluster has started",
+            START_TIMEOUT,
+            () -> probe.status().filter(status -> status.getLeader() != 0).isPresent());
       }
     }
     return cluster;
+  }
+
+  private NodeProbe probe(int node) {
+    return new NodeProbe(Connector.grpc(endpoint(node), clientTls()));
   }
 
   private void launch(int node) {
@@ -84,8 +93,12 @@ final class Cluster {
         "the cluster has a leader",
         START_TIMEOUT,
         () -> {
-          try (var status = new StatusClient(endpoint(leader), clientTls())) {
-            boolean isLeader = status.isLeader();
+          try (var probe = probe(leader)) {
+            boolean isLeader =
+                probe
+                    .status()
+                    .filter(status -> status.getLeader() == status.getHeader().getMemberId())
+                    .isPresent();
             leader = isLeader ? leader : (leader + 1) % commands.size();
             return isLeader;
           }
@@ -117,9 +130,9 @@ final class Cluster {
     layout.server(node + 1).shutDown();
     long from = System.nanoTime();
     launch(node);
-    try (var status = new StatusClient(endpoint(node), clientTls())) {
+    try (var probe = probe(node)) {
       group.await(
-          "the node has restarted", START_TIMEOUT, RESTART_POLL_INTERVAL, status::servesReads);
+          "the node has restarted", START_TIMEOUT, RESTART_POLL_INTERVAL, probe::servesReads);
     }
     return System.nanoTime() - from;
   }

@@ -52,6 +52,11 @@ public final class Connector {
 
   /** Prepares a gRPC channel to a {@code host:port}. */
   public NettyChannelBuilder grpc(String endpoint) {
+    return grpc(endpoint, tls);
+  }
+
+  /** Prepares a gRPC channel with TLS, or in clear text if {@code tls} is null. */
+  public static NettyChannelBuilder grpc(String endpoint, @Nullable Tls tls) {
     ChannelCredentials credentials =
         tls == null
             ? InsecureChannelCredentials.create()

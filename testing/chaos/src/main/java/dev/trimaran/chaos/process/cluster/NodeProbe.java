@@ -1,13 +1,17 @@
 package dev.trimaran.chaos.process.cluster;
 
+import com.google.protobuf.ByteString;
 import dev.trimaran.raft.client.etcd.HashKVRequest;
 import dev.trimaran.raft.client.etcd.HashKVResponse;
+import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
+import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.StatusRequest;
 import dev.trimaran.raft.client.etcd.StatusResponse;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 public final class NodeProbe implements AutoCloseable {
 
   private static final long STATUS_TIMEOUT_MILLIS = 500;
+  private static final long READ_TIMEOUT_SECONDS = 2;
   private static final long HASH_TIMEOUT_SECONDS = 30;
 
   private final ManagedChannel channel;
@@ -25,7 +30,12 @@ public final class NodeProbe implements AutoCloseable {
   }
 
   NodeProbe(String endpoint, Connector connector) {
-    this.channel = connector.grpc(endpoint).directExecutor().disableRetry().build();
+    this(connector.grpc(endpoint));
+  }
+
+  /** Creates a probe that owns a new channel, see {@link Connector#grpc}. */
+  public NodeProbe(NettyChannelBuilder builder) {
+    this.channel = builder.directExecutor().disableRetry().build();
   }
 
   /** Returns the server's status, or empty if it does not respond within 500 ms. */
@@ -50,6 +60,19 @@ public final class NodeProbe implements AutoCloseable {
     return MaintenanceGrpc.newBlockingStub(channel)
         .withDeadlineAfter(HASH_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
+  }
+
+  /** Returns whether the server can serve a linearizable read. */
+  public boolean servesReads() {
+    try {
+      KVGrpc.newBlockingStub(channel)
+          .withDeadlineAfter(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+          .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("?")).build());
+      return true;
+    } catch (StatusRuntimeException e) {
+      channel.resetConnectBackoff();
+      return false;
+    }
   }
 
   MemberProbe members() {
