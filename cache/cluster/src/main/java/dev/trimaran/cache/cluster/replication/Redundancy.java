@@ -36,7 +36,7 @@ public final class Redundancy {
   private final ReplicaBudget budget;
 
   /** Why each virtual node whose primary is this node lacks a planned replica. */
-  private final SortedMap<Integer, String> shortfalls = new TreeMap<>();
+  private final SortedMap<Integer, ReplicaPlacement.Choice> shortfalls = new TreeMap<>();
 
   private String logged = "";
   private long logCheckedMs;
@@ -64,8 +64,8 @@ public final class Redundancy {
    */
   public String underReplicationReasons() {
     Map<String, List<Integer>> byReason = new LinkedHashMap<>();
-    shortfalls.forEach((vnode, reason) ->
-        byReason.computeIfAbsent(reason, unused -> new ArrayList<>()).add(vnode));
+    shortfalls.forEach((vnode, choice) ->
+        byReason.computeIfAbsent(choice.shortfall(), unused -> new ArrayList<>()).add(vnode));
     return byReason.entrySet().stream()
         .map(each -> "virtual nodes " + Notices.ranges(each.getValue()) + ": " + each.getKey())
         .collect(Collectors.joining("; "));
@@ -94,7 +94,7 @@ public final class Redundancy {
     if (choice.shortfall().isEmpty()) {
       shortfalls.remove(primary.vnode());
     } else {
-      shortfalls.put(primary.vnode(), choice.shortfall());
+      shortfalls.put(primary.vnode(), choice);
     }
     return choice.wanted();
   }
@@ -144,7 +144,7 @@ public final class Redundancy {
     logged = reasons;
     if (reasons.isEmpty()) {
       notices.info("no virtual node of this primary is waiting for a node or for memory any more");
-    } else if (shortfalls.values().stream().noneMatch(ReplicaPlacement::isLackOfMemory)) {
+    } else if (shortfalls.values().stream().noneMatch(ReplicaPlacement.Choice::lacksMemory)) {
       notices.info("replicas are missing for " + reasons);
     } else {
       notices.warn(

@@ -47,10 +47,13 @@ final class ReplicaPlacement {
    * @param wanted the members that should be in sync, the preferred primary first
    * @param candidates the members to ask for memory, including those that have declined before
    * @param shortfall why the plan cannot be met at the moment; empty if it can
+   * @param lacksMemory whether the shortfall is caused by members that declined for lack of memory
    */
-  record Choice(List<Member> wanted, Map<Member, Purpose> candidates, String shortfall) {}
-
-  private static final String NO_MEMORY = "not enough memory on ";
+  record Choice(
+      List<Member> wanted,
+      Map<Member, Purpose> candidates,
+      String shortfall,
+      boolean lacksMemory) {}
 
   private final Peers peers;
   private final IntPredicate isDead;
@@ -88,7 +91,7 @@ final class ReplicaPlacement {
       draft.wanted.add(draft.declined.getFirst());
       draft.candidates.put(draft.declined.getFirst(), Purpose.RESCUE);
     }
-    return new Choice(draft.wanted, draft.candidates, draft.shortfall());
+    return new Choice(draft.wanted, draft.candidates, draft.shortfall(), draft.lacksMemory());
   }
 
   /** A choice under construction. */
@@ -132,11 +135,15 @@ final class ReplicaPlacement {
       return Math.max(Math.min(peers.rules().minCopies(), copies), copies - awaited.size());
     }
 
-    String shortfall() {
-      if (!declined.isEmpty()
+    boolean lacksMemory() {
+      return !declined.isEmpty()
           && (wanted.size() < needed()
-              || declined.stream().anyMatch(member -> planned.contains(member.node())))) {
-        return NO_MEMORY + names(declined);
+              || declined.stream().anyMatch(member -> planned.contains(member.node())));
+    }
+
+    String shortfall() {
+      if (lacksMemory()) {
+        return "not enough memory on " + names(declined);
       }
       if (wanted.size() >= planned.size()) {
         return "";
@@ -205,10 +212,6 @@ final class ReplicaPlacement {
                     RangeChecksums.mix(31L * primary.vnode() + peer.member().node().hashCode()))
                 .thenComparingInt(Peer::run))
         .map(Peer::member);
-  }
-
-  static boolean isLackOfMemory(String shortfall) {
-    return shortfall.startsWith(NO_MEMORY);
   }
 
   private static String names(List<Member> members) {
