@@ -157,10 +157,21 @@ public final class Main {
     }
   }
 
-  private static int run(Options options, Scenario scenario, CommandSpec spec)
-      throws IOException, InterruptedException {
-    RunReport report = FaultRun.run(validPlan(spec, () -> options.plan(scenario)));
-    return printReport(spec, report.lines(), report.findings());
+  /** The command of a key-value scenario. Each subclass supplies the name and the help text. */
+  abstract static class KeyValueCommand implements Callable<Integer> {
+    @Mixin private final Options options = new Options();
+    @Spec private CommandSpec spec = CommandSpec.create();
+    private final Scenario scenario;
+
+    KeyValueCommand(Scenario scenario) {
+      this.scenario = scenario;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      RunReport report = FaultRun.run(validPlan(spec, () -> options.plan(scenario)));
+      return printReport(spec, report.lines(), report.findings());
+    }
   }
 
   @Command(
@@ -172,14 +183,9 @@ public final class Main {
             + " them and checks their data."
       },
       footer = {"", "Example:", "  trimaran chaos kill-leader --seconds 60 --every 5"})
-  static final class KillLeader implements Callable<Integer> {
-
-    @Mixin private final Options options = new Options();
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-      return run(options, Scenario.KILL_LEADER, spec);
+  static final class KillLeader extends KeyValueCommand {
+    KillLeader() {
+      super(Scenario.KILL_LEADER);
     }
   }
 
@@ -192,14 +198,9 @@ public final class Main {
             + " them and checks their data."
       },
       footer = {"", "Example:", "  trimaran chaos kill-random --nodes 5"})
-  static final class KillRandom implements Callable<Integer> {
-
-    @Mixin private final Options options = new Options();
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-      return run(options, Scenario.KILL_RANDOM, spec);
+  static final class KillRandom extends KeyValueCommand {
+    KillRandom() {
+      super(Scenario.KILL_RANDOM);
     }
   }
 
@@ -211,14 +212,9 @@ public final class Main {
         "Each kill uses SIGKILL. At times, a majority of the nodes is down."
       },
       footer = {"", "Example:", "  trimaran chaos kill-storm --seed 7"})
-  static final class KillStorm implements Callable<Integer> {
-
-    @Mixin private final Options options = new Options();
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-      return run(options, Scenario.KILL_STORM, spec);
+  static final class KillStorm extends KeyValueCommand {
+    KillStorm() {
+      super(Scenario.KILL_STORM);
     }
   }
 
@@ -231,14 +227,9 @@ public final class Main {
             + " the same time, restarts them and checks their data."
       },
       footer = {"", "Example:", "  trimaran chaos pause-leader --target etcd"})
-  static final class PauseLeader implements Callable<Integer> {
-
-    @Mixin private final Options options = new Options();
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-      return run(options, Scenario.PAUSE_LEADER, spec);
+  static final class PauseLeader extends KeyValueCommand {
+    PauseLeader() {
+      super(Scenario.PAUSE_LEADER);
     }
   }
 }

@@ -8,7 +8,6 @@ import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.History;
 import dev.trimaran.chaos.history.HistoryRecorder;
 import dev.trimaran.chaos.specification.KeyValueSpecification;
-import dev.trimaran.chaos.specification.RegisterSpecification;
 import dev.trimaran.testsupport.Seeds;
 import java.time.Duration;
 import java.util.HashMap;

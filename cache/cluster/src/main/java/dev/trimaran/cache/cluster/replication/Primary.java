@@ -246,10 +246,6 @@ public final class Primary {
     return false;
   }
 
-  State state() {
-    return state;
-  }
-
   Replica localReplica() {
     return localReplica;
   }

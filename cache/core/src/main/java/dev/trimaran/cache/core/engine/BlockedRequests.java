@@ -29,10 +29,6 @@ final class BlockedRequests {
   private final TreeSet<BlockedRequest> ready = new TreeSet<>(IN_ORDER);
   private long nextOrder;
 
-  boolean isEmpty() {
-    return byKey.isEmpty();
-  }
-
   long nextOrder() {
     return nextOrder++;
   }

@@ -49,10 +49,6 @@ final class Log {
     this.owner = owner;
   }
 
-  long liveBytes() {
-    return live;
-  }
-
   long bytes() {
     return bytes;
   }

@@ -34,10 +34,6 @@ final class FrameReader {
     this.size = file.size();
   }
 
-  long size() {
-    return size;
-  }
-
   Layout.@Nullable FileHeader header() throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(Layout.FILE_HEADER_BYTES);
     file.read(0, bytes);

@@ -386,11 +386,6 @@ public final class ClusterUnderTest implements AutoCloseable {
     };
   }
 
-  /** Waits until a server reports itself as leader of the key-value store. */
-  public ServerProcess awaitLeader(Duration limit) throws InterruptedException {
-    return awaitLeader(Role.KV, limit).process();
-  }
-
   /** Waits for the leader of a role's Raft group. The cache's leader is its controller. */
   public Node awaitLeader(Role role) throws InterruptedException {
     return awaitLeader(role, spec.timeout());

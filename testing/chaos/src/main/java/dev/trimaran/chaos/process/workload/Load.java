@@ -56,10 +56,6 @@ public final class Load implements AutoCloseable {
    */
   public record Clients(int sharedKeyClients, Duration pace, long seed) {}
 
-  public Load(List<String> endpoints, Clients settings, OutageMeter meter) {
-    this(endpoints, settings, PAUSE, meter);
-  }
-
   /**
    * Creates the clients without starting them.
    *

@@ -271,14 +271,9 @@ public final class Call {
     isJournaled = true;
   }
 
-  /** Prevents this call from being journaled, even if it changed data. */
-  public void journalNothing() {
-    isJournaled = true;
-  }
-
   /**
-   * Returns whether the command has called {@link #journal} or {@link #journalNothing}. If so, the
-   * engine does not journal the client's request.
+   * Returns whether the command has called {@link #journal}. If so, the engine does not journal the
+   * client's request.
    */
   public boolean isJournaled() {
     return isJournaled;

@@ -65,11 +65,6 @@ public final class RequestParser {
     return "ERR Protocol error: " + error;
   }
 
-  /** Returns whether a request has been partially received. */
-  public boolean hasPartialRequest(Input input) {
-    return remainingArgs > 0 || !input.isEmpty();
-  }
-
   /**
    * Returns the total number of input bytes needed to complete the argument that is being received,
    * so that the caller can size the input buffer exactly. Returns {@link Integer#MAX_VALUE} unless

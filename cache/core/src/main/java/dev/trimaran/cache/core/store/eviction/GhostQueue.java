@@ -27,11 +27,6 @@ public final class GhostQueue {
   private long evictions;
   private long bytes;
 
-  /** Returns the number of evictions that the table can remember. */
-  public long capacity() {
-    return slots;
-  }
-
   /** Returns the memory used, in bytes. */
   public long bytes() {
     return bytes;

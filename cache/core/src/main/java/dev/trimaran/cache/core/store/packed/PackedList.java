@@ -34,11 +34,6 @@ public final class PackedList {
     return SHALLOW_BYTES + (long) data.length;
   }
 
-  /** Returns the length of the element at {@code at}. */
-  public int length(int at) {
-    return Bytes.readLength(data, at);
-  }
-
   /** Points the view at the element at {@code at}. */
   public View view(int at, View into) {
     int length = Bytes.readLength(data, at);

@@ -56,10 +56,6 @@ public final class PackedTable {
     segmentBytes = first.bytes();
   }
 
-  public long seed() {
-    return seed;
-  }
-
   public int size() {
     return size;
   }

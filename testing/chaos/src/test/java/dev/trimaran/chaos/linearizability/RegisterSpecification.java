@@ -1,15 +1,13 @@
-package dev.trimaran.chaos.specification;
+package dev.trimaran.chaos.linearizability;
 
 import dev.trimaran.chaos.history.Answer;
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.Operation;
-import dev.trimaran.chaos.linearizability.Specification;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The specification of a plain register. It checks only values and ignores revisions. */
-public final class RegisterSpecification
-    implements Specification<RegisterSpecification.RegisterState> {
+final class RegisterSpecification implements Specification<RegisterSpecification.RegisterState> {
 
   /** The value of a register, or null if it is empty. */
   public record RegisterState(@Nullable String value) {}
