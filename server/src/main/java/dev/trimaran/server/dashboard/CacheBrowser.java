@@ -2,11 +2,11 @@ package dev.trimaran.server.dashboard;
 
 import static dev.trimaran.server.dashboard.CacheClient.checked;
 
+import dev.trimaran.base.resp.Reply;
+import dev.trimaran.base.resp.Reply.Bulk;
+import dev.trimaran.base.resp.Reply.Failure;
+import dev.trimaran.base.resp.Reply.Int;
 import dev.trimaran.server.dashboard.CacheClient.Session;
-import dev.trimaran.server.dashboard.CacheConnection.Bulk;
-import dev.trimaran.server.dashboard.CacheConnection.Failure;
-import dev.trimaran.server.dashboard.CacheConnection.Int;
-import dev.trimaran.server.dashboard.CacheConnection.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.base.resp.Reply;
+import dev.trimaran.base.resp.Reply.Failure;
 import dev.trimaran.server.cache.CacheServer;
-import dev.trimaran.server.dashboard.CacheConnection.Failure;
-import dev.trimaran.server.dashboard.CacheConnection.Reply;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

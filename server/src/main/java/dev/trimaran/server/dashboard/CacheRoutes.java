@@ -1,10 +1,10 @@
 package dev.trimaran.server.dashboard;
 
-import dev.trimaran.server.dashboard.CacheConnection.Array;
-import dev.trimaran.server.dashboard.CacheConnection.Bulk;
-import dev.trimaran.server.dashboard.CacheConnection.Failure;
-import dev.trimaran.server.dashboard.CacheConnection.Int;
-import dev.trimaran.server.dashboard.CacheConnection.Reply;
+import dev.trimaran.base.resp.Reply;
+import dev.trimaran.base.resp.Reply.Array;
+import dev.trimaran.base.resp.Reply.Bulk;
+import dev.trimaran.base.resp.Reply.Failure;
+import dev.trimaran.base.resp.Reply.Int;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

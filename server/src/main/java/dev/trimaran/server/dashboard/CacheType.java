@@ -1,9 +1,9 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.base.resp.Reply;
+import dev.trimaran.base.resp.Reply.Bulk;
+import dev.trimaran.base.resp.Reply.Int;
 import dev.trimaran.server.dashboard.CacheClient.Session;
-import dev.trimaran.server.dashboard.CacheConnection.Bulk;
-import dev.trimaran.server.dashboard.CacheConnection.Int;
-import dev.trimaran.server.dashboard.CacheConnection.Reply;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package dev.trimaran.testcluster.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import dev.trimaran.base.resp.RespStream;
 import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.Interceptor;
@@ -86,7 +87,8 @@ final class RedisConnection extends Connection {
         case LOSE_REPLY -> reply = Reply.LOSE;
         case REJECT -> {
           // A harmless substitute keeps the error in its place among the other replies.
-          bytes = Resp.encode(List.of(name(request.words()).equals("EXEC") ? "DISCARD" : "PING"));
+          bytes =
+              RespStream.encode(List.of(name(request.words()).equals("EXEC") ? "DISCARD" : "PING"));
           reply = Reply.REPLACE_WITH_ERROR;
         }
         case DELAY -> {

@@ -2,6 +2,7 @@ package dev.trimaran.testcluster.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.resp.RespStream;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -89,18 +90,12 @@ record Resp(byte[] bytes, List<String> words) {
     return new String(value, 0, Math.min(length, MAX_WORD_BYTES), UTF_8);
   }
 
-  static byte[] encode(List<String> words) {
-    var text = new StringBuilder("*" + words.size() + "\r\n");
-    words.forEach(word -> text.append("$" + word.getBytes(UTF_8).length + "\r\n" + word + "\r\n"));
-    return text.toString().getBytes(UTF_8);
-  }
-
   /** Sends one command directly to a server, so that no fault applies, and returns the reply. */
   static Resp call(int port, List<String> words) throws IOException {
     try (var socket = new Socket()) {
       socket.connect(new InetSocketAddress(Relay.LOOPBACK, port), TIMEOUT_MS);
       socket.setSoTimeout(TIMEOUT_MS);
-      socket.getOutputStream().write(encode(words));
+      socket.getOutputStream().write(RespStream.encode(words));
       Resp reply = read(new BufferedInputStream(socket.getInputStream()));
       if (reply == null) {
         throw new EOFException("the cache closed the connection");

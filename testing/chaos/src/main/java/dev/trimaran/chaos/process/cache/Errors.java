@@ -3,7 +3,7 @@ package dev.trimaran.chaos.process.cache;
 import dev.trimaran.chaos.process.resp.ErrorReply;
 import dev.trimaran.chaos.process.run.Findings;
 import java.io.IOException;
-import java.net.ProtocolException;
+import java.io.StreamCorruptedException;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.SortedMap;
@@ -44,7 +44,7 @@ final class Errors {
       }
     } else if (failure instanceof SocketTimeoutException) {
       kind = UNANSWERED;
-    } else if (failure instanceof ProtocolException) {
+    } else if (failure instanceof StreamCorruptedException) {
       kind = "malformed";
       undocumented.add(failure.toString());
     }

@@ -1,15 +1,12 @@
 package dev.trimaran.chaos.process.resp;
 
+import dev.trimaran.base.resp.Reply;
+import dev.trimaran.base.resp.RespStream;
 import dev.trimaran.base.tls.Tls;
-import java.io.BufferedInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.net.ProtocolException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +25,7 @@ public final class RespClient implements AutoCloseable {
   /** The TCP socket. Unlike a TLS socket, it can be closed while another thread reads. */
   private final Socket socket = new Socket();
 
-  private final InputStream in;
+  private final RespStream in;
   private final OutputStream out;
 
   public RespClient(InetSocketAddress server) throws IOException {
@@ -46,7 +43,7 @@ public final class RespClient implements AutoCloseable {
             : tls.context()
                 .getSocketFactory()
                 .createSocket(socket, server.getAddress().getHostAddress(), server.getPort(), true);
-    in = new BufferedInputStream(top.getInputStream());
+    in = new RespStream(top.getInputStream());
     out = top.getOutputStream();
   }
 
@@ -71,12 +68,7 @@ public final class RespClient implements AutoCloseable {
 
   /** Encodes a command. */
   public static byte[] request(String... words) {
-    var out = new StringBuilder("*").append(words.length).append("\r\n");
-    for (String word : words) {
-      int length = word.getBytes(StandardCharsets.UTF_8).length;
-      out.append('$').append(length).append("\r\n").append(word).append("\r\n");
-    }
-    return out.toString().getBytes(StandardCharsets.UTF_8);
+    return RespStream.encode(List.of(words));
   }
 
   /**
@@ -97,50 +89,22 @@ public final class RespClient implements AutoCloseable {
 
   /** Like {@link #reply}, but keeps the nesting. Returns a string or a list of nested replies. */
   public Object nestedReply() throws IOException {
-    String line = line();
-    String rest = line.substring(1);
-    return switch (line.charAt(0)) {
-      case '+', ':' -> rest;
-      case '-' -> throw new ErrorReply(rest);
-      case '$' -> bulk(Integer.parseInt(rest));
-      case '*' -> array(Integer.parseInt(rest));
-      default -> throw new ProtocolException("not a RESP2 reply: " + line);
+    return toText(in.read(1, Integer.MAX_VALUE).getFirst());
+  }
+
+  private static Object toText(Reply reply) throws ErrorReply {
+    return switch (reply) {
+      case Reply.Bulk bulk -> bulk.text();
+      case Reply.Int number -> Long.toString(number.value());
+      case Reply.Failure failure -> throw new ErrorReply(failure.message());
+      case Reply.Array array -> {
+        List<Object> elements = new ArrayList<>();
+        for (Reply element : array.elements()) {
+          elements.add(toText(element));
+        }
+        yield elements;
+      }
     };
-  }
-
-  private List<Object> array(int length) throws IOException {
-    List<Object> elements = new ArrayList<>();
-    while (elements.size() < length) {
-      elements.add(nestedReply());
-    }
-    return elements;
-  }
-
-  private String bulk(int length) throws IOException {
-    if (length < 0) {
-      return "";
-    }
-    byte[] bytes = in.readNBytes(length);
-    if (bytes.length < length || in.readNBytes(2).length < 2) {
-      throw new EOFException("the server closed the connection");
-    }
-    return new String(bytes, StandardCharsets.UTF_8);
-  }
-
-  private String line() throws IOException {
-    var line = new StringBuilder();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0) {
-        throw new EOFException("the server closed the connection");
-      }
-      if (next != '\r') {
-        line.append((char) next);
-      }
-    }
-    if (line.isEmpty()) {
-      throw new ProtocolException("an empty line is not a reply");
-    }
-    return line.toString();
   }
 
   /** Sends a command such as {@code INFO} and parses the {@code name:value} lines of its reply. */

@@ -1,0 +1,5 @@
+/** The client side of Redis's protocol on blocking streams, for modules without a Redis library. */
+@NullMarked
+package dev.trimaran.base.resp;
+
+import org.jspecify.annotations.NullMarked;
