@@ -3,7 +3,8 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -72,9 +73,12 @@ class BackupUnderLoadIT {
 
   /** Writes each number to the event store, then to the key-value store, and then to the cache. */
   private void load() {
-    try (KvClient store = store(LocalCluster.endpoints(cluster.directory).getLast());
-        Jedis cache = cache(LocalCluster.cacheEndpoints(cluster.directory).getLast());
-        EventLog events = events(LocalCluster.eventsEndpoints(cluster.directory).getLast())) {
+    try (KvClient store =
+            store(new ClusterDirectory(cluster.directory).endpoints(Service.KV).getLast());
+        Jedis cache =
+            cache(new ClusterDirectory(cluster.directory).endpoints(Service.CACHE).getLast());
+        EventLog events =
+            events(new ClusterDirectory(cluster.directory).endpoints(Service.EVENTS).getLast())) {
       for (int i = 0; !stop.get(); i++) {
         byte[] data = ("{\"secret\":" + i + "}").getBytes(UTF_8);
         byte[] metadata = ("{\"$subject\":\"person-" + i % 7 + "\"}").getBytes(UTF_8);
@@ -90,7 +94,8 @@ class BackupUnderLoadIT {
   }
 
   private void fillCache() {
-    try (Jedis cache = cache(LocalCluster.cacheEndpoints(cluster.directory).getFirst())) {
+    try (Jedis cache =
+        cache(new ClusterDirectory(cluster.directory).endpoints(Service.CACHE).getFirst())) {
       cache.functionLoad(LIBRARY);
       cache.select(3);
       try (var pipeline = cache.pipelined()) {
@@ -152,7 +157,8 @@ class BackupUnderLoadIT {
   private void assertRestored(int node, int count) {
     List<String> values = IntStream.range(0, count).mapToObj(i -> "value-" + i).toList();
     long storedKeys;
-    try (KvClient store = store(LocalCluster.endpoints(cluster.directory).get(node))) {
+    try (KvClient store =
+        store(new ClusterDirectory(cluster.directory).endpoints(Service.KV).get(node))) {
       var prefix =
           RangeRequest.newBuilder()
               .setKey(KvClient.bytes("key-"))
@@ -162,7 +168,7 @@ class BackupUnderLoadIT {
       assertThat(range.getHeader().getRevision()).isGreaterThan(1_000_000_000L);
       storedKeys = range.getCount();
     }
-    String endpoint = LocalCluster.eventsEndpoints(cluster.directory).get(node);
+    String endpoint = new ClusterDirectory(cluster.directory).endpoints(Service.EVENTS).get(node);
     String events =
         Invocation.of("stream read log --timeout 90 --max 100000 --endpoint " + endpoint).success();
     for (int i = 0; i < storedKeys; i++) {
@@ -171,7 +177,8 @@ class BackupUnderLoadIT {
           .contains("{\"secret\":" + i + "}");
     }
     cluster.run("cache get key-0");
-    try (Jedis cache = cache(LocalCluster.cacheEndpoints(cluster.directory).get(node))) {
+    try (Jedis cache =
+        cache(new ClusterDirectory(cluster.directory).endpoints(Service.CACHE).get(node))) {
       assertThat(IntStream.range(0, count).mapToObj(i -> cache.get("key-" + i))).isEqualTo(values);
       assertThat(cache.fcall("answer", List.of(), List.of())).isEqualTo(42L);
       cache.select(3);

@@ -2,7 +2,8 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,9 @@ class CacheClusterIT {
   }
 
   private Jedis client(int index) {
-    HostAndPort at = HostAndPort.from(LocalCluster.cacheEndpoints(cluster.directory).get(index));
+    HostAndPort at =
+        HostAndPort.from(
+            new ClusterDirectory(cluster.directory).endpoints(Service.CACHE).get(index));
     return new Jedis(at.getHost(), at.getPort(), TIMEOUT_MILLIS);
   }
 

@@ -15,7 +15,8 @@ import static dev.trimaran.raft.client.KvClient.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.mvcc.Event;
@@ -68,7 +69,7 @@ class EtcdImportIT {
     etcd = EtcdProcess.start(directory);
     source = etcd.client();
     cluster.create("up --no-cache --no-events --nodes " + nodes);
-    target = EtcdProcess.connect(LocalCluster.endpoints(cluster.directory));
+    target = EtcdProcess.connect(new ClusterDirectory(cluster.directory).endpoints(Service.KV));
     join(source.get("ready"));
   }
 
@@ -212,7 +213,10 @@ class EtcdImportIT {
           put(target, ZERO, randomBytes(100), 9);
           delete(target, "key-000002");
         };
-    String back = "import etcd://" + LocalCluster.endpoints(cluster.directory).getFirst() + state();
+    String back =
+        "import etcd://"
+            + new ClusterDirectory(cluster.directory).endpoints(Service.KV).getFirst()
+            + state();
     assertSucceeds(script.run(back + " --follow --overwrite --endpoints " + etcd.address()));
     assertThat(contents(source)).containsKey(ZERO).doesNotContainKey(bytes("key-000002"));
     assertThat(leases(source)).isEqualTo(Map.of(9L, 600L));
@@ -273,7 +277,7 @@ class EtcdImportIT {
   }
 
   private boolean killTargetLeader() throws IOException {
-    List<String> endpoints = LocalCluster.endpoints(cluster.directory);
+    List<String> endpoints = new ClusterDirectory(cluster.directory).endpoints(Service.KV);
     for (int i = 0; i < endpoints.size(); i++) {
       try (KvClient node = EtcdProcess.connect(List.of(endpoints.get(i)))) {
         var status = join(node.status());

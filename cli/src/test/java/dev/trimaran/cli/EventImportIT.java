@@ -2,9 +2,10 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.cluster.LocalCredentials;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class EventImportIT {
     return "kurrentdb://admin:%s@%s --source-cacert %s --source-cert %s --source-key %s"
         .formatted(
             Files.readString(own.file(Password.EVENTS)).strip(),
-            LocalCluster.eventsEndpoints(source.directory).getFirst(),
+            new ClusterDirectory(source.directory).endpoints(Service.EVENTS).getFirst(),
             own.authority(),
             own.certificate(),
             own.key());
@@ -63,7 +64,11 @@ class EventImportIT {
 
     Path backup = cluster.directory.resolveSibling("backup");
     cluster.run("stream backup --to " + backup);
-    String port = LocalCluster.endpoints(cluster.directory).getFirst().replaceFirst(".*:", "");
+    String port =
+        new ClusterDirectory(cluster.directory)
+            .endpoints(Service.KV)
+            .getFirst()
+            .replaceFirst(".*:", "");
     cluster.run("down");
     Files.move(cluster.directory, cluster.directory.resolveSibling("backed-up"));
     cluster.run("stream restore " + backup + " --port-base " + port);

@@ -2,7 +2,8 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class KillLeadersTest {
 
-  private enum Service {
+  private enum Store {
     KEY_VALUE,
     EVENTS,
     CACHE
@@ -35,10 +36,10 @@ class KillLeadersTest {
   @Test
   void eachSystemSurvivesTheLossOfItsLeader() throws IOException {
     cluster.create("up");
-    Set<Service> remaining = EnumSet.allOf(Service.class);
+    Set<Store> remaining = EnumSet.allOf(Store.class);
     while (true) {
       write();
-      Service first = remaining.iterator().next();
+      Store first = remaining.iterator().next();
       String victim = leader(first);
       remaining.removeIf(service -> service == first || leader(service).equals(victim));
       cluster.kill(victim);
@@ -76,10 +77,10 @@ class KillLeadersTest {
   }
 
   /** The name of the node that leads; waits while an election is in progress. */
-  private String leader(Service service) {
+  private String leader(Store service) {
     return switch (service) {
-      case KEY_VALUE -> leaderAmong(LocalCluster.endpoints(cluster.directory));
-      case EVENTS -> leaderAmong(LocalCluster.eventsEndpoints(cluster.directory));
+      case KEY_VALUE -> leaderAmong(new ClusterDirectory(cluster.directory).endpoints(Service.KV));
+      case EVENTS -> leaderAmong(new ClusterDirectory(cluster.directory).endpoints(Service.EVENTS));
       case CACHE ->
           cluster
               .run("ring lookup key-0 -o json")

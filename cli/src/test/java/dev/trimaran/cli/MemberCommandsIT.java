@@ -2,7 +2,8 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.io.loopback.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class MemberCommandsIT {
     assertThat(names(cluster.run("ps"), 0)).containsExactly(names);
     assertThat(names(cluster.run("member list").replaceAll("\\d voters?;.*\n", ""), 1))
         .containsExactlyInAnyOrder(names);
-    assertThat(LocalCluster.endpoints(cluster.directory)).hasSameSizeAs(names);
+    assertThat(new ClusterDirectory(cluster.directory).endpoints(Service.KV)).hasSameSizeAs(names);
     assertThat(cluster.run("kv get k --print-value-only")).isEqualTo("v\n");
     assertThat(cluster.run("cache get k")).isEqualTo("v\n");
     assertThat(cluster.run("stream read s -o json")).contains("\"T\"");

@@ -3,8 +3,8 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.cluster.LocalCredentials;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.client.text.JsonReader;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateDirectory;

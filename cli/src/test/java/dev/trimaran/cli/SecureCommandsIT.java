@@ -2,9 +2,10 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.cluster.LocalCredentials;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
@@ -59,9 +60,14 @@ class SecureCommandsIT {
   void allSubcommandsWorkAndExplainRejections() throws IOException {
     cluster.create("up --secure --nodes 3");
     LocalCredentials own = LocalCredentials.in(cluster.directory).orElseThrow();
-    String store = " --endpoints " + LocalCluster.endpoints(cluster.directory).getLast();
-    String cache = " --endpoints " + LocalCluster.cacheEndpoints(cluster.directory).getLast();
-    String events = " --endpoints " + LocalCluster.eventsEndpoints(cluster.directory).getLast();
+    String store =
+        " --endpoints " + new ClusterDirectory(cluster.directory).endpoints(Service.KV).getLast();
+    String cache =
+        " --endpoints "
+            + new ClusterDirectory(cluster.directory).endpoints(Service.CACHE).getLast();
+    String events =
+        " --endpoints "
+            + new ClusterDirectory(cluster.directory).endpoints(Service.EVENTS).getLast();
     Path projection =
         Files.writeString(
             files.resolve("p.sql"),
@@ -134,7 +140,8 @@ class SecureCommandsIT {
     cluster.shell(
         "curl -sS %s https://%s/v3/auth/user/changepw -d '{\"name\":\"root\",\"password\":\"old \"}'"
             .formatted(
-                cluster.tlsOptions("root"), LocalCluster.endpoints(cluster.directory).getLast()));
+                cluster.tlsOptions("root"),
+                new ClusterDirectory(cluster.directory).endpoints(Service.KV).getLast()));
     remote("kv get k" + store + " --user root" + padded("old"), 0, "w");
   }
 

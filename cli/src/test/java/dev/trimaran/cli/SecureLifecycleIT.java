@@ -3,7 +3,7 @@ package dev.trimaran.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cli.ProcessCluster.Port;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.TlsOptions;
@@ -10,6 +9,7 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.ClusterDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -107,7 +107,8 @@ public final class CacheOptions {
   private Credentials credentials() {
     if (credentials == null) {
       Optional<Path> local =
-          localDirectory().filter(cluster -> !LocalCluster.cacheEndpoints(cluster).isEmpty());
+          localDirectory()
+              .filter(cluster -> !new ClusterDirectory(cluster).endpoints(Service.CACHE).isEmpty());
       credentials =
           local.isPresent()
               ? lookup().forCluster(local.get())
@@ -120,7 +121,7 @@ public final class CacheOptions {
   public Optional<Path> localDirectory() {
     return explicitEndpoints().isPresent()
         ? Optional.empty()
-        : Optional.of(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
+        : Optional.of(directory == null ? ClusterDirectory.DEFAULT_PATH : directory);
   }
 
   private Optional<String> explicitEndpoints() {
@@ -152,7 +153,8 @@ public final class CacheOptions {
     if (explicitEndpoints.isPresent()) {
       return Endpoints.parse(Service.CACHE, explicitEndpoints.get());
     }
-    List<String> local = LocalCluster.cacheEndpoints(localDirectory().orElseThrow());
+    List<String> local =
+        new ClusterDirectory(localDirectory().orElseThrow()).endpoints(Service.CACHE);
     if (local.isEmpty() && directory != null) {
       throw TrimaranException.wrongState(
           "NO_CACHE",

@@ -1,10 +1,12 @@
 package dev.trimaran.cli.cluster;
 
-import static dev.trimaran.cli.cluster.ClusterDirectory.shellQuote;
+import static dev.trimaran.client.local.ClusterDirectory.shellQuote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,10 +22,10 @@ final class ClusterRestore {
     Process start(Member member) throws IOException;
   }
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
   private final Starter starter;
 
-  ClusterRestore(ClusterDirectory cluster, Starter starter) {
+  ClusterRestore(WritableDirectory cluster, Starter starter) {
     this.cluster = cluster;
     this.starter = starter;
   }

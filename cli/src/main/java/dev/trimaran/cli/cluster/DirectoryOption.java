@@ -1,5 +1,6 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.client.local.ClusterDirectory;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -10,9 +11,9 @@ final class DirectoryOption {
       names = "--dir",
       paramLabel = "D",
       description = "Directory of the local cluster (default: ./.trimaran).")
-  Path path = LocalCluster.DEFAULT_DIRECTORY;
+  Path path = ClusterDirectory.DEFAULT_PATH;
 
-  ClusterDirectory open() {
-    return new ClusterDirectory(path);
+  WritableDirectory open() {
+    return new WritableDirectory(path);
   }
 }

@@ -1,11 +1,12 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.NodeProcess;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.channels.FileChannel;
@@ -55,7 +56,7 @@ public final class DownCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    ClusterDirectory cluster = directory.open();
+    WritableDirectory cluster = directory.open();
     Map<Member, ProcessHandle> running = new LinkedHashMap<>();
     List<Member> members = cluster.requireLayout().members();
     try (FileChannel _ = cluster.lockFaults()) {
@@ -105,7 +106,7 @@ public final class DownCommand implements Callable<Integer> {
    * Waits until all nodes have stopped or the timeout expires, and returns the nodes still running.
    */
   private Map<Member, ProcessHandle> await(
-      ClusterDirectory cluster, Map<Member, ProcessHandle> running, Duration limit)
+      WritableDirectory cluster, Map<Member, ProcessHandle> running, Duration limit)
       throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     Map<Member, ProcessHandle> remaining = new LinkedHashMap<>(running);

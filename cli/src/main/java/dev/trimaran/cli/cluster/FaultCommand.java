@@ -1,12 +1,13 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.base.port.LinkFault;
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.NodeProcess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
@@ -139,7 +140,7 @@ public final class FaultCommand implements Callable<Integer> {
     allowOptionOnlyIf(isNetworkFault() || fault == Fault.heal, "--to");
     allowOptionOnlyIf(fault == Fault.slow, "--delay");
     allowOptionOnlyIf(fault == Fault.lossy, "--loss");
-    ClusterDirectory cluster = directory.open();
+    WritableDirectory cluster = directory.open();
     cluster.requireLayout();
     List<String> names;
     try (FileChannel _ = cluster.lockFaults()) {
@@ -177,7 +178,7 @@ public final class FaultCommand implements Callable<Integer> {
   }
 
   /** Returns the names of the nodes on which the fault has had an effect. */
-  private List<String> inject(ClusterDirectory cluster) throws IOException, InterruptedException {
+  private List<String> inject(WritableDirectory cluster) throws IOException, InterruptedException {
     List<Member> all = cluster.requireLayout().members();
     ProcessFaults processes = new ProcessFaults(cluster);
     List<String> names = new ArrayList<>();
@@ -240,7 +241,7 @@ public final class FaultCommand implements Callable<Integer> {
     }
   }
 
-  private Member victim(ClusterDirectory cluster) {
+  private Member victim(WritableDirectory cluster) {
     if (!node.equals("leader")) {
       return cluster.member(node);
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * The latest faults that were injected into a local cluster. The dashboard marks them on its charts
- * and counts down to their end. Callers must hold {@link ClusterDirectory#lockFaults}.
+ * and counts down to their end. Callers must hold {@link WritableDirectory#lockFaults}.
  */
 record FaultLog(Path directory) {
 

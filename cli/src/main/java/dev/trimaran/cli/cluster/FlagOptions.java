@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,8 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.AddMemberRequest;
@@ -24,29 +25,30 @@ public final class LocalMembers {
   /** How long to wait for a removed node to exit. */
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
 
   /** The layout before the change, which still contains the nodes that the change removes. */
   private final Layout before;
 
-  LocalMembers(ClusterDirectory cluster) {
+  LocalMembers(WritableDirectory cluster) {
     this.cluster = cluster;
     this.before = cluster.requireMembers();
   }
 
   public static LocalMembers in(Path directory) {
-    return new LocalMembers(new ClusterDirectory(directory));
+    return new LocalMembers(new WritableDirectory(directory));
   }
 
   /** A node that has been added to the member list and started. */
   public static final class NewNode {
 
-    private final ClusterDirectory cluster;
+    private final WritableDirectory cluster;
     private final MemberChange change;
     final Member member;
     final Process process;
 
-    private NewNode(ClusterDirectory cluster, MemberChange change, Member member, Process process) {
+    private NewNode(
+        WritableDirectory cluster, MemberChange change, Member member, Process process) {
       this.cluster = cluster;
       this.change = change;
       this.member = member;

@@ -2,6 +2,8 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.LocalCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ final class LocalRestore {
   /** The prefix of the server's output lines that report what was not restored. */
   private static final String NOTE = "note: ";
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
   private final Path backup;
   private final int portBase;
   private final Output printer;
@@ -25,7 +27,7 @@ final class LocalRestore {
   /** The certificates and passwords that the restored cluster gets, if it is to be secure. */
   private @Nullable LocalCredentials credentials;
 
-  LocalRestore(ClusterDirectory cluster, Path backup, int portBase, Output printer) {
+  LocalRestore(WritableDirectory cluster, Path backup, int portBase, Output printer) {
     this.cluster = cluster;
     this.backup = backup.toAbsolutePath().normalize();
     this.portBase = portBase;

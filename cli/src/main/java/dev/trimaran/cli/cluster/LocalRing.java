@@ -1,7 +1,8 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -19,15 +20,15 @@ import java.util.stream.Stream;
  */
 public final class LocalRing {
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
 
-  private LocalRing(ClusterDirectory cluster) {
+  private LocalRing(WritableDirectory cluster) {
     this.cluster = cluster;
   }
 
   /** Returns the ring in a directory, or empty if the directory contains no cache cluster. */
   public static Optional<LocalRing> in(Path directory) {
-    ClusterDirectory cluster = new ClusterDirectory(directory);
+    WritableDirectory cluster = new WritableDirectory(directory);
     return cluster.layout().filter(Layout::hasRing).map(_ -> new LocalRing(cluster));
   }
 

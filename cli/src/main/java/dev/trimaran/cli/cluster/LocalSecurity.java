@@ -2,10 +2,13 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.tls.CertificateNames;
-import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.CertificateDirectory.Entry;
@@ -78,11 +81,11 @@ final class LocalSecurity {
           .distinct()
           .toList();
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
   private final LocalCredentials files;
   private final CertificateDirectory certificates;
 
-  LocalSecurity(ClusterDirectory cluster) {
+  LocalSecurity(WritableDirectory cluster) {
     this.cluster = cluster;
     this.files = new LocalCredentials(cluster.path());
     this.certificates = new CertificateDirectory(files.certificates());
@@ -123,7 +126,7 @@ final class LocalSecurity {
     }
     DurableFiles.createDirectories(files.passwords());
     for (Password password : Password.values()) {
-      ClusterDirectory.createSecret(files.file(password));
+      WritableDirectory.createSecret(files.file(password));
     }
     DurableFiles.createDirectories(files.certificates());
     try {
@@ -189,7 +192,7 @@ final class LocalSecurity {
   }
 
   private static void copyTree(Path source, Path target) throws IOException {
-    ClusterDirectory.clear(target); // An unfinished restore may have left a partial copy.
+    WritableDirectory.clear(target); // An unfinished restore may have left a partial copy.
     DurableFiles.createDirectories(target);
     Path root = source.toRealPath();
     try (Stream<Path> tree = Files.walk(root)) {

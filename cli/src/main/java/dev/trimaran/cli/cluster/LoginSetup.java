@@ -4,11 +4,12 @@ import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
 import com.google.protobuf.Message;
-import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.raft.client.etcd.AuthGrpc;

@@ -58,7 +58,7 @@ public final class LogsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    ClusterDirectory cluster = directory.open();
+    WritableDirectory cluster = directory.open();
     Path log = cluster.log(cluster.memberWithLog(node));
     if (!Files.exists(log)) {
       throw TrimaranException.wrongState(

@@ -3,10 +3,10 @@ package dev.trimaran.cli.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.port.LinkFault;
-import dev.trimaran.cli.cluster.Layout.Member;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.client.transport.ClientConfigs;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -20,7 +20,7 @@ import javax.net.ssl.HttpsURLConnection;
  * Instructs the nodes of a local cluster to drop or delay the messages that they send to each
  * other.
  */
-record NetworkFaults(ClusterDirectory cluster) {
+record NetworkFaults(WritableDirectory cluster) {
 
   private static final int TIMEOUT_MS = 2_000;
 

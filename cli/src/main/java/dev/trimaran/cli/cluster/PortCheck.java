@@ -1,7 +1,8 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

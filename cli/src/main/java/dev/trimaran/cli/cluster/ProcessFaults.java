@@ -1,7 +1,8 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.NodeProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +16,10 @@ final class ProcessFaults {
 
   private static final long POLL_MILLIS = 5;
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
 
   /** Creates an instance. Fails if the cluster was not started with {@code --chaos}. */
-  ProcessFaults(ClusterDirectory cluster) {
+  ProcessFaults(WritableDirectory cluster) {
     this.cluster = cluster;
     if (!cluster.isChaosAllowed()) {
       throw TrimaranException.denied(
@@ -63,7 +64,7 @@ final class ProcessFaults {
    * Stops the node's timer and resumes the node if it is paused. Returns false if the node has no
    * fault.
    */
-  static boolean endFault(ClusterDirectory cluster, Member member)
+  static boolean endFault(WritableDirectory cluster, Member member)
       throws IOException, InterruptedException {
     if (!stopTimer(cluster.timer(member))) {
       return false;

@@ -1,9 +1,10 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.NodeProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public final class PsCommand implements Runnable {
 
   @Override
   public void run() {
-    ClusterDirectory cluster = directory.open();
+    WritableDirectory cluster = directory.open();
     List<Map<String, Object>> nodes = new ArrayList<>();
     Table table =
         new Table("NAME", "STATE", "PID", "UPTIME", "CLIENT", "PEER", "CACHE", "EVENTS", "LOG");

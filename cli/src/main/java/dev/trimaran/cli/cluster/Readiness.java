@@ -2,7 +2,6 @@ package dev.trimaran.cli.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.Failures;
@@ -11,6 +10,8 @@ import dev.trimaran.client.kv.EndpointStatus;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdClient;
 import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -51,7 +52,7 @@ final class Readiness {
   /** The name and term of the node that reports itself as leader. */
   record Leader(String name, long term) {}
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
   private final Layout layout;
   private final Map<Member, Process> started;
   private final Credentials store;
@@ -62,7 +63,7 @@ final class Readiness {
    *
    * @param started the newly started processes; waiting fails if one of them exits
    */
-  Readiness(ClusterDirectory cluster, Layout layout, Map<Member, Process> started) {
+  Readiness(WritableDirectory cluster, Layout layout, Map<Member, Process> started) {
     this.cluster = cluster;
     this.layout = layout;
     this.started = started;
@@ -271,8 +272,8 @@ final class Readiness {
   }
 
   /** Returns the error for a node that has exited, including the end of its log. */
-  static TrimaranException nodeExitedError(ClusterDirectory cluster, Member member, Process process)
-      throws IOException {
+  static TrimaranException nodeExitedError(
+      WritableDirectory cluster, Member member, Process process) throws IOException {
     return TrimaranException.failed(
         NODE_EXITED,
         String.format(
@@ -284,7 +285,7 @@ final class Readiness {
         "see the full log in " + cluster.log(member));
   }
 
-  private static String logTail(ClusterDirectory cluster, Member member) throws IOException {
+  private static String logTail(WritableDirectory cluster, Member member) throws IOException {
     List<String> lines = cluster.logLines(member);
     return String.join("\n", lines.subList(Math.max(0, lines.size() - 8), lines.size()))
         .indent(4)

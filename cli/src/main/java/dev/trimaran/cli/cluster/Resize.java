@@ -1,12 +1,14 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.cluster.LocalMembers.NewNode;
 import dev.trimaran.cli.membership.ChangeMonitor;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.NodeProcess;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.AddMemberRequest;
@@ -32,7 +34,7 @@ final class Resize {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
   private static final String ROOT_PASSWORD_VARIABLE = "TRIMARAN_KV_PASSWORD";
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
   private final Consumer<String> progress;
   private final Duration timeout;
 
@@ -41,14 +43,14 @@ final class Resize {
    *
    * @param timeout the time to wait for the new nodes, or for each removal
    */
-  Resize(ClusterDirectory cluster, Consumer<String> progress, Duration timeout) {
+  Resize(WritableDirectory cluster, Consumer<String> progress, Duration timeout) {
     this.cluster = cluster;
     this.progress = progress;
     this.timeout = timeout;
   }
 
   /** Stops a node gracefully, so that it saves its cache. */
-  static void stop(ClusterDirectory cluster, Member member, Duration timeout)
+  static void stop(WritableDirectory cluster, Member member, Duration timeout)
       throws IOException, InterruptedException {
     try (FileChannel _ = cluster.lockFaults()) {
       ProcessFaults.endFault(cluster, member);

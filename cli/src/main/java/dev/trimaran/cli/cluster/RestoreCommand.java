@@ -3,6 +3,7 @@ package dev.trimaran.cli.cluster;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.local.Layout;
 import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.TextInput;
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ record SavedFlags(ServerFlags shared, Map<String, ServerFlags> nodes) {
       Pattern.compile(
           "--(?!cache-append-only|insecure-bind|chaos$|auth-certificate-users|.*auto-tls)[^=]+");
 
-  static SavedFlags read(ClusterDirectory cluster, List<Member> members) throws IOException {
+  static SavedFlags read(WritableDirectory cluster, List<Member> members) throws IOException {
     // Release 0.2.0 saved flags only in the file that enables fault injection.
     ServerFlags shared =
         read(cluster.path().resolve(FILE), read(cluster.chaosMark(), ServerFlags.NONE));
@@ -66,7 +66,7 @@ record SavedFlags(ServerFlags shared, Map<String, ServerFlags> nodes) {
    *
    * @param isNew whether to discard the flags of an earlier node with the same name
    */
-  static ServerFlags add(ClusterDirectory cluster, Member member, ServerFlags given, boolean isNew)
+  static ServerFlags add(WritableDirectory cluster, Member member, ServerFlags given, boolean isNew)
       throws IOException {
     SavedFlags saved = read(cluster, isNew ? List.of() : List.of(member));
     ServerFlags flags = saved.of(member).with(given);
@@ -78,10 +78,10 @@ record SavedFlags(ServerFlags shared, Map<String, ServerFlags> nodes) {
     return nodes.getOrDefault(member.name(), shared);
   }
 
-  void write(ClusterDirectory cluster) throws IOException {
+  void write(WritableDirectory cluster) throws IOException {
     write(cluster.path().resolve(FILE), shared, ServerFlags.NONE);
     if (cluster.isChaosAllowed()) {
-      ClusterDirectory.setMark(cluster.chaosMark(), true); // Drops the flags of release 0.2.0.
+      WritableDirectory.setMark(cluster.chaosMark(), true); // Drops the flags of release 0.2.0.
     }
     for (Map.Entry<String, ServerFlags> node : nodes.entrySet()) {
       write(cluster.path().resolve(node.getKey()).resolve(FILE), node.getValue(), shared);

@@ -1,8 +1,10 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -22,7 +24,7 @@ final class SecureOption {
   boolean isRequested;
 
   /** Returns whether the cluster is secure, or is going to be. */
-  boolean appliesTo(ClusterDirectory cluster) {
+  boolean appliesTo(WritableDirectory cluster) {
     return isRequested || cluster.credentials().isPresent();
   }
 
@@ -38,7 +40,7 @@ final class SecureOption {
   }
 
   /** Rejects starting a secure cluster in clear text because its layout file is damaged or lost. */
-  void requireNeverSecured(ClusterDirectory cluster) {
+  void requireNeverSecured(WritableDirectory cluster) {
     if (Files.exists(cluster.loginsMark())) {
       throw TrimaranException.failed(
           "BAD_CLUSTER_FILE",
@@ -50,7 +52,7 @@ final class SecureOption {
   }
 
   /** Rejects securing a cluster whose nodes are running in clear text. */
-  void requireConvertible(ClusterDirectory cluster, boolean isDown) {
+  void requireConvertible(WritableDirectory cluster, boolean isDown) {
     if (isRequested && !isDown && cluster.credentials().isEmpty()) {
       throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
@@ -60,7 +62,7 @@ final class SecureOption {
   }
 
   /** Creates and renews the files that the nodes need. */
-  void prepare(ClusterDirectory cluster, Layout layout, boolean isDown, Output printer)
+  void prepare(WritableDirectory cluster, Layout layout, boolean isDown, Output printer)
       throws IOException {
     List<String> renewed = new LocalSecurity(cluster).prepare(layout, isDown);
     if (!renewed.isEmpty()) {
@@ -73,7 +75,7 @@ final class SecureOption {
    *
    * @param hadData whether the cluster existed before this command, and so may have had users
    */
-  void complete(ClusterDirectory cluster, boolean hadData, Duration timeout, Output printer)
+  void complete(WritableDirectory cluster, boolean hadData, Duration timeout, Output printer)
       throws IOException, InterruptedException {
     LocalCredentials files = cluster.credentials().orElse(null);
     if (files == null || Files.exists(cluster.loginsMark())) {
@@ -85,7 +87,7 @@ final class SecureOption {
       logins.checkStore(members.getFirst());
     }
     if (members.getFirst().eventsPort() == 0 || logins.checkEventStore(members.getFirst())) {
-      ClusterDirectory.setMark(cluster.loginsMark(), true);
+      WritableDirectory.setMark(cluster.loginsMark(), true);
     }
   }
 }

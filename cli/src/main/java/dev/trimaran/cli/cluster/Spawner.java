@@ -1,8 +1,9 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.base.file.DurableFiles;
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,7 +20,7 @@ final class Spawner {
 
   static final String LOOPBACK_PREFIX = "127.0.0.1:";
 
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
   private final Layout layout;
   private final List<String> serverFlags;
 
@@ -29,7 +30,7 @@ final class Spawner {
    * @param serverFlags extra flags for {@code trimaran server}, appended to the flags derived from
    *     the layout
    */
-  Spawner(ClusterDirectory cluster, Layout layout, List<String> serverFlags) {
+  Spawner(WritableDirectory cluster, Layout layout, List<String> serverFlags) {
     this.cluster = cluster;
     this.layout = layout;
     this.serverFlags = serverFlags;

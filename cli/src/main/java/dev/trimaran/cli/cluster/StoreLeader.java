@@ -1,8 +1,8 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.kv.EndpointStatus;
+import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;

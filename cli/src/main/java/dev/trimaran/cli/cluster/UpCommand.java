@@ -1,6 +1,5 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Confirmation;
@@ -8,6 +7,9 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.NodeProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.FileChannel;
@@ -151,7 +153,7 @@ public final class UpCommand implements Callable<Integer> {
           "remove one of the two options");
     }
     Output printer = output.on(console);
-    ClusterDirectory cluster = directory.open();
+    WritableDirectory cluster = directory.open();
     cluster.requireRestored();
     if (secure.appliesTo(cluster)) {
       secure.check(insecure, authority != null, flags.given().words());
@@ -164,7 +166,7 @@ public final class UpCommand implements Callable<Integer> {
     return ExitCode.OK.number();
   }
 
-  private void start(ClusterDirectory cluster, Output printer)
+  private void start(WritableDirectory cluster, Output printer)
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
     Optional<Layout> existing = cluster.layout().map(_ -> cluster.requireMembers());
@@ -233,7 +235,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private static Map<Member, Process> spawn(
-      ClusterDirectory cluster,
+      WritableDirectory cluster,
       Layout layout,
       List<Member> members,
       SavedFlags flags,
@@ -249,7 +251,7 @@ public final class UpCommand implements Callable<Integer> {
 
   /** Writes the files of the cluster directory from which the nodes are started. */
   private void configure(
-      ClusterDirectory cluster, Layout layout, SavedFlags next, boolean isDown, Output printer)
+      WritableDirectory cluster, Layout layout, SavedFlags next, boolean isDown, Output printer)
       throws IOException {
     if (chaos && !isDown) {
       requireChaos(cluster);
@@ -267,7 +269,7 @@ public final class UpCommand implements Callable<Integer> {
       secure.prepare(cluster, layout, isDown, printer);
     }
     if (isDown) {
-      ClusterDirectory.setMark(cluster.chaosMark(), chaos);
+      WritableDirectory.setMark(cluster.chaosMark(), chaos);
     }
   }
 
@@ -275,7 +277,7 @@ public final class UpCommand implements Callable<Integer> {
    * Stops the only node, because its standalone cache becomes a cache cluster only at startup. The
    * node is restarted with the options that it had.
    */
-  private void stopToShareCache(ClusterDirectory cluster, Layout layout, Output printer)
+  private void stopToShareCache(WritableDirectory cluster, Layout layout, Output printer)
       throws IOException, InterruptedException {
     // Check the ports first, so that the node keeps running if the cluster cannot grow.
     Layout grown = ring.applyTo(layout, true, 2).withRaftNodes(List.of(1, 2));
@@ -288,7 +290,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   /** Adds or removes nodes of the running cluster, and returns the nodes that were started. */
-  private Map<Member, Process> resize(ClusterDirectory cluster, int size, Output printer)
+  private Map<Member, Process> resize(WritableDirectory cluster, int size, Output printer)
       throws IOException, InterruptedException {
     Consumer<String> progress = output.isText() ? printer::note : _ -> {};
     return new Resize(cluster, progress, timeout).to(size, flags.given());
@@ -305,7 +307,7 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private static void requireChaos(ClusterDirectory cluster) throws IOException {
+  private static void requireChaos(WritableDirectory cluster) throws IOException {
     if (!cluster.isChaosAllowed()) {
       throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
@@ -314,11 +316,11 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private static boolean isDown(ClusterDirectory cluster, Layout layout) {
+  private static boolean isDown(WritableDirectory cluster, Layout layout) {
     return layout.members().stream().noneMatch(member -> isRunning(cluster, member));
   }
 
-  private static boolean isRunning(ClusterDirectory cluster, Member member) {
+  private static boolean isRunning(WritableDirectory cluster, Member member) {
     return cluster.process(member).state() == NodeProcess.State.RUNNING;
   }
 
@@ -327,7 +329,7 @@ public final class UpCommand implements Callable<Integer> {
    * options. The logs are kept.
    */
   private static void rollBack(
-      ClusterDirectory cluster, Map<Member, Process> started, List<Member> newMembers)
+      WritableDirectory cluster, Map<Member, Process> started, List<Member> newMembers)
       throws IOException {
     started.values().forEach(Process::destroyForcibly);
     for (Map.Entry<Member, Process> node : started.entrySet()) {
@@ -345,7 +347,7 @@ public final class UpCommand implements Callable<Integer> {
    * not specify a transport, the saved transport is used.
    */
   private Optional<Path> events(
-      ClusterDirectory cluster, Layout layout, ServerFlags node, boolean isDown) {
+      WritableDirectory cluster, Layout layout, ServerFlags node, boolean isDown) {
     Optional<Path> saved = cluster.eventsAuthority();
     boolean mayUseTls =
         layout.eventsPort() != 0 && (mayEnableTls(node) || (!isDown && saved.isPresent()));

@@ -1,7 +1,10 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ import java.util.stream.Collectors;
  * @param started the names of the nodes that this invocation started
  */
 record UpSummary(
-    ClusterDirectory cluster,
+    WritableDirectory cluster,
     Layout layout,
     List<String> started,
     Readiness.Leader leader,
@@ -45,7 +48,7 @@ record UpSummary(
       data.put("cache_vnodes", layout.ring().vnodes());
     }
     if (hasDashboard) {
-      data.put("dashboard", LocalCluster.dashboard(cluster.path()));
+      data.put("dashboard", cluster.dashboard());
     }
     cluster.credentials().ifPresent(files -> data.put("secure", files(files)));
     data.put("started", started);
@@ -77,7 +80,7 @@ record UpSummary(
     String scheme = secure.isPresent() ? "https://" : "";
     String endpoints = join(layout.raftMembers(), member -> scheme + member.client());
     String flag =
-        cluster.path().equals(LocalCluster.DEFAULT_DIRECTORY) ? "" : " " + cluster.dirOption();
+        cluster.path().equals(ClusterDirectory.DEFAULT_PATH) ? "" : " " + cluster.dirOption();
     out.printf(
         Locale.ROOT,
         "✓ %s up in %.1f s    leader %s (term %d)    directory %s%n",
@@ -89,7 +92,7 @@ record UpSummary(
     out.printf(
         "  Dashboard %s%n",
         hasDashboard
-            ? LocalCluster.dashboard(cluster.path())
+            ? cluster.dashboard()
             : "none: " + layout.dashboard(members.getFirst()) + " is in use");
     out.printf("  etcd API  %s%n", endpoints);
     Member first = members.getFirst();

@@ -2,13 +2,13 @@ package dev.trimaran.cli.connection;
 
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.ClientTls.Identity;
-import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.cluster.LocalCredentials;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.LocalCredentials;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class CredentialLookup {
 
   /** Returns the credentials for addresses that were read from a cluster directory. */
   public Credentials forCluster(Path directory) {
-    Credentials local = LocalCluster.credentials(directory, service);
+    Credentials local = new ClusterDirectory(directory).credentials(service);
     return PaddedPassword.resolve(
         service, combine(Endpoints.of(List.of()), Optional.of(local)), () -> addresses(directory));
   }
@@ -66,10 +66,10 @@ public final class CredentialLookup {
    * @param directory the value of {@code --dir}, or null
    */
   public Credentials forEndpoints(Endpoints endpoints, @Nullable Path directory) {
-    Path cluster = directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory;
+    Path cluster = directory == null ? ClusterDirectory.DEFAULT_PATH : directory;
     Credentials found =
         isSecureCluster(endpoints, cluster)
-            ? combine(endpoints, Optional.of(LocalCluster.credentials(cluster, service)))
+            ? combine(endpoints, Optional.of(new ClusterDirectory(cluster).credentials(service)))
             : combine(endpoints, Optional.empty());
     return PaddedPassword.resolve(service, found, endpoints::addresses);
   }
@@ -90,14 +90,14 @@ public final class CredentialLookup {
     return endpoints.addresses().stream()
             .map(address -> address.replaceFirst("^localhost:", "127.0.0.1:"))
             .allMatch(address -> address.startsWith("127.0.0.1:") && own.contains(address))
-        && !LocalCluster.running(cluster).get().isEmpty();
+        && new ClusterDirectory(cluster).isRunning();
   }
 
   private List<String> addresses(Path cluster) {
     return switch (service) {
-      case KV -> LocalCluster.endpoints(cluster);
-      case CACHE -> LocalCluster.cacheEndpoints(cluster);
-      case EVENTS -> LocalCluster.eventsEndpoints(cluster);
+      case KV -> new ClusterDirectory(cluster).endpoints(Service.KV);
+      case CACHE -> new ClusterDirectory(cluster).endpoints(Service.CACHE);
+      case EVENTS -> new ClusterDirectory(cluster).endpoints(Service.EVENTS);
     };
   }
 

@@ -1,11 +1,11 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.kv.KvConnection;
+import dev.trimaran.client.local.ClusterDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -77,13 +77,13 @@ public abstract class StoreConnection {
       return Endpoints.parse(Service.KV, String.join(",", endpoints));
     }
     if (directory != null) {
-      return Endpoints.of(LocalCluster.existingEndpoints(directory));
+      return Endpoints.of(new ClusterDirectory(directory).requireMembers().endpoints(Service.KV));
     }
     String variable = System.getenv(ENDPOINTS_VARIABLE);
     if (variable != null && !variable.isBlank()) {
       return Endpoints.parse(Service.KV, variable);
     }
-    List<String> local = LocalCluster.endpoints(LocalCluster.DEFAULT_DIRECTORY);
+    List<String> local = new ClusterDirectory(ClusterDirectory.DEFAULT_PATH).endpoints(Service.KV);
     return Endpoints.of(local.isEmpty() ? List.of("127.0.0.1:2379") : local);
   }
 
@@ -106,14 +106,15 @@ public abstract class StoreConnection {
   /** Returns whether the endpoints are the nodes of a local cluster. */
   public boolean isLocal() {
     return !hasExplicitEndpoints()
-        && !LocalCluster.endpoints(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
+        && !new ClusterDirectory(directory == null ? ClusterDirectory.DEFAULT_PATH : directory)
+            .endpoints(Service.KV)
             .isEmpty();
   }
 
   /** Returns the directory of the local cluster that the endpoints come from, if any. */
   public Optional<Path> localDirectory() {
     return isLocal()
-        ? Optional.of(directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory)
+        ? Optional.of(directory == null ? ClusterDirectory.DEFAULT_PATH : directory)
         : Optional.empty();
   }
 
@@ -124,8 +125,8 @@ public abstract class StoreConnection {
   public List<String> cacheEndpoints() {
     return hasExplicitEndpoints()
         ? List.of()
-        : LocalCluster.cacheEndpoints(
-            directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
+        : new ClusterDirectory(directory == null ? ClusterDirectory.DEFAULT_PATH : directory)
+            .endpoints(Service.CACHE);
   }
 
   /**
@@ -135,8 +136,8 @@ public abstract class StoreConnection {
   public List<String> eventsEndpoints() {
     return hasExplicitEndpoints()
         ? List.of()
-        : LocalCluster.eventsEndpoints(
-            directory == null ? LocalCluster.DEFAULT_DIRECTORY : directory);
+        : new ClusterDirectory(directory == null ? ClusterDirectory.DEFAULT_PATH : directory)
+            .endpoints(Service.EVENTS);
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdClient;
+import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.text.JsonReader;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -176,7 +177,7 @@ public final class DemoCommand implements Callable<Integer> {
             ports.taken());
         return exit;
       }
-      boolean isRolledBack = LocalCluster.endpoints(cluster).isEmpty();
+      boolean isRolledBack = new ClusterDirectory(cluster).endpoints(Service.KV).isEmpty();
       if (attempt == MAX_START_ATTEMPTS || exit != ExitCode.FAILED.number() || !isRolledBack) {
         Object error =
             JsonReader.read(err.toByteArray()) instanceof Map<?, ?> document
@@ -196,7 +197,9 @@ public final class DemoCommand implements Callable<Integer> {
 
   private int run() throws IOException, InterruptedException {
     var events =
-        ClientConfigs.remote(LocalCluster.eventsEndpoints(cluster), credentials(Service.EVENTS))
+        ClientConfigs.remote(
+                new ClusterDirectory(cluster).endpoints(Service.EVENTS),
+                credentials(Service.EVENTS))
             .withAttemptTimeout(TIMEOUT);
     try (Keyboard keyboard = new Keyboard(console.in())) {
       log = RemoteEventLog.connect(events);
@@ -217,20 +220,20 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private Credentials credentials(Service service) {
-    return LocalCluster.credentials(cluster, service);
+    return new ClusterDirectory(cluster).credentials(service);
   }
 
   private void printSummary(double seconds, String leader, List<Integer> taken) {
     String command = System.getProperty("trimaran.command", "./trimaran");
 
     printLine(String.format(Locale.ROOT, "✓ 3 nodes up in %.1f s    leader %s", seconds, leader));
-    printLine("  Dashboard  " + LocalCluster.dashboard(cluster));
+    printLine("  Dashboard  " + new ClusterDirectory(cluster).dashboard());
     printLine(
         "  etcd API   %s    Redis %s    KurrentDB %s"
             .formatted(
-                LocalCluster.endpoints(cluster).getFirst(),
-                LocalCluster.cacheEndpoints(cluster).getFirst(),
-                LocalCluster.eventsEndpoints(cluster).getFirst()));
+                new ClusterDirectory(cluster).endpoints(Service.KV).getFirst(),
+                new ClusterDirectory(cluster).endpoints(Service.CACHE).getFirst(),
+                new ClusterDirectory(cluster).endpoints(Service.EVENTS).getFirst()));
     if (!taken.isEmpty()) {
       printLine(
           "  Ports in use by another program, replaced by free ones: "
@@ -244,9 +247,12 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private List<RecordedLoad> startLoads(EventLog log) {
-    var keys = KvClientConfig.of(LocalCluster.endpoints(cluster)).withTimeout(TIMEOUT);
+    var keys =
+        KvClientConfig.of(new ClusterDirectory(cluster).endpoints(Service.KV)).withTimeout(TIMEOUT);
     var store = new DemoKeys(new EtcdClient(keys, credentials(Service.KV)));
-    var cache = new DemoCache(LocalCluster.cacheEndpoints(cluster), credentials(Service.CACHE));
+    var cache =
+        new DemoCache(
+            new ClusterDirectory(cluster).endpoints(Service.CACHE), credentials(Service.CACHE));
     Map<String, RecordedLoad> loads =
         Map.of(
             "kv", new RecordedLoad(store, STORE_PAUSE),
@@ -264,7 +270,7 @@ public final class DemoCommand implements Callable<Integer> {
   private void consumeShipments() {
     createGroup();
     if (!isStopping) {
-      List<String> endpoints = LocalCluster.eventsEndpoints(cluster);
+      List<String> endpoints = new ClusterDirectory(cluster).endpoints(Service.EVENTS);
       new AcknowledgingConsumer(endpoints, credentials(Service.EVENTS), SHIPMENTS, GROUP).run();
     }
   }
@@ -320,7 +326,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private void openDashboard() {
-    String url = LocalCluster.dashboard(cluster);
+    String url = new ClusterDirectory(cluster).dashboard();
     try {
       new ProcessBuilder(
               System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open", url)

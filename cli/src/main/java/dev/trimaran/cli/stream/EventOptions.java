@@ -1,6 +1,5 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.cluster.LocalCluster;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.TlsOptions;
@@ -10,6 +9,7 @@ import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.events.EventConnection;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.ClusterDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -106,9 +106,11 @@ public final class EventOptions {
       return Optional.of(directory);
     }
     return variable(ENDPOINTS_VARIABLE).isPresent()
-            || LocalCluster.eventsEndpoints(LocalCluster.DEFAULT_DIRECTORY).isEmpty()
+            || new ClusterDirectory(ClusterDirectory.DEFAULT_PATH)
+                .endpoints(Service.EVENTS)
+                .isEmpty()
         ? Optional.empty()
-        : Optional.of(LocalCluster.DEFAULT_DIRECTORY);
+        : Optional.of(ClusterDirectory.DEFAULT_PATH);
   }
 
   /** Returns the {@code host:port} of each selected node. */
@@ -124,7 +126,7 @@ public final class EventOptions {
     if (cluster == null) {
       return Endpoints.parse(Service.EVENTS, variable(ENDPOINTS_VARIABLE).orElse(DEFAULT_ENDPOINT));
     }
-    List<String> found = LocalCluster.eventsEndpoints(cluster);
+    List<String> found = new ClusterDirectory(cluster).endpoints(Service.EVENTS);
     if (found.isEmpty()) {
       throw TrimaranException.wrongState(
           "NO_EVENT_STORE",

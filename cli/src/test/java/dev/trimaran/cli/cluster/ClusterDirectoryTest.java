@@ -3,7 +3,10 @@ package dev.trimaran.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.LocalCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +30,7 @@ class ClusterDirectoryTest {
         "~/c, --dir '~/c'"
       })
   void theOptionCanBePastedIntoAShell(String path, String option) {
-    assertThat(new ClusterDirectory(Path.of(path)).dirOption()).isEqualTo(option);
+    assertThat(new WritableDirectory(Path.of(path)).dirOption()).isEqualTo(option);
   }
 
   @Test
@@ -35,15 +38,16 @@ class ClusterDirectoryTest {
     Files.writeString(
         directory.resolve("cluster.properties"),
         "\uFEFFnodes=1 \rhost=127.0.0.1 \r\nport-base=2379\t\n");
-    assertThat(LocalCluster.endpoints(directory)).containsExactly("127.0.0.1:2379");
+    assertThat(new ClusterDirectory(directory).endpoints(Service.KV))
+        .containsExactly("127.0.0.1:2379");
   }
 
   @Test
   void aDamagedLayoutDoesNotTurnSecurityOff(@TempDir Path directory) throws IOException {
-    var cluster = new ClusterDirectory(directory);
-    ClusterDirectory.createSecret(
+    var cluster = new WritableDirectory(directory);
+    WritableDirectory.createSecret(
         new LocalCredentials(directory).file(LocalCredentials.Password.EVENTS_OPS));
-    ClusterDirectory.setMark(cluster.loginsMark(), true);
+    WritableDirectory.setMark(cluster.loginsMark(), true);
     Files.writeString(directory.resolve("cluster.properties"), "");
     assertThatThrownBy(cluster::layout)
         .isInstanceOfSatisfying(

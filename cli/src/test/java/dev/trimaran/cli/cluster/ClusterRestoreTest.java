@@ -3,8 +3,9 @@ package dev.trimaran.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class ClusterRestoreTest {
    * Restores by shell scripts, one for each node; the last begins when the one before has ended.
    */
   private void restore(String... scripts) throws IOException, InterruptedException {
-    ClusterDirectory cluster = new ClusterDirectory(directory);
+    WritableDirectory cluster = new WritableDirectory(directory);
     new ClusterRestore(
             cluster,
             member -> {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
-import dev.trimaran.cli.cluster.LocalCredentials.Password;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,14 +28,14 @@ class LocalSecurityTest {
   private static final Layout LAYOUT = new Layout(1, "127.0.0.1", 2379, 6379, 2113);
 
   @TempDir private Path temporary;
-  private ClusterDirectory cluster;
+  private WritableDirectory cluster;
   private LocalSecurity security;
   private LocalCredentials files;
   private CertificateDirectory certificates;
 
   @BeforeEach
   void secure() throws IOException {
-    cluster = new ClusterDirectory(temporary.resolve("ann's cluster"));
+    cluster = new WritableDirectory(temporary.resolve("ann's cluster"));
     cluster.write(LAYOUT, Optional.empty(), true);
     security = new LocalSecurity(cluster);
     assertThat(security.prepare(LAYOUT, true)).isEmpty();

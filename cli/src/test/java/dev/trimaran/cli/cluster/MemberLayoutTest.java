@@ -3,7 +3,10 @@ package dev.trimaran.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.cluster.Layout.Member;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +23,8 @@ class MemberLayoutTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private ClusterDirectory write(Layout layout) throws IOException {
-    ClusterDirectory cluster = new ClusterDirectory(directory);
+  private WritableDirectory write(Layout layout) throws IOException {
+    WritableDirectory cluster = new WritableDirectory(directory);
     cluster.write(layout);
     return cluster;
   }
@@ -33,15 +36,15 @@ class MemberLayoutTest {
     Layout changed = THREE.withRaftNodes(List.of(2, 3, 5)).withAdded(List.of(4));
     assertThat(write(changed).layout()).contains(changed);
     assertThat(directory.resolve("cluster.properties")).content().contains("format=3");
-    assertThat(LocalCluster.endpoints(directory))
+    assertThat(new ClusterDirectory(directory).endpoints(Service.KV))
         .containsExactly("127.0.0.1:2389", "127.0.0.1:2399", "127.0.0.1:2419");
-    assertThat(LocalCluster.dashboard(directory)).endsWith(":7080");
+    assertThat(new ClusterDirectory(directory).dashboard()).endsWith(":7080");
     assertThat(LocalRing.in(directory).orElseThrow().freeName(Set.of())).isEqualTo("n6");
   }
 
   @Test
   void aNodeThatRecordedItsRemovalLeavesTheLayout() throws IOException {
-    ClusterDirectory cluster = write(THREE.withRaftNodes(List.of(1, 2, 3, 4)));
+    WritableDirectory cluster = write(THREE.withRaftNodes(List.of(1, 2, 3, 4)));
     Member fourth = THREE.member(4);
     Files.createFile(
         Files.createDirectories(cluster.data(fourth).resolve("member")).resolve("removed"));
@@ -54,8 +57,8 @@ class MemberLayoutTest {
 
     cluster.setRemoved(THREE.member(2));
     cluster.setRemoved(THREE.member(3));
-    assertThat(LocalCluster.eventsEndpoints(directory)).isEmpty();
-    assertThatThrownBy(() -> LocalCluster.existingEndpoints(directory))
+    assertThat(new ClusterDirectory(directory).endpoints(Service.EVENTS)).isEmpty();
+    assertThatThrownBy(() -> new ClusterDirectory(directory).requireMembers().endpoints(Service.KV))
         .hasMessageContaining("have been removed");
   }
 }

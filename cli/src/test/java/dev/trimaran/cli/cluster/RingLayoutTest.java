@@ -3,7 +3,10 @@ package dev.trimaran.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.cluster.Layout.Member;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +68,7 @@ class RingLayoutTest {
 
   @Test
   void aRemovedNodeIsGoneOnceItsProcessHasEndedByItself() throws IOException {
-    ClusterDirectory cluster = new ClusterDirectory(temporary);
+    WritableDirectory cluster = new WritableDirectory(temporary);
     Layout layout = THREE.with(new Layout.Ring(256, 7001, List.of(4, 5)));
     cluster.write(layout);
     assertThat(temporary.resolve("cluster.properties")).content().contains("format=2");
@@ -83,7 +86,7 @@ class RingLayoutTest {
         .containsExactly("n1", "n2", "n3", "n5");
     assertThat(ring.freeName(Set.of())).isEqualTo("n4");
     assertThat(ring.freeName(Set.of("n4"))).isEqualTo("n6");
-    assertThat(LocalCluster.endpoints(temporary)).hasSize(3);
-    assertThat(LocalCluster.cacheEndpoints(temporary)).hasSize(4);
+    assertThat(new ClusterDirectory(temporary).endpoints(Service.KV)).hasSize(3);
+    assertThat(new ClusterDirectory(temporary).endpoints(Service.CACHE)).hasSize(4);
   }
 }

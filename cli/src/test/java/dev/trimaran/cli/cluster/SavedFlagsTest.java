@@ -3,7 +3,8 @@ package dev.trimaran.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.cluster.Layout.Member;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +17,10 @@ import picocli.CommandLine;
 class SavedFlagsTest {
   private static final List<Member> ALL = new Layout(3, "127.0.0.1", 2379, 0, 0).members();
   private final List<String> notes = new ArrayList<>();
-  private final ClusterDirectory cluster;
+  private final WritableDirectory cluster;
 
   SavedFlagsTest(@TempDir Path directory) {
-    cluster = new ClusterDirectory(directory);
+    cluster = new WritableDirectory(directory);
   }
 
   /** Returns the flags with which {@code up} starts the first node. */

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.tls.ClientTls;
-import dev.trimaran.cli.cluster.LocalCluster;
-import dev.trimaran.cli.cluster.LocalCredentials;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import java.io.IOException;
@@ -131,7 +131,7 @@ class CredentialLookupTest {
     secureCluster();
     assertThat(forUrl(service, "elsewhere:1")).isEqualTo(Credentials.NONE);
     // The cluster is not running, so another program may be using its port.
-    assertThat(forUrl(service, LocalCluster.endpoints(directory).getFirst()))
+    assertThat(forUrl(service, new ClusterDirectory(directory).endpoints(Service.KV).getFirst()))
         .isEqualTo(Credentials.NONE);
   }
 }

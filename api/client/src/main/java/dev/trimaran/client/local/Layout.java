@@ -1,5 +1,6 @@
-package dev.trimaran.cli.cluster;
+package dev.trimaran.client.local;
 
+import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * @param ring the cache cluster, or {@link Ring#NONE} if only node 1 serves the cache
  * @param raftNodes the numbers of the nodes that are currently members of the Raft groups
  */
-record Layout(
+public record Layout(
     int nodes,
     String host,
     int portBase,
@@ -29,16 +30,16 @@ record Layout(
     Ring ring,
     List<Integer> raftNodes) {
 
-  static final int MAX_NODES = 9;
+  public static final int MAX_NODES = 9;
 
   /**
    * Maximum number of nodes, including nodes that joined later or that {@code ring add} started.
    */
-  static final int MAX_TOTAL_NODES = 16;
+  public static final int MAX_TOTAL_NODES = 16;
 
-  static final int PORT_STRIDE = 10;
-  static final int DEFAULT_PORT_BASE = 2379;
-  static final int MAX_PORT = 65_535;
+  public static final int PORT_STRIDE = 10;
+  public static final int DEFAULT_PORT_BASE = 2379;
+  public static final int MAX_PORT = 65_535;
 
   /**
    * The highest port that node 1 can use without pushing the ports of the other nodes above 65535.
@@ -67,16 +68,16 @@ record Layout(
    *     second local cluster started with {@code --port-base 12379}
    * @param added the node numbers of the cache-only nodes that {@code trimaran ring add} has added
    */
-  record Ring(int vnodes, int clusterPort, List<Integer> added) {
+  public record Ring(int vnodes, int clusterPort, List<Integer> added) {
 
-    static final Ring NONE = new Ring(0, 0, List.of());
+    public static final Ring NONE = new Ring(0, 0, List.of());
 
-    Ring {
+    public Ring {
       added = added.stream().distinct().sorted().toList();
     }
   }
 
-  Layout {
+  public Layout {
     requireNodeCount(nodes);
     raftNodes = raftNodes.stream().distinct().sorted().toList();
     int lastRaftNode = Math.max(nodes, raftNodes.isEmpty() ? 0 : raftNodes.getLast());
@@ -95,18 +96,19 @@ record Layout(
   }
 
   /** Creates the layout of a cluster whose members are its founding nodes. */
-  Layout(int nodes, String host, int portBase, int cachePort, int eventsPort, Ring ring) {
+  public Layout(int nodes, String host, int portBase, int cachePort, int eventsPort, Ring ring) {
     this(nodes, host, portBase, cachePort, eventsPort, ring, foundingNumbers(nodes));
   }
 
   /** Creates a layout without a cache cluster. */
-  Layout(int nodes, String host, int portBase, int cachePort, int eventsPort) {
+  public Layout(int nodes, String host, int portBase, int cachePort, int eventsPort) {
     this(nodes, host, portBase, cachePort, eventsPort, Ring.NONE);
   }
 
-  static void requireNodeCount(int nodes) {
+  public static void requireNodeCount(int nodes) {
     if (nodes < 1 || nodes > MAX_NODES) {
-      throw usage("--nodes is " + nodes + ", but a local cluster has 1 to 9 nodes", "--nodes 3");
+      throw TrimaranException.usage(
+          "--nodes is " + nodes + ", but a local cluster has 1 to 9 nodes", "--nodes 3");
     }
   }
 
@@ -117,7 +119,7 @@ record Layout(
 
   private static void requirePorts(String flag, int first, int span) {
     if (first < 1 || first > MAX_PORT - span) {
-      throw usage(
+      throw TrimaranException.usage(
           flag
               + " "
               + first
@@ -129,12 +131,12 @@ record Layout(
   }
 
   /** Returns the default cache port of node 1. */
-  static int cachePort(int portBase) {
+  public static int cachePort(int portBase) {
     return offsetPort(portBase, CACHE_PORT_OFFSET, 2);
   }
 
   /** Returns the default port on which node 1 serves Redis Cluster clients. */
-  static int clusterPort(int portBase) {
+  public static int clusterPort(int portBase) {
     return offsetPort(portBase, CLUSTER_PORT_OFFSET, 5);
   }
 
@@ -148,22 +150,18 @@ record Layout(
   }
 
   /** Returns the default event store port of node 1. */
-  static int eventsPort(int portBase) {
+  public static int eventsPort(int portBase) {
     return portBase > EVENTS_PORT_OFFSET
         ? portBase - EVENTS_PORT_OFFSET
         : portBase + EVENTS_PORT_OFFSET;
   }
 
-  private static TrimaranException usage(String message, String hint) {
-    return TrimaranException.usage(message, hint);
-  }
-
   /** Returns the dashboard port of node 1. */
-  static int dashboardPort(int portBase) {
+  public static int dashboardPort(int portBase) {
     return offsetPort(portBase, DASHBOARD_PORT_OFFSET, 8);
   }
 
-  int dashboardPort(Member member) {
+  public int dashboardPort(Member member) {
     return dashboardPort(portBase) + member.clientPort() - portBase;
   }
 
@@ -171,24 +169,24 @@ record Layout(
    * Returns the dashboard address. It is always a loopback address, because the dashboard has no
    * password unless the cluster is secure.
    */
-  String dashboard(Member member) {
+  public String dashboard(Member member) {
     return "127.0.0.1:" + dashboardPort(member);
   }
 
-  boolean hasRing() {
+  public boolean hasRing() {
     return ring.vnodes() != 0;
   }
 
   /** Returns whether the cluster is a single node with a standalone cache. */
-  boolean hasLoneStandaloneCache() {
+  public boolean hasLoneStandaloneCache() {
     return !hasRing() && cachePort != 0 && raftNodes.equals(List.of(1));
   }
 
-  Layout with(Ring next) {
+  public Layout with(Ring next) {
     return new Layout(nodes, host, portBase, cachePort, eventsPort, next, raftNodes);
   }
 
-  Layout withRaftNodes(List<Integer> next) {
+  public Layout withRaftNodes(List<Integer> next) {
     return new Layout(nodes, host, portBase, cachePort, eventsPort, ring, next);
   }
 
@@ -197,27 +195,38 @@ record Layout(
     return !raftNodes.equals(foundingNumbers(nodes));
   }
 
-  Layout withAdded(List<Integer> added) {
+  public Layout withAdded(List<Integer> added) {
     return with(new Ring(ring.vnodes(), ring.clusterPort(), added));
   }
 
   /** Returns the nodes that founded the cluster, including the nodes that were removed since. */
-  List<Member> founders() {
+  public List<Member> founders() {
     return foundingNumbers(nodes).stream().map(this::member).toList();
   }
 
   /** Returns the current members of the Raft groups. */
-  List<Member> raftMembers() {
+  public List<Member> raftMembers() {
     return raftNodes.stream().map(this::member).toList();
   }
 
   /** Returns the members of the Raft groups, followed by the cache-only nodes. */
-  List<Member> members() {
+  public List<Member> members() {
     return Stream.concat(raftMembers().stream(), ring.added().stream().map(this::member)).toList();
   }
 
+  /** Returns the {@code host:port} of a system on each node that runs it. */
+  public List<String> endpoints(Service service) {
+    Stream<String> addresses =
+        switch (service) {
+          case KV -> raftMembers().stream().map(Member::client);
+          case CACHE -> members().stream().map(Member::cache);
+          case EVENTS -> raftMembers().stream().map(Member::events);
+        };
+    return addresses.filter(address -> !address.isEmpty()).toList();
+  }
+
   /** Returns the name and ports for a node number, whether or not that node exists. */
-  Member member(int number) {
+  public Member member(int number) {
     int offset = PORT_STRIDE * (number - 1);
     boolean isRaftMember = number <= nodes || raftNodes.contains(number);
     return new Member(
@@ -238,7 +247,7 @@ record Layout(
    * @param clientPort the port of the key-value store. A cache-only node has no key-value store,
    *     and uses this port for health probes and metrics
    */
-  record Member(
+  public record Member(
       String name,
       String host,
       int clientPort,
@@ -252,44 +261,44 @@ record Layout(
      * Returns whether the node was added by {@code trimaran ring add}. Such a node runs only the
      * cache and belongs to no Raft group.
      */
-    boolean isAdded() {
+    public boolean isAdded() {
       return peerPort == 0;
     }
 
-    int number() {
+    public int number() {
       return Integer.parseInt(name.substring(1));
     }
 
-    String client() {
+    public String client() {
       return address(clientPort);
     }
 
     /** Returns the address for Redis clients. */
-    String cache() {
+    public String cache() {
       return address(cachePort);
     }
 
     /** Returns the address for Redis Cluster clients. */
-    String cluster() {
+    public String cluster() {
       return address(clusterPort);
     }
 
     /** Returns the address to which other cache nodes connect. */
-    String bus() {
+    public String bus() {
       return address(busPort);
     }
 
     /** Returns the address for event store clients. */
-    String events() {
+    public String events() {
       return address(eventsPort);
     }
 
-    String peer() {
+    public String peer() {
       return address(peerPort);
     }
 
     /** Returns the node's addresses, keyed by their JSON field names. */
-    Map<String, String> addresses() {
+    public Map<String, String> addresses() {
       Map<String, String> all = new LinkedHashMap<>();
       all.put(isAdded() ? "metrics" : "client", client());
       all.put("peer", peer());

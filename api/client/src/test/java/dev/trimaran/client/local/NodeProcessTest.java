@@ -1,4 +1,4 @@
-package dev.trimaran.cli.cluster;
+package dev.trimaran.client.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

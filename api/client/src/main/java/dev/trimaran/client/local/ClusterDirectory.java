@@ -1,33 +1,19 @@
-package dev.trimaran.cli.cluster;
+package dev.trimaran.client.local;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.trimaran.base.Checks;
-import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.TextInput;
-import dev.trimaran.cli.cluster.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The directory that holds the configuration and data of a local cluster. In the list below, D is
@@ -51,7 +37,10 @@ import java.util.stream.Stream;
  *   D/n4/leaving           exists if the node is leaving the cache cluster
  * </pre>
  */
-final class ClusterDirectory {
+public class ClusterDirectory {
+
+  /** The directory that is used unless another one is specified. */
+  public static final Path DEFAULT_PATH = Path.of("./.trimaran");
 
   /** Format version of cluster.properties. A file without a version is read as this version. */
   private static final int FORMAT_VERSION = 1;
@@ -74,8 +63,6 @@ final class ClusterDirectory {
    */
   private static final int SECURE_FORMAT_VERSION = 3;
 
-  private static final int SECRET_BYTES = 32;
-  private static final int MAX_DELETE_ATTEMPTS = 100;
   private static final String FORMAT = "format";
   private static final String NODES = "nodes";
   private static final String MEMBERS = "members";
@@ -91,75 +78,75 @@ final class ClusterDirectory {
 
   private final Path path;
 
-  ClusterDirectory(Path path) {
+  public ClusterDirectory(Path path) {
     this.path = path;
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 
   /** Returns the {@code --dir} option for this directory, quoted for a shell. */
-  String dirOption() {
+  public String dirOption() {
     return "--dir " + shellQuote(path.toString());
   }
 
   /** Quotes the text for a shell if necessary. */
-  static String shellQuote(String text) {
+  public static String shellQuote(String text) {
     boolean plain = text.matches("[\\p{L}\\p{N}/._+,:@%-]+");
     return plain ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
-  private Path layoutFile() {
+  protected Path layoutFile() {
     return path.resolve("cluster.properties");
   }
 
-  Path home(Member member) {
+  protected Path removedMark(Member member) {
+    return home(member).resolve("removed");
+  }
+
+  protected Path leavingMark(Member member) {
+    return home(member).resolve("leaving");
+  }
+
+  public Path home(Member member) {
     return path.resolve(member.name());
   }
 
-  Path log(Member member) {
-    return home(member).resolve("server.log");
-  }
-
-  /** Returns the lines of a node's log. Invalid UTF-8 is replaced rather than rejected. */
-  List<String> logLines(Member member) throws IOException {
-    return Files.exists(log(member))
-        ? new String(Files.readAllBytes(log(member)), UTF_8).lines().toList()
-        : List.of();
-  }
-
-  Path data(Member member) {
+  public Path data(Member member) {
     return home(member).resolve("data");
   }
 
-  NodeProcess process(Member member) {
+  public NodeProcess process(Member member) {
     return new NodeProcess(home(member).resolve("process"));
   }
 
-  NodeProcess timer(Member member) {
-    return new NodeProcess(home(member).resolve("timer"));
+  /**
+   * Returns the {@code host:port} of a system on each node, or an empty list if the directory
+   * contains no cluster with that system.
+   */
+  public List<String> endpoints(Service service) {
+    return layout().map(layout -> layout.endpoints(service)).orElse(List.of());
   }
 
-  Path chaosMark() {
-    return path.resolve("chaos");
+  /** Returns the URL of the first node's dashboard. */
+  public String dashboard() {
+    Layout layout = requireMembers();
+    return (credentials().isPresent() ? "https://" : "http://")
+        + layout.dashboard(layout.raftMembers().getFirst());
   }
 
-  boolean isChaosAllowed() {
-    return Files.exists(chaosMark());
+  public boolean isRunning(Member member) {
+    return process(member).running().isPresent();
   }
 
-  /** Creates or deletes an empty marker file. */
-  static void setMark(Path mark, boolean isSet) throws IOException {
-    if (isSet) {
-      DurableFiles.writePublic(mark, "");
-    } else {
-      DurableFiles.delete(mark);
-    }
+  /** Returns whether any node of the cluster is running. */
+  public boolean isRunning() {
+    return requireLayout().members().stream().anyMatch(this::isRunning);
   }
 
   /** Returns the layout of the cluster, or empty if the directory contains no cluster. */
-  Optional<Layout> layout() {
+  public Optional<Layout> layout() {
     if (!Files.isRegularFile(layoutFile())) {
       return Optional.empty();
     }
@@ -211,29 +198,14 @@ final class ClusterDirectory {
    * removal in its data directory, no matter which client removed it. The CLI records the removal
    * of a node that was not running.
    */
-  boolean isRemoved(Member member) {
-    return Files.exists(home(member).resolve("removed"))
+  public boolean isRemoved(Member member) {
+    return Files.exists(removedMark(member))
         || Files.exists(data(member).resolve("member").resolve("removed"));
   }
 
   /** Returns whether a node has been removed and has exited. Until then, down must stop it. */
   private boolean isGone(Member member) {
     return isRemoved(member) && process(member).running().isEmpty();
-  }
-
-  void setRemoved(Member member) throws IOException {
-    setMark(home(member).resolve("removed"), true);
-  }
-
-  /** Returns whether a new node can take this node's name, ports and directory. */
-  boolean isVacant(Member member) {
-    return !Files.exists(data(member)) && process(member).running().isEmpty();
-  }
-
-  /** Deletes the marker files that an earlier node with the same name has left. */
-  void resetMarks(Member member) throws IOException {
-    setMark(home(member).resolve("removed"), false);
-    setLeaving(member, false);
   }
 
   /**
@@ -245,73 +217,13 @@ final class ClusterDirectory {
     return isLeaving(member) && process(member).state() == NodeProcess.State.DEAD;
   }
 
-  boolean isLeaving(Member member) {
-    return Files.exists(home(member).resolve("leaving"));
-  }
-
-  void setLeaving(Member member, boolean setLeaving) throws IOException {
-    setMark(home(member).resolve("leaving"), setLeaving);
-  }
-
-  Path loginsMark() {
-    return path.resolve("logins-set");
+  public boolean isLeaving(Member member) {
+    return Files.exists(leavingMark(member));
   }
 
   /** Returns whether {@code up --secure} has generated passwords in this directory. */
-  boolean hasPasswords() {
+  private boolean hasPasswords() {
     return Files.exists(new LocalCredentials(path).file(LocalCredentials.Password.EVENTS_OPS));
-  }
-
-  private Path secretFile() {
-    return path.resolve("cache-secret");
-  }
-
-  /** Returns the file with the cluster secret, creating it if necessary. */
-  Path secret() throws IOException {
-    return createSecret(secretFile());
-  }
-
-  /** Writes a random secret that only the owner can read, unless the file exists. */
-  static Path createSecret(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      byte[] secret = new byte[SECRET_BYTES];
-      new SecureRandom().nextBytes(secret);
-      DurableFiles.write(file, HexFormat.of().formatHex(secret) + "\n");
-    }
-    return file;
-  }
-
-  /** Prevents other commands from starting nodes in this directory until the channel is closed. */
-  FileChannel lock() throws IOException {
-    DurableFiles.createPublicDirectories(path);
-    FileChannel lock =
-        FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    if (lock.tryLock() == null) {
-      lock.close();
-      throw TrimaranException.failed(
-          "BUSY",
-          "another trimaran up is already running in " + path,
-          "wait for it to finish, or choose another --dir");
-    }
-    return lock;
-  }
-
-  /**
-   * Acquires the fault lock, waiting until no other command is injecting or ending a fault. The
-   * lock is needed because ending a kill fault restarts a node, which must not happen while the
-   * cluster is being stopped.
-   */
-  FileChannel lockFaults() throws IOException {
-    FileChannel lock =
-        FileChannel.open(
-            path.resolve("fault-lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    try {
-      lock.lock();
-      return lock;
-    } catch (IOException e) {
-      lock.close();
-      throw e;
-    }
   }
 
   private Properties properties() {
@@ -321,7 +233,7 @@ final class ClusterDirectory {
     } catch (IOException | IllegalArgumentException e) {
       throw badFile(layoutFile() + " cannot be read: " + e.getMessage());
     }
-    properties.replaceAll((_, value) -> value.toString().strip());
+    properties.replaceAll((ignored, value) -> value.toString().strip());
     int format = properties.containsKey(FORMAT) ? number(properties, FORMAT) : FORMAT_VERSION;
     if (format > MEMBERS_FORMAT_VERSION) {
       throw TrimaranException.failed(
@@ -341,21 +253,21 @@ final class ClusterDirectory {
    * Returns how clients connect to the event store of a cluster that is not secure: with TLS if the
    * nodes were started with {@code --events-tls-cert}, and in plaintext otherwise.
    */
-  Optional<Path> eventsAuthority() {
+  public Optional<Path> eventsAuthority() {
     String file =
         Files.isRegularFile(layoutFile()) ? properties().getProperty(EVENTS_AUTHORITY, "") : "";
     return file.isEmpty() ? Optional.empty() : Optional.of(Path.of(file));
   }
 
   /** Returns the cluster's credentials, or empty if it was created without {@code --secure}. */
-  Optional<LocalCredentials> credentials() {
+  public Optional<LocalCredentials> credentials() {
     return Files.isRegularFile(layoutFile()) && properties().containsKey(SECURE)
         ? Optional.of(new LocalCredentials(path))
         : Optional.empty();
   }
 
   /** Returns the TLS settings and the login with which the CLI connects to a system. */
-  Credentials credentials(Service service) {
+  public Credentials credentials(Service service) {
     return credentials()
         .map(files -> files.credentials(service))
         .orElseGet(() ->
@@ -367,7 +279,7 @@ final class ClusterDirectory {
   private int number(Properties properties, String key) {
     try {
       return Integer.parseInt(properties.getProperty(key, ""));
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException ignored) {
       throw badFile(layoutFile() + " has no number for " + key);
     }
   }
@@ -383,81 +295,8 @@ final class ClusterDirectory {
                 : ""));
   }
 
-  private Path unfinishedRestore() {
-    return path.resolve("unfinished-restore");
-  }
-
-  /** Marks the directory as being restored from a backup, until {@link #endRestore} is called. */
-  void beginRestore(Path backup) throws IOException {
-    DurableFiles.writePublic(unfinishedRestore(), backup + "\n");
-  }
-
-  void endRestore() throws IOException {
-    DurableFiles.delete(unfinishedRestore());
-  }
-
-  boolean isRestoreUnfinished() {
-    return Files.exists(unfinishedRestore());
-  }
-
-  /**
-   * Throws an error if a restore has not finished. Starting an empty cluster instead would hide the
-   * failed restore.
-   */
-  void requireRestored() {
-    if (isRestoreUnfinished()) {
-      throw TrimaranException.wrongState(
-          "NOT_RESTORED",
-          "the restore of a backup into " + path + " has not completed",
-          "restore again: trimaran restore BACKUP "
-              + dirOption()
-              + " (trimaran stream restore BACKUP for a backup of events), or choose"
-              + " another --dir for an empty cluster");
-    }
-  }
-
-  /** Deletes the data left by an unfinished restore, but keeps the logs. */
-  void clearUnfinishedRestore() throws IOException {
-    Checks.that(isRestoreUnfinished(), "only the data of an unfinished restore may be deleted");
-    for (int i = 1; i <= Layout.MAX_NODES; i++) {
-      clear(path.resolve("n" + i).resolve("data"));
-    }
-  }
-
-  /** Deletes the data of a node that has never served requests, but keeps its log. */
-  void clear(Member member) throws IOException {
-    clear(data(member));
-  }
-
-  /**
-   * Deletes a directory tree. Retries if a process that is still shutting down adds or removes a
-   * file in the tree.
-   */
-  static void clear(Path data) throws IOException {
-    for (int attempt = 1; Files.exists(data); attempt++) {
-      try (Stream<Path> files = Files.walk(data)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(file);
-        }
-      } catch (UncheckedIOException | NoSuchFileException | DirectoryNotEmptyException e) {
-        if (attempt == MAX_DELETE_ATTEMPTS) {
-          throw e;
-        }
-      }
-    }
-  }
-
-  /**
-   * Deletes the layout and the secret, so that the directory can be used for a different cluster.
-   */
-  void deleteLayout() throws IOException {
-    DurableFiles.delete(layoutFile());
-    DurableFiles.delete(secretFile());
-    DurableFiles.delete(loginsMark());
-  }
-
   /** Like {@link #requireLayout}, but also fails if no member of the cluster is local. */
-  Layout requireMembers() {
+  public Layout requireMembers() {
     Layout layout = requireLayout();
     if (layout.raftNodes().isEmpty()) {
       throw TrimaranException.wrongState(
@@ -469,7 +308,7 @@ final class ClusterDirectory {
   }
 
   /** Returns the layout, or throws an error that explains how to create a cluster. */
-  Layout requireLayout() {
+  public Layout requireLayout() {
     return layout()
         .orElseThrow(() ->
             TrimaranException.wrongState(
@@ -478,12 +317,9 @@ final class ClusterDirectory {
                 "start one with: trimaran up " + dirOption() + "   (or select another --dir)"));
   }
 
-  /** Writes a changed layout, and keeps the cluster's security settings. */
-  void write(Layout layout) throws IOException {
-    write(layout, eventsAuthority(), credentials().isPresent());
-  }
-
-  void write(Layout layout, Optional<Path> events, boolean isSecure) throws IOException {
+  /** Returns the contents of cluster.properties. */
+  protected static String format(Layout layout, Optional<Path> events, boolean isSecure)
+      throws IOException {
     Properties properties = new Properties();
     int format = layout.hasRing() ? RING_FORMAT_VERSION : FORMAT_VERSION;
     if (layout.hasChangedMembers()) {
@@ -511,34 +347,10 @@ final class ClusterDirectory {
     }
     var text = new StringWriter();
     properties.store(text, "A local Trimaran cluster");
-    DurableFiles.writePublic(layoutFile(), text.toString());
+    return text.toString();
   }
 
   private static String joined(List<Integer> numbers) {
     return String.join(",", numbers.stream().map(String::valueOf).toList());
-  }
-
-  /** Like {@link #member}, but also finds a removed node whose log file still exists. */
-  Member memberWithLog(String name) {
-    Layout layout = requireLayout();
-    return IntStream.rangeClosed(1, Layout.MAX_TOTAL_NODES)
-        .mapToObj(layout::member)
-        .filter(member -> member.name().equals(name) && Files.exists(log(member)))
-        .findFirst()
-        .orElseGet(() -> member(name));
-  }
-
-  /** Returns the member with the given name, or throws an error that lists the valid names. */
-  Member member(String name) {
-    Layout layout = requireLayout();
-    return layout.members().stream()
-        .filter(member -> member.name().equals(name))
-        .findFirst()
-        .orElseThrow(() ->
-            TrimaranException.invalid(
-                "NO_SUCH_NODE",
-                "there is no node " + name + " in " + path,
-                "the nodes are "
-                    + String.join(", ", layout.members().stream().map(Member::name).toList())));
   }
 }

@@ -1,4 +1,4 @@
-package dev.trimaran.cli.cluster;
+package dev.trimaran.client.local;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.trimaran.cli.cluster;
+package dev.trimaran.client.local;
 
 import dev.trimaran.base.file.DurableFiles;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * Tracks a node's process through a file that holds its pid and start time. The start time
  * distinguishes the process from a later process that reuses the pid.
  */
-final class NodeProcess {
+public final class NodeProcess {
 
   /**
    * Maximum difference between two readings of a process's start time. The readings can differ if
@@ -26,7 +26,7 @@ final class NodeProcess {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /** The state of a node's process. */
-  enum State {
+  public enum State {
     /** The process is running. */
     RUNNING,
     /** The node was stopped or has never been started. */
@@ -38,7 +38,7 @@ final class NodeProcess {
   private final Path file;
   private final Liveness liveness;
 
-  NodeProcess(Path file) {
+  public NodeProcess(Path file) {
     this(file, new Liveness());
   }
 
@@ -47,7 +47,7 @@ final class NodeProcess {
     this.liveness = liveness;
   }
 
-  void record(ProcessHandle handle) throws IOException {
+  public void record(ProcessHandle handle) throws IOException {
     record(handle, handle.info().startInstant().orElseGet(Instant::now));
   }
 
@@ -58,11 +58,11 @@ final class NodeProcess {
     Files.writeString(file, handle.pid() + "\n" + start + "\n" + liveness.startTime(handle.pid()));
   }
 
-  void deletePidFile() throws IOException {
+  public void deletePidFile() throws IOException {
     DurableFiles.delete(file);
   }
 
-  State state() {
+  public State state() {
     if (!Files.exists(file)) {
       return State.STOPPED;
     }
@@ -70,11 +70,11 @@ final class NodeProcess {
   }
 
   /** Returns the process if it is running. */
-  Optional<ProcessHandle> running() {
+  public Optional<ProcessHandle> running() {
     List<String> lines;
     try {
       lines = Files.readAllLines(file);
-    } catch (NoSuchFileException _) {
+    } catch (NoSuchFileException ignored) {
       return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -88,7 +88,7 @@ final class NodeProcess {
   }
 
   /** Waits up to {@code timeout} for the process to exit, and returns whether it has. */
-  boolean awaitExit(Duration timeout) throws InterruptedException {
+  public boolean awaitExit(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (running().isPresent()) {
       if (System.nanoTime() - deadline >= 0) {
@@ -100,7 +100,7 @@ final class NodeProcess {
   }
 
   /** Returns whether the process has not exited yet. */
-  boolean isRunning(ProcessHandle handle) {
+  public boolean isRunning(ProcessHandle handle) {
     try {
       return liveness.isRunning(handle);
     } catch (IOException e) {

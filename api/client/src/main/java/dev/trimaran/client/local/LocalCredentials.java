@@ -1,4 +1,4 @@
-package dev.trimaran.cli.cluster;
+package dev.trimaran.client.local;
 
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.file.TextInput;
@@ -49,7 +49,7 @@ public final class LocalCredentials {
 
   private final Path directory;
 
-  LocalCredentials(Path directory) {
+  public LocalCredentials(Path directory) {
     this.directory = directory;
   }
 
@@ -61,11 +61,11 @@ public final class LocalCredentials {
     return new ClusterDirectory(directory).credentials();
   }
 
-  Path certificates() {
+  public Path certificates() {
     return directory.resolve("certs");
   }
 
-  Path passwords() {
+  public Path passwords() {
     return directory.resolve("passwords");
   }
 
@@ -89,7 +89,7 @@ public final class LocalCredentials {
    *
    * @throws TrimaranException if the certificate has expired
    */
-  Credentials certificateOnly() {
+  public Credentials certificateOnly() {
     requireUnexpired();
     return Credentials.NONE.withTrusted(authority()).withCertificate(certificate(), key());
   }
@@ -137,7 +137,7 @@ public final class LocalCredentials {
   }
 
   /** Returns a password with any white space around it, which a stored password may include. */
-  String line(Password password) {
+  public String line(Password password) {
     try {
       return TextInput.passwordLine(file(password));
     } catch (IOException e) {
