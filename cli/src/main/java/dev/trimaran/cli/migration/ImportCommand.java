@@ -1,18 +1,27 @@
 package dev.trimaran.cli.migration;
 
-import dev.trimaran.cli.migration.etcd.EtcdImporter;
-import dev.trimaran.cli.migration.events.EventImporter;
-import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportOptions;
-import dev.trimaran.cli.migration.job.ImportReport;
-import dev.trimaran.cli.migration.job.Importer;
-import dev.trimaran.cli.migration.redis.RedisImporter;
+import dev.trimaran.cli.migration.model.Cutover;
+import dev.trimaran.cli.migration.model.ImportOptions;
+import dev.trimaran.cli.migration.model.ImportReport;
+import dev.trimaran.cli.migration.model.Source;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ProgressLine;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code trimaran import}. */
 @Command(
@@ -35,30 +44,105 @@ public final class ImportCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Mixin private final ImportOptions options = new ImportOptions();
+  @Option(
+      names = "--follow",
+      description =
+          "Keep copying changes after the initial copy. To cut over, stop the source's writers and"
+              + " press Enter.")
+  boolean follow;
+
+  @Option(
+      names = "--overwrite",
+      description =
+          "Import even if the target already has data. Existing data may be replaced or deleted;"
+              + " the migration page of each system has the rules.")
+  boolean overwrite;
+
+  @Option(
+      names = "--skip-unsupported",
+      description = "Skip and list data that the target cannot store, instead of stopping.")
+  boolean skipUnsupported;
+
+  @Option(
+      names = "--state",
+      paramLabel = "FILE",
+      description =
+          "File from which an interrupted import resumes (default:"
+              + " ./trimaran-import-HOST-PORT.state, named after the source).")
+  @Nullable Path state;
+
+  @Option(
+      names = "--translate",
+      paramLabel = "POSITION",
+      description =
+          "Translate a position in KurrentDB's log, such as a stored checkpoint, to the target's"
+              + " position.")
+  @Nullable String translate;
+
+  @Mixin final SourceOptions sourceOptions = new SourceOptions();
+  @Mixin final TargetOptions targetOptions = new TargetOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
 
   public ImportCommand(Console console) {
     this.console = console;
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    ImportJob job = new ImportJob(options, console);
+  public Integer call() throws IOException {
+    String password = System.getenv().getOrDefault(Source.PASSWORD_VARIABLE, "");
+    Source source = sourceOptions.parse(password, targetOptions.timeout);
+    Output output = outputOptions.on(console);
     ImportReport report;
-    try {
-      report = importer(job).run();
-    } finally {
-      job.progress().clear();
+    try (var progress = new ProgressLine(output)) {
+      Optional<Cutover> cutover =
+          follow ? Optional.of(new CutoverPrompt(console, progress)) : Optional.empty();
+      var options =
+          new ImportOptions(overwrite, skipUnsupported, Optional.ofNullable(state), cutover);
+      var job = new Import(source, targetOptions.select(source.service()), options, progress);
+      report = translate == null ? job.run() : job.translate(translate);
     }
-    job.finish(report);
+    output.result(data(report), out -> print(out, report));
+    report.requireNoDifferences();
     return ExitCode.OK.number();
   }
 
-  private static Importer importer(ImportJob job) {
-    return switch (job.source().service()) {
-      case KV -> new EtcdImporter(job);
-      case CACHE -> new RedisImporter(job);
-      case EVENTS -> new EventImporter(job);
-    };
+  static Map<String, Object> data(ImportReport report) {
+    Map<String, Object> data = new LinkedHashMap<>(report.facts());
+    if (report.isCompared()) {
+      data.put("equal", report.isEqual());
+      data.put("differences", data(report.differences()));
+      data.put("skipped", data(report.skippedItems()));
+    }
+    data.put("notes", report.notes());
+    return data;
+  }
+
+  private static Map<String, Object> data(ImportReport.Findings findings) {
+    return new TreeMap<>(Map.of("count", findings.count(), "first", findings.first()));
+  }
+
+  private static void print(PrintStream out, ImportReport report) {
+    Map<String, Object> facts = report.facts();
+    int width = facts.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
+    facts.forEach((name, value) ->
+        out.println(name.replace('_', ' ') + " ".repeat(width - name.length()) + value));
+    print(out, "skipped", report.skippedItems());
+    print(out, "differences", report.differences());
+    report.notes().forEach(note -> out.println("note: " + note));
+    if (report.isEqual()) {
+      out.println(
+          "complete: the source and the target are equal"
+              + (report.skippedItems().count() > 0 ? ", except for the skipped data" : ""));
+    }
+  }
+
+  private static void print(PrintStream out, String title, ImportReport.Findings findings) {
+    if (findings.count() > 0) {
+      out.printf(Locale.ROOT, "%s (%,d):%n", title, findings.count());
+      findings.first().forEach(line -> out.println("  " + line));
+    }
+    if (findings.count() > findings.first().size()) {
+      out.printf(Locale.ROOT, "  and %,d more%n", findings.count() - findings.first().size());
+    }
   }
 }

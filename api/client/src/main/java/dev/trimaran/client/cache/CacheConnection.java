@@ -91,10 +91,15 @@ public final class CacheConnection {
             default -> TrimaranException.failed("REFUSED", text, "");
           });
     } catch (JedisConnectionException e) {
-      throw config.advise(
-          TransportErrors.of(List.of(address), config.credentials(), e)
-              .orElseGet(() -> unreachable(address, e)));
+      throw error(e, address);
     }
+  }
+
+  /** Describes a failure to connect to a node. */
+  public TrimaranException error(JedisConnectionException failure, String address) {
+    return config.advise(
+        TransportErrors.of(List.of(address), config.credentials(), failure)
+            .orElseGet(() -> unreachable(address, failure)));
   }
 
   private Connection connect(String address) {

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.migration.etcd;
 
-import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.ImportState;
 import dev.trimaran.cli.migration.job.SourceHistory;
+import dev.trimaran.cli.migration.model.ImportReport;
 import dev.trimaran.client.kv.KeyWitness;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.Optional;

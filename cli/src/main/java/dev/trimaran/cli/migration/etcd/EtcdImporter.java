@@ -1,16 +1,14 @@
 package dev.trimaran.cli.migration.etcd;
 
-import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.ImportState;
-import dev.trimaran.cli.migration.job.Importer;
+import dev.trimaran.cli.migration.model.ImportReport;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
 
 /** Imports the keys and leases of a server that implements etcd's v3 API. */
-public final class EtcdImporter implements Importer {
+public final class EtcdImporter {
 
   private final ImportJob job;
 
@@ -18,26 +16,24 @@ public final class EtcdImporter implements Importer {
     this.job = job;
   }
 
-  @Override
-  public ImportReport run() throws InterruptedException {
-    StoreConnection options = job.target().store();
+  public ImportReport run() {
     ImportReport report = new ImportReport();
     report.count("keys_written", 0);
     report.count("keys_deleted", 0);
     try (Store source = Store.source(job);
-        Store target = Store.target(job, options)) {
+        Store target = Store.target(job)) {
       Guards guards = begin(source, target);
       try (LeaseMirror leases = new LeaseMirror(source, target, guards)) {
         new Replication(job, source, target, leases, guards, report).run();
       }
-      if (report.differenceCount() == 0) {
+      if (report.differences().count() == 0) {
         guards.release();
       }
       report.put("target_revision", target.revision());
     }
     report.note(
         "revisions and history are not copied; restart clients that watch or store revisions");
-    Credentials credentials = job.source().credentials();
+    Credentials credentials = job.source().config().credentials();
     if (credentials.hasLogin() || credentials.identity().isPresent()) {
       report.note(
           "users and roles are not copied; create them in the target and enable authentication there");

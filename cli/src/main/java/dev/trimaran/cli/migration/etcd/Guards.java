@@ -2,10 +2,10 @@ package dev.trimaran.cli.migration.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.ImportState;
 import dev.trimaran.cli.migration.job.OwnedData;
 import dev.trimaran.cli.migration.job.SourceGuard;
+import dev.trimaran.cli.migration.model.ImportReport;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.time.Duration;
 import java.util.HexFormat;

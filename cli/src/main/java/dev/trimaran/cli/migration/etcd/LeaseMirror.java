@@ -1,6 +1,6 @@
 package dev.trimaran.cli.migration.etcd;
 
-import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.model.ImportReport;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.KvClient;
 import java.time.Duration;
@@ -137,7 +137,7 @@ final class LeaseMirror implements AutoCloseable {
 
   /** Renews every lease, so that its holder has a full TTL in which to reach the target. */
   void renewAll() {
-    renew(_ -> true);
+    renew(ignored -> true);
     check();
   }
 

@@ -1,8 +1,9 @@
 package dev.trimaran.cli.migration.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.model.ImportReport;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.client.mvcc.KeyValue;
@@ -44,7 +45,7 @@ final class Replication {
     writer = new TargetWriter(target, leases, guards, report, job.skipsUnsupported());
   }
 
-  void run() throws InterruptedException {
+  void run() {
     while (true) {
       try {
         compare(follow(pass()));
@@ -91,17 +92,17 @@ final class Replication {
         new KeyScanner(source::page, revision),
         new KeyScanner(target::page, 0),
         listener,
-        done -> job.progress().update(step, done, total));
+        done -> job.progress().count(step, done, total, Unit.KEYS));
   }
 
   /** Replays changes until the cutover, and returns the source's revision that the target has. */
-  private long follow(long revision) throws InterruptedException {
-    try (var feed = new ChangeFeed(source, revision, job.timeout(), false)) {
-      catchUp(feed, _ -> {});
+  private long follow(long revision) {
+    try (var feed = new ChangeFeed(source, revision, job.source().config().timeout(), false)) {
+      catchUp(feed, ignored -> {});
       long listedNanos = System.nanoTime();
-      while (!job.cutover().await(POLL_INTERVAL)) {
+      while (!job.awaitCutover(POLL_INTERVAL)) {
         passes = 0;
-        catchUp(feed, _ -> {});
+        catchUp(feed, ignored -> {});
         job.progress().status("following: the target has the source's revision " + feed.revision());
         if (System.nanoTime() - listedNanos >= LEASE_LIST_INTERVAL.toNanos()) {
           leases.synchronize();
@@ -109,7 +110,7 @@ final class Replication {
           listedNanos = System.nanoTime();
         }
       }
-      catchUp(feed, _ -> {});
+      catchUp(feed, ignored -> {});
       return feed.revision();
     }
   }
@@ -130,7 +131,8 @@ final class Replication {
       }
       writer.flush();
       if (feed.revision() < latest) {
-        job.progress().update("replaying changes", feed.revision() - first, latest - first);
+        job.progress()
+            .count("replaying changes", feed.revision() - first, latest - first, Unit.REVISIONS);
       }
     }
     leases.check();
@@ -165,7 +167,7 @@ final class Replication {
               }
             });
     report.compared("keys", keys);
-    try (var feed = new ChangeFeed(source, revision, job.timeout(), true)) {
+    try (var feed = new ChangeFeed(source, revision, job.source().config().timeout(), true)) {
       catchUp(
           feed,
           event -> {

@@ -1,15 +1,12 @@
 package dev.trimaran.cli.migration.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.Retry;
-import dev.trimaran.cli.migration.job.Source;
-import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import dev.trimaran.client.kv.EtcdError;
+import dev.trimaran.client.kv.KvConnection;
 import dev.trimaran.client.transport.ClientConfigs;
-import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
@@ -22,8 +19,6 @@ import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.mvcc.KeyValue;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A connection to the source or the target, which retries requests and explains failures. */
 final class Store implements AutoCloseable {
@@ -51,76 +44,49 @@ final class Store implements AutoCloseable {
   private final KvClient client;
   private final KvClient pageClient;
   private final Function<KvException, TrimaranException> errors;
-  private final Retry retry;
+  private final ImportJob job;
 
   /** The IDs of the clusters that have responded. Each connection fails over independently. */
   private final Set<Long> clusters = ConcurrentHashMap.newKeySet();
 
   private Store(
-      List<String> addresses,
-      Credentials credentials,
-      ImportJob job,
-      Function<KvException, TrimaranException> errors) {
-    Duration attempt = job.timeout().dividedBy(addresses.size());
-    IntFunction<KvClient> connect =
-        maxBytes ->
-            ClientConfigs.kvClient(
-                new KvClientConfig(
-                    addresses,
-                    KvClientConfig.Choice.STICKY,
-                    job.timeout(),
-                    attempt,
-                    maxBytes,
-                    false),
-                credentials);
-    client = connect.apply(MAX_RESPONSE_BYTES);
-    pageClient = connect.apply(MAX_PAGE_BYTES);
+      ServiceConfig config, ImportJob job, Function<KvException, TrimaranException> errors) {
+    client = connect(config, MAX_RESPONSE_BYTES);
+    pageClient = connect(config, MAX_PAGE_BYTES);
     this.errors = errors;
-    retry = job.retry();
+    this.job = job;
+  }
+
+  private static KvClient connect(ServiceConfig config, int maxBytes) {
+    List<String> nodes = config.addresses();
+    Duration attempt = config.timeout().dividedBy(nodes.size());
+    return ClientConfigs.kvClient(
+        new KvClientConfig(
+            nodes, KvClientConfig.Choice.STICKY, config.timeout(), attempt, maxBytes, false),
+        config.credentials());
   }
 
   static Store source(ImportJob job) {
-    Source source = job.source();
-    return new Store(source.addresses(), source.credentials(), job, e -> sourceError(source, e));
+    var source = new KvConnection(job.source().config());
+    return new Store(source.config(), job, e -> job.source().explain(source.error(e), e));
   }
 
-  private static TrimaranException sourceError(Source source, KvException failure) {
-    if (TransportErrors.isOtherProtocol(failure)) {
-      return new Unreachable(
-          Unreachable.Reason.WRONG_PORT,
-          "the source at " + source + " does not serve etcd's v3 API",
-          "check the URL: etcd's client port is 2379 by default, and other systems have other schemes");
+  static Store target(ImportJob job) {
+    var target = new KvConnection(job.target().config().get());
+    return new Store(target.config(), job, e -> targetError(target, e));
+  }
+
+  private static TrimaranException targetError(KvConnection target, KvException failure) {
+    if (EtcdError.NO_SPACE.matches(failure)) {
+      return TrimaranException.failed(
+          "TARGET_FULL",
+          "the target is full: " + failure.text(),
+          "raise the target's --quota-bytes or its heap, or free disk space; then run"
+              + " 'etcdctl alarm disarm' for the target, and run the same command again");
     }
-    return switch (failure.kind()) {
-      case DENIED -> source.denied(failure.text());
-      case UNREACHABLE, UNAVAILABLE, NO_ANSWER -> source.unreachable(failure);
-      case REFUSED ->
-          TrimaranException.failed(
-              "REFUSED", "the source rejected a request: " + failure.text(), "");
-    };
-  }
-
-  static Store target(ImportJob job, StoreConnection options) {
-    return new Store(
-        options.endpoints(),
-        options.credentials(),
-        job,
-        failure -> {
-          if (failure.text().endsWith("database space exceeded")) {
-            return TrimaranException.failed(
-                "TARGET_FULL",
-                "the target is full: " + failure.text(),
-                "raise the target's --quota-bytes or its heap, or free disk space; then run"
-                    + " 'etcdctl alarm disarm'"
-                    + " for the target, and run the same command again");
-          }
-          TrimaranException error = options.connect().error(failure);
-          boolean isBusy = failure.text().endsWith("too many requests");
-          String message = "the target: " + error.message();
-          return isBusy
-              ? TrimaranException.unavailable(message, error.hint())
-              : error.withMessage(message);
-        });
+    TrimaranException error = target.error(failure);
+    error = error.withMessage("the target: " + error.message());
+    return EtcdError.TOO_MANY_REQUESTS.matches(failure) ? error.asTransient() : error;
   }
 
   /** Runs requests without retrying them. */
@@ -134,18 +100,7 @@ final class Store implements AutoCloseable {
 
   /** Runs idempotent requests, and repeats them after a transient failure. */
   <T> T retrying(Function<KvClient, T> work) {
-    try {
-      return retry.call(() -> once(work));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException _) {
-      throw interrupted();
-    }
-  }
-
-  static TrimaranException interrupted() {
-    Thread.currentThread().interrupt();
-    return TrimaranException.interrupted("the import was interrupted", "");
+    return job.retrying(() -> once(work));
   }
 
   /** Returns the header of a linearizable read, which has the cluster's ID and latest revision. */
@@ -183,7 +138,7 @@ final class Store implements AutoCloseable {
         noteCluster(page.getHeader());
         return Optional.of(page);
       } catch (KvException e) {
-        if (isTooLarge(e) && request.getLimit() > 1) {
+        if (EtcdError.TOO_LARGE.matches(e) && request.getLimit() > 1) {
           return Optional.empty();
         }
         throw unlessCompacted(e);
@@ -195,7 +150,7 @@ final class Store implements AutoCloseable {
   Optional<RangeResponse> readUnlessCompacted(RangeRequest request) {
     try {
       return page(request.toBuilder().setLimit(1).build());
-    } catch (OutOfSyncException _) {
+    } catch (OutOfSyncException ignored) {
       return Optional.empty();
     }
   }
@@ -212,7 +167,7 @@ final class Store implements AutoCloseable {
                 .forEach(response -> response.getResponseRange().getKvsList().forEach(found));
             return true;
           } catch (KvException e) {
-            if (isTooLarge(e) || hasTooManyOperations(e)) {
+            if (EtcdError.TOO_LARGE.matches(e) || EtcdError.TOO_MANY_OPERATIONS.matches(e)) {
               return false;
             }
             throw e;
@@ -225,21 +180,11 @@ final class Store implements AutoCloseable {
     }
   }
 
-  static boolean hasTooManyOperations(KvException failure) {
-    return failure.text().contains("too many operations");
-  }
-
   /** Returns the failure, or an {@link OutOfSyncException} if the failure is a compaction. */
   static RuntimeException unlessCompacted(KvException failure) {
-    return failure.text().contains("required revision has been compacted")
+    return EtcdError.COMPACTED.matches(failure)
         ? new OutOfSyncException("the source has compacted a revision that the import needs")
         : failure;
-  }
-
-  /** Returns whether a message exceeded a size limit of etcd, Trimaran, grpc-go or grpc-java. */
-  static boolean isTooLarge(KvException failure) {
-    return Stream.of("request is too large", "larger than max", "exceeds maximum size")
-        .anyMatch(failure.text()::contains);
   }
 
   Set<Long> leases() {
@@ -257,23 +202,23 @@ final class Store implements AutoCloseable {
   /** Grants a lease, and returns false if the lease already exists. */
   boolean grant(long lease, long ttlSeconds) {
     var request = LeaseGrantRequest.newBuilder().setID(lease).setTTL(ttlSeconds).build();
-    return succeeds(kv -> kv.leaseGrant(request), "lease already exists");
+    return succeeds(kv -> kv.leaseGrant(request), EtcdError.LEASE_EXISTS);
   }
 
   /** Revokes a lease if it exists. */
   void revoke(long lease) {
     var request = LeaseRevokeRequest.newBuilder().setID(lease).build();
-    succeeds(kv -> kv.leaseRevoke(request), "requested lease not found");
+    succeeds(kv -> kv.leaseRevoke(request), EtcdError.LEASE_NOT_FOUND);
   }
 
   /** Sends a request, and returns false if it fails with the expected error. */
-  private boolean succeeds(Function<KvClient, CompletableFuture<?>> request, String expectedError) {
+  private boolean succeeds(Function<KvClient, CompletableFuture<?>> request, EtcdError expected) {
     return retrying(kv -> {
       try {
         KvClient.join(request.apply(kv));
         return true;
       } catch (KvException e) {
-        if (e.text().endsWith(expectedError)) {
+        if (expected.matches(e)) {
           return false;
         }
         throw e;

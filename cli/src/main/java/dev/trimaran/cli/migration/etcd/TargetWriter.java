@@ -2,7 +2,8 @@ package dev.trimaran.cli.migration.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.model.ImportReport;
+import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
@@ -159,12 +160,12 @@ final class TargetWriter {
       }
       return true;
     } catch (KvException e) {
-      if (e.text().endsWith("requested lease not found")) {
+      if (EtcdError.LEASE_NOT_FOUND.matches(e)) {
         leases.forgetAll();
         throw LeaseMirror.lostLease();
-      } else if (Store.hasTooManyOperations(e) && batch.size() > 1) {
+      } else if (EtcdError.TOO_MANY_OPERATIONS.matches(e) && batch.size() > 1) {
         maxBatchOperations.accumulateAndGet(batch.size() / 2, Math::min);
-      } else if (Store.isTooLarge(e)) {
+      } else if (EtcdError.TOO_LARGE.matches(e)) {
         maxBatchBytes.accumulateAndGet(transaction.getSerializedSize() / 2, Math::min);
       } else {
         throw e;

@@ -1,14 +1,10 @@
 package dev.trimaran.cli.migration.events;
 
+import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
-import dev.trimaran.cli.migration.job.Importer;
 import dev.trimaran.cli.migration.job.SourceGuard;
-import dev.trimaran.cli.stream.EventOptions;
-import dev.trimaran.client.config.Service;
+import dev.trimaran.cli.migration.model.ImportReport;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.transport.TransportErrors;
-import dev.trimaran.events.client.failover.CallFailure;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 
 /** The steps of an import from KurrentDB, and of {@code --translate}. */
-public final class EventImporter implements Importer {
+public final class EventImporter {
 
   /** How long {@code --follow} waits between reads once it has caught up. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -25,64 +21,28 @@ public final class EventImporter implements Importer {
   private static final int SAME_STORE_WINDOW = 256;
 
   private final ImportJob job;
-  private final EventOptions targetOptions;
   private final ImportReport report = new ImportReport();
   private final Unsupported unsupported;
 
   public EventImporter(ImportJob job) {
     this.job = job;
-    this.targetOptions = job.target().events();
     this.unsupported = new Unsupported(job.skipsUnsupported(), report);
     if (job.hasStateFile()) {
       throw ImportJob.inapplicable(
           "--state", "its progress is stored in the target's stream " + ProgressMarker.STREAM);
     }
-  }
-
-  @Override
-  public ImportReport run() throws InterruptedException {
-    List<String> targets = targetOptions.addresses();
-    if (!Collections.disjoint(targets, job.source().addresses())) {
+    List<String> targets = job.target().config().get().addresses();
+    if (!Collections.disjoint(targets, job.source().config().addresses())) {
       throw job.sameServer();
     }
-    try (var source =
-            new StoreClient(
-                job.source().addresses(), job.source().credentials(), job, this::sourceError);
-        var target =
-            new StoreClient(
-                targets,
-                targetOptions.credentials(),
-                job,
-                failure -> targetOptions.connect().error(failure, targets))) {
-      Optional<String> checkpoint = job.positionToTranslate();
-      if (checkpoint.isPresent()) {
-        translate(checkpoint.get(), new Checkpoints(source, target));
-      } else {
-        copy(source, target, begin(source, target));
-      }
-    }
-    return report;
   }
 
-  private TrimaranException sourceError(CallFailure failure) {
-    String text = String.valueOf(failure.cause().getStatus().getDescription());
-    if (failure.isDenied()) {
-      return job.source().denied(text);
+  public ImportReport run() {
+    try (var source = StoreClient.source(job);
+        var target = StoreClient.target(job)) {
+      copy(source, target, begin(source, target));
     }
-    if (TransportErrors.isOtherProtocol(failure.cause())) {
-      return Service.EVENTS.wrongProtocolError(job.source().toString());
-    }
-    if (failure.isResponse() && !failure.isPermanent()) {
-      return TrimaranException.unavailable(
-          "the source at " + job.source() + " cannot serve reads at present: " + text,
-          "check that the source has a leader, and list all of its nodes in the URL");
-    }
-    return failure.isPermanent()
-        ? TrimaranException.failed(
-            failure.code().name(),
-            "the source rejected a read: " + text,
-            "check that the URL names the database from which this import started")
-        : job.source().unreachable(failure.cause());
+    return report;
   }
 
   /** Makes the checks that precede the first write. */
@@ -128,8 +88,7 @@ public final class EventImporter implements Importer {
     return !target.groups().orElse(List.of()).isEmpty();
   }
 
-  private void copy(StoreClient source, StoreClient target, SourceGuard guard)
-      throws InterruptedException {
+  private void copy(StoreClient source, StoreClient target, SourceGuard guard) {
     SystemStreams.lostCategories(source)
         .ifPresent(reason -> unsupported.definition("the configuration of $by_category", reason));
     var groups = new GroupCopier(source, target, unsupported);
@@ -140,17 +99,21 @@ public final class EventImporter implements Importer {
     // The number of events is estimated from the fraction of the log that has been read.
     events.catchUp(fraction ->
         job.progress()
-            .update("copying", events.total(), (long) (events.total() / Math.max(fraction, 1e-9))));
+            .count(
+                "copying",
+                events.total(),
+                (long) (events.total() / Math.max(fraction, 1e-9)),
+                Unit.EVENTS));
     for (boolean isLast = !job.follows(); !isLast; ) {
-      isLast = job.cutover().await(POLL_INTERVAL);
-      events.catchUp(_ -> {});
+      isLast = job.awaitCutover(POLL_INTERVAL);
+      events.catchUp(ignored -> {});
       job.progress().status("following: " + events.total() + " events imported");
     }
     events.finish();
     report.count("events_written", events.total() - before);
     report.count("persistent_subscriptions", groups.copy(job.overwrites(), report::difference));
     new EventComparison(source, target, report::difference, unsupported, resumedAt)
-        .run(done -> job.progress().update("comparing", done, events.total()));
+        .run(done -> job.progress().count("comparing", done, events.total(), Unit.EVENTS));
     unsupported.reportUsers();
     report.compared("events", events.total());
     target.newest(1).forEach(last -> report.put("target_position", last.position().commit()));
@@ -159,12 +122,20 @@ public final class EventImporter implements Importer {
             + " checkpoints with --translate");
   }
 
-  private void translate(String checkpoint, Checkpoints checkpoints) {
+  public ImportReport translate(String checkpoint) {
     if (job.follows() || job.overwrites() || job.skipsUnsupported()) {
       String option =
           job.follows() ? "--follow" : job.overwrites() ? "--overwrite" : "--skip-unsupported";
       throw ImportJob.inapplicable(option, "--translate does not copy anything");
     }
+    try (var source = StoreClient.source(job);
+        var target = StoreClient.target(job)) {
+      translate(checkpoint, new Checkpoints(source, target));
+    }
+    return report;
+  }
+
+  private void translate(String checkpoint, Checkpoints checkpoints) {
     Optional<LogPosition> position = LogPosition.parse(checkpoint);
     Matcher link = Checkpoints.LINK.matcher(checkpoint);
     if (position.isPresent()) {

@@ -2,8 +2,8 @@ package dev.trimaran.cli.migration.events;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.events.EventClient;
+import dev.trimaran.cli.migration.model.Source;
+import dev.trimaran.client.events.EventConnection;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;
@@ -18,12 +18,10 @@ import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import io.grpc.Channel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -42,6 +40,7 @@ final class StoreClient implements AutoCloseable {
   static final int PAGE_EVENTS = 2048;
 
   private final FailoverClient client;
+  private final Duration timeout;
   private final ImportJob job;
   private final Function<CallFailure, TrimaranException> errors;
 
@@ -53,32 +52,42 @@ final class StoreClient implements AutoCloseable {
    *
    * @param errors describes a failure after the last attempt
    */
-  StoreClient(
-      List<String> addresses,
-      Credentials credentials,
-      ImportJob job,
-      Function<CallFailure, TrimaranException> errors) {
-    Metadata headers = EventClient.headers(credentials);
+  private StoreClient(
+      EventConnection connection, ImportJob job, Function<CallFailure, TrimaranException> errors) {
     // A follower could return less than what has been written, so only the leader may respond.
-    headers.put(Metadata.Key.of("requires-leader", Metadata.ASCII_STRING_MARSHALLER), "true");
-    this.client =
-        new FailoverClient(
-            () -> addresses, address -> EventClient.channel(address, credentials), headers);
+    this.client = connection.openLeader();
+    this.timeout = connection.config().timeout();
     this.job = job;
     this.errors = errors;
   }
 
+  static StoreClient target(ImportJob job) {
+    var target = new EventConnection(job.target().config().get());
+    return new StoreClient(target, job, e -> target.error(e, target.config().addresses()));
+  }
+
+  static StoreClient source(ImportJob job) {
+    var connection = new EventConnection(job.source().config());
+    return new StoreClient(connection, job, e -> sourceError(job.source(), connection, e));
+  }
+
+  private static TrimaranException sourceError(
+      Source source, EventConnection connection, CallFailure failure) {
+    if (failure.isResponse() && !failure.isPermanent()) {
+      String text = failure.cause().getStatus().getDescription();
+      return TrimaranException.unavailable(
+          "the source at " + source + " cannot serve reads at present: " + text,
+          "check that the source has a leader, and list all of its nodes in the URL");
+    }
+    TrimaranException error = connection.error(failure, source.config().addresses());
+    return source.explain(
+        failure.isPermanent() || error.isTransient() ? error : error.asTransient(),
+        failure.cause());
+  }
+
   /** Runs a request, which must be safe to repeat. */
   <T> T call(Function<Channel, T> request) {
-    try {
-      return hasConnected ? job.retry().call(() -> attempt(request)) : attempt(request);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw TrimaranException.interrupted(
-          "the import was interrupted", "run the same command again to resume it");
-    }
+    return hasConnected ? job.retrying(() -> attempt(request)) : attempt(request);
   }
 
   /** Tries each node once. */
@@ -90,8 +99,7 @@ final class StoreClient implements AutoCloseable {
         throw new CancellationException("the import ended during a background read");
       }
       if (hasConnected && !failed.last().isPermanent()) {
-        TrimaranException cause = errors.apply(failed.mostInformative());
-        throw cause.asTransient();
+        throw errors.apply(failed.mostInformative()).asTransient();
       }
       throw errors.apply(failed.last().isPermanent() ? failed.last() : failed.mostInformative());
     }
@@ -100,7 +108,7 @@ final class StoreClient implements AutoCloseable {
   }
 
   <S extends AbstractStub<S>> S withTimeout(S stub) {
-    return stub.withDeadlineAfter(job.timeout().toMillis(), TimeUnit.MILLISECONDS);
+    return stub.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   static StreamIdentifier identifier(String stream) {

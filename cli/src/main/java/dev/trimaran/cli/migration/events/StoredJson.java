@@ -14,7 +14,7 @@ final class StoredJson {
   static JsonNode of(LogEvent event) {
     try {
       return JsonMapper.shared().readTree(event.content().getEvent().getData().toByteArray());
-    } catch (JacksonException _) {
+    } catch (JacksonException ignored) {
       return MissingNode.getInstance();
     }
   }

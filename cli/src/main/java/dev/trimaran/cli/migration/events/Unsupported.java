@@ -1,7 +1,7 @@
 package dev.trimaran.cli.migration.events;
 
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.model.ImportReport;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.HashSet;
 import java.util.Set;

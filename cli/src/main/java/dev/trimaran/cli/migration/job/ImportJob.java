@@ -1,45 +1,42 @@
 package dev.trimaran.cli.migration.job;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.client.config.Service;
+import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.cli.migration.model.Cutover;
+import dev.trimaran.cli.migration.model.ImportOptions;
+import dev.trimaran.cli.migration.model.ImportReport;
+import dev.trimaran.cli.migration.model.Source;
+import dev.trimaran.cli.migration.model.Target;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One execution of {@code trimaran import}: its settings, and the services an importer needs. */
+/** One import: its settings, and the services an importer needs. */
 public final class ImportJob {
 
-  private final ImportOptions options;
+  /** How long consecutive failures are retried. */
+  private static final Duration MAX_OUTAGE = Duration.ofMinutes(1);
+
+  private static final long NOTE_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
+
   private final Source source;
-  private final Output output;
-  private final ImportProgress progress;
-  private final Cutover cutover;
-  private final Retry retry;
+  private final Target target;
+  private final ImportOptions options;
+  private final ProgressListener progress;
+  private final AtomicLong notedNanos = new AtomicLong(System.nanoTime() - NOTE_INTERVAL_NANOS);
   private @Nullable ImportState state;
 
-  /**
-   * Validates the options without connecting to either side.
-   *
-   * @throws TrimaranException if the options are invalid
-   */
-  public ImportJob(ImportOptions options, Console console) {
+  public ImportJob(Source source, Target target, ImportOptions options, ProgressListener progress) {
+    this.source = source;
+    this.target = target;
     this.options = options;
-    source =
-        Source.of(options, Objects.requireNonNullElse(System.getenv(Source.PASSWORD_VARIABLE), ""));
-    output = options.output.on(console);
-    progress = new ImportProgress(output);
-    cutover = new Cutover(options.follow, console, progress);
-    retry = new Retry(Retry.MAX_OUTAGE, progress::note);
-    if (options.translate != null && source.service() != Service.EVENTS) {
-      throw inapplicable("--translate", "only KurrentDB has log positions");
-    }
+    this.progress = progress;
   }
 
   public Source source() {
@@ -47,46 +44,77 @@ public final class ImportJob {
   }
 
   public Target target() {
-    return options.target;
-  }
-
-  /** Returns the timeout for each request to either side. */
-  public Duration timeout() {
-    return options.target.timeout;
+    return target;
   }
 
   public boolean follows() {
-    return options.follow;
+    return options.followUntil().isPresent();
   }
 
   public boolean overwrites() {
-    return options.overwrite;
+    return options.overwrites();
   }
 
   public boolean skipsUnsupported() {
-    return options.skipUnsupported;
+    return options.skipsUnsupported();
   }
 
   /** Returns whether {@code --state} was given. */
   public boolean hasStateFile() {
-    return options.state != null;
+    return options.stateFile().isPresent();
   }
 
-  /** Returns the value of {@code --translate}. */
-  public Optional<String> positionToTranslate() {
-    return Optional.ofNullable(options.translate);
-  }
-
-  public ImportProgress progress() {
+  public ProgressListener progress() {
     return progress;
   }
 
-  public Cutover cutover() {
-    return cutover;
+  /** Like {@link Cutover#await}. An import that does not follow changes cuts over at once. */
+  public boolean awaitCutover(Duration timeout) {
+    try {
+      return !follows() || options.followUntil().orElseThrow().await(timeout);
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
   }
 
-  public Retry retry() {
-    return retry;
+  /**
+   * Repeats idempotent work after a transient failure, such as a failover. The outage is measured
+   * from the first failure of this call, so the work should be one request or batch. The first
+   * request to each side should not be retried, so that a wrong address is reported at once.
+   */
+  public <T> T retrying(Supplier<T> work) {
+    return retrying(work, MAX_OUTAGE);
+  }
+
+  <T> T retrying(Supplier<T> work, Duration maxOutage) {
+    try {
+      return Retry.BACKOFF.within(maxOutage).call(work::get, this::noteOutage);
+    } catch (InterruptedException e) {
+      throw interrupted();
+    } catch (TrimaranException e) {
+      String stopped = "the import stopped after retrying for " + maxOutage.toSeconds() + " s: ";
+      throw e.isTransient()
+          ? e.reword(
+              stopped + e.message(),
+              "when both sides are available, run the same command again to resume the import")
+          : e;
+    }
+  }
+
+  /** Reports a failure, unless a concurrent request has just reported the same outage. */
+  private void noteOutage(TrimaranException error) {
+    long last = notedNanos.get();
+    long now = System.nanoTime();
+    if (now - last >= NOTE_INTERVAL_NANOS && notedNanos.compareAndSet(last, now)) {
+      progress.note("retrying: " + error.message());
+    }
+  }
+
+  /** Restores the thread's interrupt status, and returns the error to throw. */
+  public static TrimaranException interrupted() {
+    Thread.currentThread().interrupt();
+    return TrimaranException.interrupted(
+        "the import was interrupted", "run the same command again to resume it");
   }
 
   /**
@@ -114,7 +142,7 @@ public final class ImportJob {
    */
   public void begin(
       ImportState opened, boolean isTargetEmpty, Supplier<Optional<String>> obstacle) {
-    boolean protectsData = !isTargetEmpty && !options.overwrite;
+    boolean protectsData = !isTargetEmpty && !options.overwrites();
     if (opened.isResumed()) {
       Optional<String> reason = protectsData ? obstacle.get() : Optional.empty();
       if (reason.isPresent()) {
@@ -136,8 +164,8 @@ public final class ImportJob {
   }
 
   private Path stateFile() {
-    String name = source.addresses().getFirst().replaceAll("[^\\w.]+", "-");
-    return options.state == null ? Path.of("trimaran-import-" + name + ".state") : options.state;
+    String name = source.config().addresses().getFirst().replaceAll("[^\\w.]+", "-");
+    return options.stateFile().orElse(Path.of("trimaran-import-" + name + ".state"));
   }
 
   /** Returns the error for a source that is also the target. */
@@ -162,22 +190,10 @@ public final class ImportJob {
         "to import everything else, run the same command again with --skip-unsupported");
   }
 
-  /**
-   * Prints the report, and deletes the state file if both sides are equal.
-   *
-   * @throws TrimaranException if the comparison found differences
-   */
+  /** Deletes the state file if both sides are equal. */
   public void finish(ImportReport report) throws IOException {
     if (report.isEqual() && state != null) {
       state.delete();
-    }
-    output.result(report.data(), report::print);
-    if (report.differenceCount() > 0) {
-      throw TrimaranException.failed(
-          "DIFFERENT",
-          "the source and the target differ",
-          "stop all writers of both sides and run the same command again; while the source is in"
-              + " use, add --follow");
     }
   }
 }

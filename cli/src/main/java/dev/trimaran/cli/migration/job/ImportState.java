@@ -14,7 +14,8 @@ import java.util.Properties;
 /**
  * The state file, which marks an unfinished import and stores how far the import has come. The file
  * has the format of {@link Properties}. The names {@code format}, {@code source} and {@code target}
- * are reserved, and all other names belong to the importer and its guards.
+ * are reserved, and all other names belong to the importer and its guards. Only the thread that
+ * runs the import uses this class.
  */
 public final class ImportState {
 
@@ -69,7 +70,7 @@ public final class ImportState {
     return isResumed;
   }
 
-  public synchronized Optional<String> get(String name) {
+  public Optional<String> get(String name) {
     return Optional.ofNullable(values.getProperty(name));
   }
 
@@ -77,7 +78,7 @@ public final class ImportState {
   public long number(String name) {
     try {
       return get(name).map(Long::parseLong).orElse(0L);
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException ignored) {
       throw unusable("is damaged: " + name + " is not a number");
     }
   }
@@ -97,12 +98,12 @@ public final class ImportState {
   }
 
   /** Adds or replaces values, which the next {@link #save} writes. */
-  public synchronized void put(Map<String, String> changes) {
+  public void put(Map<String, String> changes) {
     values.putAll(changes);
   }
 
   /** Adds or replaces the given values, and writes the file atomically and durably. */
-  public synchronized void save(Map<String, String> changes) {
+  public void save(Map<String, String> changes) {
     values.putAll(changes);
     try {
       DurableFiles.replace(

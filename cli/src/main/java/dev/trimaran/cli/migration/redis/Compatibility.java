@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -101,10 +100,9 @@ final class Compatibility {
   }
 
   /** Accepts database 0 in a URL, which most connection strings have, although all are copied. */
-  static void checkDatabases(
-      ImportJob job, Optional<Integer> ofTarget, SourceNodes source, Server target) {
+  static void checkDatabases(ImportJob job, SourceNodes source, Server target) {
     List<Integer> selected =
-        Stream.concat(job.source().database().stream(), ofTarget.stream()).toList();
+        Stream.concat(job.source().database().stream(), job.target().database().stream()).toList();
     if (selected.isEmpty()) {
       return;
     }

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.migration.redis;
 
 import dev.trimaran.cache.core.commands.dump.Payloads;
-import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.model.ImportReport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

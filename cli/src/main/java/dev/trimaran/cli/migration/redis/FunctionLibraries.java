@@ -1,6 +1,6 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.model.ImportReport;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,7 @@ final class FunctionLibraries {
       }
       guards.claimLibrary(name);
       if (target.attempt("FUNCTION", "LOAD", code.array()) instanceof Server.Rejection rejection) {
-        if (!rejection.text().startsWith("ERR")) {
+        if (!rejection.isGeneral()) {
           throw target.error(describe(name), rejection);
         }
         rejected.put(describe(name), rejection.text());

@@ -3,8 +3,7 @@ package dev.trimaran.cli.migration.redis;
 import dev.trimaran.cache.core.commands.dump.Payloads;
 import dev.trimaran.cache.core.store.rdb.BadPayloadException;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
-import dev.trimaran.cli.migration.job.Retry;
+import dev.trimaran.cli.migration.model.ImportReport;
 import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,8 +152,8 @@ final class KeyPass {
         compare(database, keys, read(primary, database, keys), primary.clockOffsetMs(), isLarge);
       }
     } catch (TrimaranException e) {
-      throw isLarge || Retry.isTransient(e) ? e.withMessage(e.message() + " (at " + name + ")") : e;
-    } catch (OutOfMemoryError _) {
+      throw isLarge || e.isTransient() ? e.withMessage(e.message() + " (at " + name + ")") : e;
+    } catch (OutOfMemoryError ignored) {
       throw outOfMemory(name);
     }
   }

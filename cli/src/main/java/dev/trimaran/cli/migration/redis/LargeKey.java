@@ -264,8 +264,7 @@ final class LargeKey {
       Object reply = server.attempt("HPEXPIRETIME", withKey(arguments));
       if (reply instanceof List<?> times && times.size() == names.size()) {
         return times;
-      } else if (reply instanceof Server.Rejection rejection
-          && !rejection.text().startsWith("ERR")) {
+      } else if (reply instanceof Server.Rejection rejection && !rejection.isGeneral()) {
         throw server.error("HPEXPIRETIME", rejection);
       }
     }

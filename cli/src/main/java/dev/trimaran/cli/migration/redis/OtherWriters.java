@@ -1,8 +1,8 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.migration.job.ImportState;
-import dev.trimaran.cli.migration.job.Retry;
+import dev.trimaran.cli.migration.model.Target;
+import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,11 +38,11 @@ final class OtherWriters {
 
   private static final String WRITES_PIECES = "writes-pieces";
 
-  private final CacheOptions target;
+  private final Target target;
   private final ImportState state;
   private final boolean overwrites;
 
-  OtherWriters(CacheOptions target, ImportState state, boolean overwrites) {
+  OtherWriters(Target target, ImportState state, boolean overwrites) {
     this.target = target;
     this.state = state;
     this.overwrites = overwrites;
@@ -98,15 +98,13 @@ final class OtherWriters {
   private Map<String, Long> counts() {
     Map<String, Long> counts = new HashMap<>();
     TrimaranException failure = null;
-    for (String address : target.addresses()) {
+    var cache = new CacheConnection(target.config().get(), 0);
+    for (String address : cache.config().addresses()) {
       try {
         counts.putAll(
-            target
-                .connect()
-                .forNode(address)
-                .execute(node -> count(new Server("the target", node))));
+            cache.forNode(address).execute(node -> count(new Server("the target", node))));
       } catch (TrimaranException e) {
-        if (!Retry.isTransient(e)) {
+        if (!e.isTransient()) {
           throw e;
         }
         failure = e;

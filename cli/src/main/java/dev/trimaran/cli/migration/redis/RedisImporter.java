@@ -1,15 +1,12 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
 import dev.trimaran.cli.migration.job.ImportState;
-import dev.trimaran.cli.migration.job.Importer;
 import dev.trimaran.cli.migration.job.OwnedData;
-import dev.trimaran.cli.migration.job.Retry;
 import dev.trimaran.cli.migration.job.SourceGuard;
+import dev.trimaran.cli.migration.model.ImportReport;
+import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.failure.TrimaranException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +16,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Imports from Redis or Valkey, and reconnects after a failure of either side. */
-public final class RedisImporter implements Importer {
+public final class RedisImporter {
 
   /** The maximum number of passes in a row that may be interrupted. */
   static final int MAX_INTERRUPTED_PASSES = 10;
@@ -31,7 +28,6 @@ public final class RedisImporter implements Importer {
   private static final String SOURCE_ADDRESS = "source-address";
 
   private final ImportJob job;
-  private final CacheOptions cache;
   private final SourceConnector connector;
   private final ImportState state;
   private List<String> unsupportedCommands = List.of();
@@ -41,23 +37,21 @@ public final class RedisImporter implements Importer {
 
   public RedisImporter(ImportJob job) {
     this.job = job;
-    cache = job.target().cache();
-    state = job.open(job.source().toString(), String.join(",", cache.addresses()));
-    connector = new SourceConnector(job.source(), job.timeout());
+    List<String> targets = job.target().config().get().addresses();
+    state = job.open(job.source().toString(), String.join(",", targets));
+    connector = new SourceConnector(job.source());
   }
 
-  @Override
-  public ImportReport run() throws IOException, InterruptedException {
+  public ImportReport run() {
     Guards guards = connected(this::begin);
     ImportReport report = null;
     try {
       while (report == null) {
         report =
-            job.retry()
-                .call(() -> connected((source, target) -> attempt(source, target, guards)))
+            job.retrying(() -> connected((source, target) -> attempt(source, target, guards)))
                 .orElse(null);
       }
-    } catch (OutOfMemoryError _) {
+    } catch (OutOfMemoryError ignored) {
       throw KeyPass.outOfMemory("the keys of the source");
     }
     report.count("keys_written_or_deleted", repairedKeys);
@@ -69,13 +63,13 @@ public final class RedisImporter implements Importer {
 
   private <T> T connected(BiFunction<SourceNodes, TargetCache, T> work) {
     List<String> addresses =
-        Stream.concat(state.get(SOURCE_ADDRESS).stream(), job.source().addresses().stream())
+        Stream.concat(
+                state.get(SOURCE_ADDRESS).stream(), job.source().config().addresses().stream())
             .distinct()
             .toList();
     try (var source = new SourceNodes(addresses, connector::connect)) {
       source.connect();
-      return cache
-          .connect()
+      return new CacheConnection(job.target().config().get(), job.target().database().orElse(0))
           .execute(connection ->
               work.apply(source, new TargetCache(new Server("the target", connection))));
     }
@@ -88,7 +82,7 @@ public final class RedisImporter implements Importer {
     if (Compatibility.isSameServer(source, server)) {
       throw job.sameServer();
     }
-    Compatibility.checkDatabases(job, cache.selectedDatabase(), source, server);
+    Compatibility.checkDatabases(job, source, server);
     if (job.follows()) {
       try (var trial = new ChangedKeys(ChangedKeys.MAX_BYTES)) {
         trial.subscribe(source);
@@ -111,7 +105,7 @@ public final class RedisImporter implements Importer {
             SourceGuard.start(job, state, history, sourceItems, targetItems),
             history,
             new OwnedData(job, state),
-            new OtherWriters(cache, state, job.overwrites()));
+            new OtherWriters(job.target(), state, job.overwrites()));
     state.put(Map.of(SOURCE_ADDRESS, source.seed()));
     job.begin(state, targetItems == 0, guards.otherWriters()::obstacle);
     guards.owned().begin(state, Guards.inventory(server));
@@ -145,7 +139,7 @@ public final class RedisImporter implements Importer {
       return Optional.of(synchronizer.compare());
     } catch (TrimaranException e) {
       boolean hasProgressed = synchronizer.hasCompletedPass() || synchronizer.repairedKeys() > 0;
-      if (!Retry.isTransient(e) || !hasProgressed || ++interruptedPasses > MAX_INTERRUPTED_PASSES) {
+      if (!e.isTransient() || !hasProgressed || ++interruptedPasses > MAX_INTERRUPTED_PASSES) {
         throw e;
       }
       job.progress().note("reconnecting and checking all keys again: " + e.message());
@@ -157,16 +151,11 @@ public final class RedisImporter implements Importer {
   }
 
   private void follow(Synchronizer synchronizer) {
-    try {
-      while (!job.cutover().await(POLL_INTERVAL)) {
-        synchronizer.catchUp();
-        interruptedPasses = 0;
-        long total = repairedKeys + synchronizer.repairedKeys();
-        job.progress().status("following changes: " + total + " keys written or deleted");
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw TrimaranException.interrupted("the import was interrupted", "");
+    while (!job.awaitCutover(POLL_INTERVAL)) {
+      synchronizer.catchUp();
+      interruptedPasses = 0;
+      long total = repairedKeys + synchronizer.repairedKeys();
+      job.progress().status("following changes: " + total + " keys written or deleted");
     }
     synchronizer.cutOver();
   }

@@ -3,6 +3,7 @@ package dev.trimaran.cli.migration.redis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.cache.RedisError;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
@@ -13,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +28,17 @@ import redis.clients.jedis.util.IOUtils;
  */
 final class Server implements AutoCloseable {
 
-  private static final Pattern TEMPORARY_ERROR =
-      Pattern.compile(
-          "^(CLUSTERDOWN|TRYAGAIN|MOVED|ASK|LOADING|BUSY|MASTERDOWN|NOREPLICAS) |may or may not last");
-
   /** An error reply that the caller may handle. */
-  record Rejection(String text) {}
+  record Rejection(String text) {
+
+    /** Returns whether the reply has the prefix {@code ERR}, as for a disabled command. */
+    boolean isGeneral() {
+      return switch (RedisError.of(text)) {
+        case GENERAL, UNKNOWN_COMMAND, TLS_REQUIRED -> true;
+        default -> false;
+      };
+    }
+  }
 
   static final int KEYS_PER_BATCH = 1000;
   static final String FIRST_CURSOR = "0";
@@ -83,10 +88,10 @@ final class Server implements AutoCloseable {
       throw lost(e);
     } catch (JedisDataException e) {
       String text = String.valueOf(e.getMessage());
-      if (TEMPORARY_ERROR.matcher(text).find()) {
-        throw Server.unavailable(name + " replied: " + text);
-      }
-      return new Rejection(text);
+      return switch (RedisError.of(text)) {
+        case TEMPORARY, OUTCOME_UNKNOWN -> throw unavailable(name + " replied: " + text);
+        default -> new Rejection(text);
+      };
     }
   }
 
@@ -105,11 +110,8 @@ final class Server implements AutoCloseable {
   }
 
   Object call(String command, Object... arguments) {
-    Object reply = attempt(command, arguments);
-    if (reply instanceof Rejection rejection) {
-      throw error(command, rejection);
-    }
-    return Objects.requireNonNull(reply);
+    send(command, arguments);
+    return Objects.requireNonNull(reply(command));
   }
 
   /** Returns a section of {@code INFO}. Managed services omit or reject some sections. */
@@ -183,7 +185,7 @@ final class Server implements AutoCloseable {
   Set<String> commands(String... filter) {
     Object[] arguments = Stream.concat(Stream.of("LIST"), Stream.of(filter)).toArray();
     Object names = attempt("COMMAND", arguments);
-    if (names instanceof Rejection rejection && !rejection.text().startsWith("ERR")) {
+    if (names instanceof Rejection rejection && !rejection.isGeneral()) {
       throw error("COMMAND", rejection);
     }
     return (names instanceof List<?> list ? list : List.of())
@@ -193,7 +195,7 @@ final class Server implements AutoCloseable {
   /** Selects a database, and returns false if the server has no database with that number. */
   boolean select(int database) {
     if (database != selected && attempt("SELECT", database) instanceof Rejection rejection) {
-      if (!rejection.text().startsWith("ERR")) {
+      if (!rejection.isGeneral()) {
         throw error("SELECT " + database, rejection);
       }
       return false;
@@ -237,28 +239,25 @@ final class Server implements AutoCloseable {
   TrimaranException error(String request, Rejection rejection) {
     String text = rejection.text();
     String message = name + " rejected " + request + ": " + text;
-    if (text.startsWith("NOPERM") || text.startsWith("NOAUTH")) {
-      return TrimaranException.denied(
-          "DENIED",
-          message,
-          "use a user with the permissions listed in docs/cache/migrating-from-redis.md");
-    }
-    if (text.startsWith("OOM")) {
-      return TrimaranException.failed(
-          "TARGET_FULL",
-          name + " is out of memory, and rejected " + request + ": " + text,
-          RAISE_MEMORY);
-    }
-    if (text.startsWith("WRONGTYPE")) {
-      return unavailable(message); // A key was replaced between two pieces.
-    }
-    boolean isDisabled = text.startsWith("ERR unknown command");
-    return TrimaranException.failed(
-        "REFUSED",
-        message,
-        isDisabled
-            ? "enable the command, or move an RDB file instead; see docs/cache/migrating-from-redis.md"
-            : "");
+    return switch (RedisError.of(text)) {
+      case DENIED ->
+          TrimaranException.denied(
+              "DENIED",
+              message,
+              "use a user with the permissions listed in docs/cache/migrating-from-redis.md");
+      case OUT_OF_MEMORY ->
+          TrimaranException.failed(
+              "TARGET_FULL",
+              name + " is out of memory, and rejected " + request + ": " + text,
+              RAISE_MEMORY);
+      case WRONG_TYPE -> unavailable(message); // A key was replaced between two pieces.
+      case UNKNOWN_COMMAND ->
+          TrimaranException.failed(
+              "REFUSED",
+              message,
+              "enable the command, or move an RDB file instead; see docs/cache/migrating-from-redis.md");
+      default -> TrimaranException.failed("REFUSED", message, "");
+    };
   }
 
   /** Returns the error for a failure that may be temporary, such as a failover. */

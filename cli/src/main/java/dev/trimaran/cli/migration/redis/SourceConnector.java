@@ -1,10 +1,10 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.migration.job.Source;
+import dev.trimaran.cli.migration.model.Source;
+import dev.trimaran.client.cache.CacheConnection;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import dev.trimaran.client.transport.ClientConfigs;
-import java.time.Duration;
 import java.util.List;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
@@ -16,11 +16,9 @@ import redis.clients.jedis.util.IOUtils;
 final class SourceConnector {
 
   private final Source source;
-  private final Duration timeout;
 
-  SourceConnector(Source source, Duration timeout) {
+  SourceConnector(Source source) {
     this.source = source;
-    this.timeout = timeout;
   }
 
   Server connect(HostAndPort address) {
@@ -35,11 +33,13 @@ final class SourceConnector {
   }
 
   private Connection open(HostAndPort address) {
-    var node =
-        new Source(
-            source.service(), List.of(address.toString()), source.credentials(), source.database());
+    ServiceConfig node = source.config().withAddresses(List.of(address.toString()));
+    // Unlike CacheConnection, this sets no client name, which the source's user may not be allowed
+    // to do.
     var config =
-        ClientConfigs.jedis(source.credentials()).timeoutMillis((int) timeout.toMillis()).build();
+        ClientConfigs.jedis(node.credentials())
+            .timeoutMillis((int) node.timeout().toMillis())
+            .build();
     Connection connection = null;
     try {
       connection = new Connection(address, config);
@@ -47,23 +47,19 @@ final class SourceConnector {
       return connection;
     } catch (JedisDataException | JedisConnectionException e) {
       IOUtils.closeQuietly(connection);
-      throw explain(node, e);
+      throw explain(new Source(source.service(), node, source.database()), e);
     }
   }
 
   private static TrimaranException explain(Source node, RuntimeException failure) {
-    String text = String.valueOf(failure.getMessage());
-    if (text.startsWith("Unknown reply")) {
-      return new Unreachable(
-          Unreachable.Reason.WRONG_PORT,
-          "the source at " + node + " does not use the Redis protocol",
-          "check the scheme and the port in the URL");
-    }
-    if (failure instanceof JedisConnectionException) {
+    if (failure instanceof JedisConnectionException lost) {
       // Jedis reports the failure to connect to each address of the host as a suppressed exception.
       Throwable[] attempts = failure.getSuppressed();
-      return node.unreachable(attempts.length > 0 ? attempts[0] : failure);
+      return node.explain(
+          new CacheConnection(node.config(), 0).error(lost, node.toString()),
+          attempts.length > 0 ? attempts[0] : failure);
     }
+    String text = String.valueOf(failure.getMessage());
     if (text.startsWith("NOAUTH")) {
       return TrimaranException.denied(
           "DENIED",

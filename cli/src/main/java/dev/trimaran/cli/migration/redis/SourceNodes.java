@@ -1,6 +1,5 @@
 package dev.trimaran.cli.migration.redis;
 
-import dev.trimaran.cli.migration.job.Retry;
 import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
@@ -107,7 +106,7 @@ final class SourceNodes implements AutoCloseable {
             ids.add(peer.info("server").getOrDefault("run_id", ""));
           }
         } catch (TrimaranException e) {
-          if (!Retry.isTransient(e)) {
+          if (!e.isTransient()) {
             throw e;
           }
         }
@@ -126,7 +125,7 @@ final class SourceNodes implements AutoCloseable {
     Map<Server, List<byte[]>> groups = new LinkedHashMap<>();
     for (byte[] key : keys) {
       HostAndPort owner = slots.isEmpty() ? seed : slots.get(JedisClusterCRC16.getSlot(key));
-      groups.computeIfAbsent(primaries.get(owner), _ -> new ArrayList<>()).add(key);
+      groups.computeIfAbsent(primaries.get(owner), ignored -> new ArrayList<>()).add(key);
     }
     return groups;
   }

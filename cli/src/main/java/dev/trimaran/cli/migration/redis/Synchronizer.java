@@ -1,7 +1,8 @@
 package dev.trimaran.cli.migration.redis;
 
+import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.cli.migration.job.ImportJob;
-import dev.trimaran.cli.migration.job.ImportReport;
+import dev.trimaran.cli.migration.model.ImportReport;
 import java.util.Map;
 import java.util.function.IntConsumer;
 
@@ -81,7 +82,7 @@ final class Synchronizer {
     copyLibraries();
     // Reading from a consumer group and acknowledging an entry both change the stream silently.
     repairs.visitSource(
-        _ -> {
+        ignored -> {
           job.progress().status("copying the consumer groups of streams");
           keepUp();
         },
@@ -101,7 +102,7 @@ final class Synchronizer {
     changes.poll();
     if (changes.needsPass()) {
       report.difference("the source", "too many keys changed during the comparison");
-    } else if (report.differenceCount() == 0) {
+    } else if (report.differences().count() == 0) {
       pass.visitKeys(changes.take());
     }
     source.checkSlots();
@@ -116,7 +117,7 @@ final class Synchronizer {
     done = 0;
     return keys -> {
       done += keys;
-      job.progress().update(name, done, total);
+      job.progress().count(name, done, total, Unit.KEYS);
       afterBatch.run();
     };
   }

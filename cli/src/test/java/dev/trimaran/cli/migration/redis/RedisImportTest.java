@@ -3,9 +3,10 @@ package dev.trimaran.cli.migration.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cli.RunningCommand;
-import dev.trimaran.cli.migration.job.Source;
+import dev.trimaran.cli.migration.model.Source;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,8 +154,10 @@ class RedisImportTest {
   void tooManyChangedKeysAreReplacedByAPass() {
     var connector =
         new SourceConnector(
-            new Source(Service.CACHE, List.of(source.address), Credentials.NONE, Optional.empty()),
-            Duration.ofMinutes(1));
+            new Source(
+                Service.CACHE,
+                new ServiceConfig(List.of(source.address), Credentials.NONE, Duration.ofMinutes(1)),
+                Optional.empty()));
     try (var nodes = new SourceNodes(List.of(source.address), connector::connect);
         var changes = new ChangedKeys(1000)) {
       nodes.connect();

@@ -1,5 +1,7 @@
-package dev.trimaran.cli.migration.job;
+package dev.trimaran.cli.migration;
 
+import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.cli.migration.model.Cutover;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.failure.Failures;
 import java.io.IOException;
@@ -10,40 +12,30 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The user's signal that the source's writers have stopped, which is a line on standard input. The
- * end of the input is no signal, so that an import in the background keeps following. Without
- * {@code --follow}, the cutover counts as requested from the start.
+ * end of the input is no signal, so that an import in the background keeps following.
  */
-public final class Cutover {
+final class CutoverPrompt implements Cutover {
 
   private static final String WITHOUT_INPUT =
       "; to cut over, interrupt this command and run it again without --follow";
 
   private final Console console;
-  private final ImportProgress progress;
-  private final CountDownLatch requested;
+  private final ProgressListener progress;
+  private final CountDownLatch requested = new CountDownLatch(1);
   private final AtomicBoolean isListening = new AtomicBoolean();
 
-  Cutover(boolean follows, Console console, ImportProgress progress) {
+  CutoverPrompt(Console console, ProgressListener progress) {
     this.console = console;
     this.progress = progress;
-    requested = new CountDownLatch(follows ? 1 : 0);
   }
 
-  /**
-   * Returns whether the user has asked to cut over. The first call prompts the user, so call this
-   * method only after the initial copy. Once the result is true, the importer copies the changes
-   * that the source has at that moment, and then compares both sides.
-   */
-  public boolean isRequested() {
-    if (requested.getCount() > 0 && !isListening.getAndSet(true)) {
+  /** The first call prompts the user. */
+  @Override
+  public boolean await(Duration timeout) throws InterruptedException {
+    if (!isListening.getAndSet(true)) {
       Thread.ofPlatform().daemon().name("cutover").start(this::listen);
     }
-    return requested.getCount() == 0;
-  }
-
-  /** Like {@link #isRequested}, but waits for the request up to the timeout. */
-  public boolean await(Duration timeout) throws InterruptedException {
-    return isRequested() || requested.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    return requested.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private void listen() {

@@ -1,11 +1,11 @@
-package dev.trimaran.cli.migration.job;
+package dev.trimaran.cli.migration;
 
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
-import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.cli.connection.TlsOptions;
+import dev.trimaran.cli.migration.model.Target;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.client.config.Service;
@@ -16,11 +16,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * The options that select the cluster to import into. An importer asks for its system's options
- * once and keeps them, because a password file may be a pipe that can be read only once.
- */
-public final class Target {
+/** The options that select the cluster to import into. */
+final class TargetOptions {
 
   @Option(
       names = {"--endpoints", "--endpoint"},
@@ -61,17 +58,25 @@ public final class Target {
       description = "Timeout for each request to either side, in seconds (default: 30).")
   Duration timeout = Duration.ofSeconds(30);
 
-  public StoreConnection store() {
-    return ConnectionOptions.of(endpoints, directory, tls, Login.of(user, passwordFile), timeout);
-  }
-
-  public CacheOptions cache() {
-    String addresses = endpoints == null ? null : String.join(",", endpoints);
-    return CacheOptions.of(addresses, directory, lookup(Service.CACHE), timeout);
-  }
-
-  public EventOptions events() {
-    return EventOptions.of(endpoints, directory, lookup(Service.EVENTS), timeout);
+  /** Call this method only once, because a password file may be a pipe. */
+  Target select(Service service) {
+    return switch (service) {
+      case KV ->
+          new Target(
+              ConnectionOptions.of(endpoints, directory, tls, Login.of(user, passwordFile), timeout)
+                  .connect()
+                  .config());
+      case CACHE -> {
+        String addresses = endpoints == null ? null : String.join(",", endpoints);
+        CacheOptions cache = CacheOptions.of(addresses, directory, lookup(Service.CACHE), timeout);
+        yield new Target(() -> cache.connect().config(), cache.selectedDatabase());
+      }
+      case EVENTS ->
+          new Target(
+              EventOptions.of(endpoints, directory, lookup(Service.EVENTS), timeout)
+                  .connect()
+                  .config());
+    };
   }
 
   private CredentialLookup lookup(Service service) {

@@ -1,14 +1,15 @@
-package dev.trimaran.cli.migration.job;
+package dev.trimaran.cli.migration.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.PrintStream;
+import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The result of an import and of its final comparison. Only the first few differences and skipped
@@ -17,41 +18,27 @@ import java.util.Map;
 public final class ImportReport {
 
   /** How many differences, and how many skipped items, are listed. All of them are counted. */
-  static final int MAX_LISTED = 10;
+  private static final int MAX_LISTED = 10;
 
   private static final int MAX_NAME_BYTES = 200;
 
   private final Map<String, Object> facts = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
-  private Findings skipped = new Findings();
-  private Findings differences = new Findings();
+  private Findings skipped = Findings.NONE;
+  private Findings differences = Findings.NONE;
   private boolean isCompared;
 
-  private static final class Findings {
-    private final List<String> first = new ArrayList<>();
-    private long count;
+  /** The number of differences or skipped items, and descriptions of the first few. */
+  public record Findings(long count, List<String> first) {
 
-    void add(String name, String reason) {
-      if (count++ < MAX_LISTED) {
-        first.add(name + ": " + reason);
-      }
-    }
+    private static final Findings NONE = new Findings(0, List.of());
 
-    void print(PrintStream out, String title) {
-      if (count > 0) {
-        out.printf(Locale.ROOT, "%s (%,d):%n", title, count);
-        first.forEach(line -> out.println("  " + line));
-      }
-      if (count > first.size()) {
-        out.printf(Locale.ROOT, "  and %,d more%n", count - first.size());
-      }
-    }
-
-    Map<String, Object> data() {
-      Map<String, Object> data = new LinkedHashMap<>();
-      data.put("count", count);
-      data.put("first", first);
-      return data;
+    private Findings plus(String name, String reason) {
+      return new Findings(
+          count + 1,
+          count < MAX_LISTED
+              ? Stream.concat(first.stream(), Stream.of(name + ": " + reason)).toList()
+              : first);
     }
   }
 
@@ -62,7 +49,7 @@ public final class ImportReport {
    *     underscores
    */
   public synchronized void count(String name, long amount) {
-    facts.merge(name, amount, (old, _) -> (Long) old + amount);
+    facts.merge(name, amount, (old, ignored) -> (Long) old + amount);
   }
 
   /** Sets a field that is not a counter. The value is a string, number, boolean, list or map. */
@@ -77,12 +64,12 @@ public final class ImportReport {
 
   /** Records data that was left out because of {@code --skip-unsupported}. */
   public synchronized void skipped(String name, String reason) {
-    skipped.add(name, reason);
+    skipped = skipped.plus(name, reason);
   }
 
   /** Records a difference that the final comparison found. */
   public synchronized void difference(String name, String reason) {
-    differences.add(name, reason);
+    differences = differences.plus(name, reason);
   }
 
   /**
@@ -99,17 +86,46 @@ public final class ImportReport {
   /** Discards the findings of a comparison that must be repeated, including the skipped items. */
   public synchronized void discardComparison() {
     facts.keySet().removeIf(name -> name.endsWith("_compared"));
-    skipped = new Findings();
-    differences = new Findings();
+    skipped = Findings.NONE;
+    differences = Findings.NONE;
     isCompared = false;
   }
 
-  public synchronized long differenceCount() {
-    return differences.count;
+  /** Returns the counters and the other fields, in the order in which they were added. */
+  public synchronized Map<String, Object> facts() {
+    return new LinkedHashMap<>(facts);
   }
 
-  synchronized boolean isEqual() {
+  public synchronized List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  public synchronized Findings skippedItems() {
+    return skipped;
+  }
+
+  public synchronized Findings differences() {
+    return differences;
+  }
+
+  public synchronized boolean isCompared() {
+    return isCompared;
+  }
+
+  /** Returns whether both sides were compared and are equal, except for the skipped items. */
+  public synchronized boolean isEqual() {
     return isCompared && differences.count == 0;
+  }
+
+  /** Throws a {@link TrimaranException} if the comparison found differences. */
+  public void requireNoDifferences() {
+    if (differences().count() > 0) {
+      throw TrimaranException.failed(
+          "DIFFERENT",
+          "the source and the target differ",
+          "stop all writers of both sides and run the same command again; while the source is in"
+              + " use, add --follow");
+    }
   }
 
   /** Returns a binary name in quotes, with escapes for bytes that are not printable text. */
@@ -127,30 +143,5 @@ public final class ImportReport {
       text = escaped.toString();
     }
     return '"' + text + (start.length < name.length ? "\"..." : "\"");
-  }
-
-  synchronized Map<String, Object> data() {
-    Map<String, Object> data = new LinkedHashMap<>(facts);
-    if (isCompared) {
-      data.put("equal", isEqual());
-      data.put("differences", differences.data());
-      data.put("skipped", skipped.data());
-    }
-    data.put("notes", notes);
-    return data;
-  }
-
-  synchronized void print(PrintStream out) {
-    int width = facts.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
-    facts.forEach((name, value) ->
-        out.println(name.replace('_', ' ') + " ".repeat(width - name.length()) + value));
-    skipped.print(out, "skipped");
-    differences.print(out, "differences");
-    notes.forEach(note -> out.println("note: " + note));
-    if (isEqual()) {
-      out.println(
-          "complete: the source and the target are equal"
-              + (skipped.count > 0 ? ", except for the skipped data" : ""));
-    }
   }
 }
