@@ -1,9 +1,10 @@
 package dev.trimaran.cli.migration;
 
-import dev.trimaran.cli.migration.model.Cutover;
-import dev.trimaran.cli.migration.model.ImportOptions;
-import dev.trimaran.cli.migration.model.ImportReport;
-import dev.trimaran.cli.migration.model.Source;
+import dev.trimaran.admin.migration.Import;
+import dev.trimaran.admin.migration.model.Cutover;
+import dev.trimaran.admin.migration.model.ImportOptions;
+import dev.trimaran.admin.migration.model.ImportReport;
+import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;

@@ -2,7 +2,7 @@ package dev.trimaran.cli.migration;
 
 import static dev.trimaran.client.failure.TrimaranException.usage;
 
-import dev.trimaran.cli.migration.model.Source;
+import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;

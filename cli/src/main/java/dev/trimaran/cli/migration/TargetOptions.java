@@ -1,11 +1,11 @@
 package dev.trimaran.cli.migration;
 
+import dev.trimaran.admin.migration.model.Target;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.TlsOptions;
-import dev.trimaran.cli.migration.model.Target;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.client.config.Service;

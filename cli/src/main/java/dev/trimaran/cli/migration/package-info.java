@@ -1,7 +1,4 @@
-/**
- * {@code trimaran import}, which copies the data of a running Redis, Valkey, etcd or KurrentDB into
- * a running cluster. Each system has its importer in a subpackage.
- */
+/** The flags, the cutover prompt and the output of {@code trimaran import}. */
 @NullMarked
 package dev.trimaran.cli.migration;
 

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.admin.migration.model.Cutover;
+import dev.trimaran.admin.migration.model.ImportReport;
+import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.admin.model.ProgressListener;
-import dev.trimaran.cli.migration.model.Cutover;
-import dev.trimaran.cli.migration.model.ImportReport;
-import dev.trimaran.cli.migration.model.Source;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;

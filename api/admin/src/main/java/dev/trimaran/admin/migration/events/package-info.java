@@ -1,0 +1,21 @@
+/**
+ * Imports a KurrentDB database, or another Trimaran event store, through KurrentDB's gRPC protocol.
+ *
+ * <p>The importer reads the source's {@code $all} and writes small atomic batches. Each batch ends
+ * with a {@link dev.trimaran.admin.migration.events.ProgressMarker} that holds the source positions
+ * of its events:
+ *
+ * <pre>
+ * source   a-0   $stats   b-7   a-1           b-8   ...
+ *           |              |     |             |
+ * target   a-0            b-7   a-1  marker   b-8   ...  marker
+ * </pre>
+ *
+ * <p>The markers are the only state of an import. The last marker says where to resume, the
+ * comparison uses them to pair the events of both sides, and a binary search over them translates a
+ * checkpoint. See docs/events/migrating-from-kurrentdb.md.
+ */
+@NullMarked
+package dev.trimaran.admin.migration.events;
+
+import org.jspecify.annotations.NullMarked;
