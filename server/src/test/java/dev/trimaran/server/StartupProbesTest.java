@@ -14,7 +14,6 @@ import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.server.http.StartupPort;
 import dev.trimaran.server.probe.StartupProbes;
 import dev.trimaran.server.tls.ServerTls;
 import dev.trimaran.testsupport.Await;
@@ -99,7 +98,7 @@ class StartupProbesTest {
   void connectionsBeyondTheLimitAreClosed() throws IOException {
     List<Socket> idle = new ArrayList<>();
     try (var unused = openProbes(config())) {
-      while (idle.size() <= StartupPort.MAX_CONNECTIONS) {
+      while (idle.size() <= StartupProbes.MAX_CONNECTIONS) {
         idle.add(new Socket("127.0.0.1", client));
       }
       assertThat(idle.getLast().getInputStream().read()).isEqualTo(-1);
@@ -124,6 +123,15 @@ class StartupProbesTest {
         var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
         assertThat(both.put(put).join().getHeader().getRevision()).isEqualTo(2);
       }
+    }
+  }
+
+  @Test
+  void closesAnHttp2ConnectionWithoutAReply() throws IOException {
+    try (var unused = openProbes(config());
+        var socket = new Socket("127.0.0.1", client)) {
+      socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
+      assertThat(socket.getInputStream()).isEmpty();
     }
   }
 

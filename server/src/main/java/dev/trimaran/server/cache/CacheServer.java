@@ -16,6 +16,7 @@ import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.host.RaftHost;
+import dev.trimaran.server.http.HttpPort;
 import dev.trimaran.server.http.HttpReply;
 import dev.trimaran.server.http.HttpRoutes;
 import dev.trimaran.server.http.PortTls;
@@ -23,10 +24,6 @@ import dev.trimaran.server.metrics.CacheMetrics;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.port.Ports;
 import dev.trimaran.server.tls.ServerTls;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -78,7 +75,7 @@ public final class CacheServer implements AutoCloseable {
   private final CacheNode node;
   private final @Nullable RaftTable table;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-  private @Nullable EventLoopGroup probeLoop;
+  private @Nullable HttpPort probePort;
   private @Nullable Thread closing;
   private volatile boolean isLeaving;
 
@@ -226,8 +223,7 @@ public final class CacheServer implements AutoCloseable {
   /** Opens a TCP port for health probes and metrics, for a server whose only role is the cache. */
   public void openProbePort(HostPort address, List<Consumer<PrometheusRegistry>> collectors)
       throws IOException {
-    EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    probeLoop = loop;
+
     Exposition metrics =
         new Exposition(registry -> collectors.forEach(collector -> collector.accept(registry)));
     HttpRoutes routes =
@@ -237,7 +233,7 @@ public final class CacheServer implements AutoCloseable {
                 "/readyz", query -> CompletableFuture.completedFuture(readiness()),
                 "/metrics", query -> CompletableFuture.completedFuture(metrics.scrape())));
     var port = new Ports.Address(address, new PortTls(tls.metrics(address)));
-    Ports.openMetrics(loop, NioServerSocketChannel.class, port, routes);
+    probePort = Ports.openMetrics(port, routes);
   }
 
   private HttpReply liveness() {
@@ -418,9 +414,8 @@ public final class CacheServer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    EventLoopGroup loop = probeLoop;
-    if (loop != null) {
-      loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    if (probePort != null) {
+      probePort.close();
     }
     disk.close();
     stopped.complete(null);

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.BlockingExchange;
-import dev.trimaran.server.http.BlockingHttpPort;
 import dev.trimaran.server.http.HttpLimits;
+import dev.trimaran.server.http.HttpPort;
 import dev.trimaran.server.http.PortTls;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +53,7 @@ final class WebServer implements AutoCloseable {
           64 << 10,
           Request.MAX_BODY_BYTES);
 
-  private final BlockingHttpPort server;
+  private final HttpPort server;
   private final PortTls tls;
   private final DashboardNodes nodes;
   private final Optional<ServerConfig.Secret> password;
@@ -73,7 +73,7 @@ final class WebServer implements AutoCloseable {
     this.tls = tls;
     try {
       server =
-          new BlockingHttpPort(
+          HttpPort.openBlocking(
               config.listen().resolve(), tls, LIMITS, MAX_CONNECTIONS, this::serve);
     } catch (IOException e) {
       throw new IOException(

@@ -24,11 +24,17 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to a {@link BlockingHttpPort}, and its response. An exchange belongs to the thread
- * that handles it. Writes block until the data has been passed to the operating system, so a slow
- * client slows down only its own handler.
+ * One request to a port from {@link HttpPort#openBlocking}, and its response. An exchange belongs
+ * to the thread that handles it. Writes block until the data has been passed to the operating
+ * system, so a slow client slows down only its own handler.
  */
 public final class BlockingExchange {
+
+  /** Answers the requests of a port. An exception or a missing response closes the connection. */
+  @FunctionalInterface
+  public interface Responder {
+    void respond(BlockingExchange exchange) throws IOException, InterruptedException;
+  }
 
   private static final int CHUNK_BYTES = 16 << 10;
 
@@ -93,6 +99,11 @@ public final class BlockingExchange {
   /** Sets a response header. Call this method before responding. */
   public void setHeader(String name, String value) {
     responseHeaders.set(name, value);
+  }
+
+  /** Closes the connection after the response. Call this method before responding. */
+  public void disableKeepAlive() {
+    keepAlive = false;
   }
 
   /**

@@ -72,7 +72,7 @@ final class Http2Post implements HttpPostHandler.ResponseStream {
     if (body != null) {
       byte[] complete = body.toByteArray();
       body = null;
-      HttpHandler.post(handler, path, headers, ctx.channel(), complete, this);
+      RouteHandler.post(handler, path, headers, ctx.channel(), complete, this);
     }
   }
 

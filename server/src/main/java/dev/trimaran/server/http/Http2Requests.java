@@ -126,7 +126,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     CharSequence authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
     boolean head = HttpMethod.HEAD.asciiName().contentEquals(method);
     var unused =
-        HttpHandler.answer(
+        RouteHandler.answer(
                 routes,
                 method.toString(),
                 path.toString(),

@@ -2,8 +2,6 @@ package dev.trimaran.server.http;
 
 import static io.netty.handler.codec.http.HttpHeaderNames.CONNECTION;
 
-import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,17 +15,13 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,95 +29,53 @@ import org.slf4j.LoggerFactory;
  * Handles the requests of one HTTP/1.1 connection in order. Each request waits for the previous
  * response, so that pipelined responses are never reordered.
  */
-final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
+abstract class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   static final HttpReply TOO_LONG = HttpReply.text(413, "the request is too long\n");
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpHandler.class);
 
-  private final HttpRoutes routes;
-  private final HttpBackpressure backpressure;
-  private CompletionStage<?> last = CompletableFuture.completedFuture(null);
-  private @Nullable HttpResponseStream answer;
+  final HttpBackpressure backpressure = new HttpBackpressure();
 
-  HttpHandler(HttpRoutes routes, HttpBackpressure backpressure) {
-    this.routes = routes;
-    this.backpressure = backpressure;
-  }
+  /** Completes when all requests that have arrived so far are answered. */
+  private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+  /** Passes a valid request to {@link #enqueue}. The body is released when this method returns. */
+  abstract void received(ChannelHandlerContext ctx, FullHttpRequest request);
+
+  /** Returns whether the connection must stay open although it is idle. */
+  abstract boolean isClientWaiting();
 
   @Override
-  protected void channelRead0(ChannelHandlerContext ctx, FullHttpRequest request) {
-    boolean head = request.method().equals(HttpMethod.HEAD);
+  protected final void channelRead0(ChannelHandlerContext ctx, FullHttpRequest request) {
     DecoderResult decoded = request.decoderResult();
-    if (decoded.isFailure()) {
+    if (!decoded.isFailure()) {
+      received(ctx, request);
+    } else if (hasUnansweredRequests()) {
+      ctx.close(); // The client would take an error for the response to an earlier request.
+    } else {
+      boolean head = request.method().equals(HttpMethod.HEAD);
       var unused = write(ctx, malformedRequestReply(decoded.cause()), head, false);
-      return;
     }
-    boolean keepAlive = HttpUtil.isKeepAlive(request);
-    String method = request.method().name();
-    String uri = request.uri();
-    String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
-    String path = RequestTarget.parse(uri).path();
-    boolean post = request.method().equals(HttpMethod.POST) && routes.posts().serves(path);
-    backpressure.requestStarted(ctx, post);
-    if (post) {
-      post(ctx, request, path);
-      return;
-    }
-    last =
-        last.thenCompose(unused -> answer(routes, method, uri, authorization))
-            .thenCompose(reply -> {
-              var written = new CompletableFuture<Void>();
-              write(ctx, reply, head, keepAlive)
-                  .addListener(unused -> {
-                    backpressure.requestFinished(ctx);
-                    written.complete(null);
-                  });
-              return written;
-            });
-  }
-
-  private void post(ChannelHandlerContext ctx, FullHttpRequest request, String path) {
-    byte[] body = ByteBufUtil.getBytes(request.content());
-    Map<String, String> headers = new HashMap<>();
-    for (Map.Entry<String, String> header : request.headers()) {
-      headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue());
-    }
-    var next = new HttpResponseStream(ctx, request, backpressure);
-    last =
-        last.thenCompose(
-                unused -> {
-                  answer = next;
-                  if (!ctx.channel().isActive()) {
-                    return CompletableFuture.completedFuture(null); // The client is gone.
-                  }
-                  post(routes.posts(), path, headers, ctx.channel(), body, next);
-                  return next.done();
-                })
-            .thenRun(() -> backpressure.requestFinished(ctx));
   }
 
   /**
-   * Handles a POST request of either HTTP version. Requests that a browser sends on behalf of a web
-   * page have an {@code Origin} header and are rejected. Otherwise any page that a user visits
-   * could write to a store on that user's machine.
+   * Starts a response after the previous one, unless the client has disconnected by then.
+   *
+   * @param isLongLived whether the request may stay open for as long as its client is connected
+   * @param response returns a stage that completes on the event loop once the response is written
    */
-  static void post(
-      HttpPostHandler handler,
-      String path,
-      Map<String, String> headers,
-      Channel channel,
-      byte[] body,
-      HttpPostHandler.ResponseStream response) {
-    try {
-      if (headers.containsKey("origin")) {
-        response.sendWhole(HttpReply.text(403, "requests from web pages are not allowed\n"));
-      } else {
-        handler.post(path, headers, ConnectionAttributes.of(channel), body, response);
-      }
-    } catch (RuntimeException e) {
-      response.sendWhole(internalErrorReply(e));
-    }
+  final void enqueue(
+      ChannelHandlerContext ctx, boolean isLongLived, Supplier<CompletionStage<Void>> response) {
+    backpressure.requestStarted(ctx, isLongLived);
+    last =
+        last.thenCompose(unused ->
+                ctx.channel().isActive() ? response.get() : CompletableFuture.completedFuture(null))
+            .thenRun(() -> backpressure.requestFinished(ctx));
+  }
+
+  final boolean hasUnansweredRequests() {
+    return !last.isDone();
   }
 
   /**
@@ -136,46 +88,22 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     return new ChannelOutboundHandlerAdapter() {
       @Override
       public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
-        last.whenComplete((result, failure) -> ctx.close(promise));
+        var unused = last.whenComplete((result, failure) -> ctx.close(promise));
       }
     };
   }
 
-  /**
-   * Closes an idle connection, unless its client is still waiting for a lock or for the events of a
-   * watch.
-   */
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
-    HttpResponseStream current = answer;
+
     if (!(event instanceof IdleStateEvent)) {
       super.userEventTriggered(ctx, event);
-    } else if (current == null || current.isComplete()) {
+    } else if (!isClientWaiting()) {
       ctx.close();
     }
   }
 
-  @Override
-  public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
-    HttpResponseStream current = answer;
-    if (current != null && ctx.channel().isWritable()) {
-      current.onWritable();
-    }
-    super.channelWritabilityChanged(ctx);
-  }
-
-  /** Routes a request, and converts a failure into an error response. */
-  static CompletionStage<HttpReply> answer(
-      HttpRoutes routes, String method, String uri, String authorization) {
-    return routes.handle(method, uri, authorization).exceptionally(HttpHandler::internalErrorReply);
-  }
-
-  private static HttpReply internalErrorReply(Throwable cause) {
-    LOG.error("an HTTP request failed", cause);
-    return HttpReply.text(500, "internal error; see the log of this node\n");
-  }
-
-  static HttpReply malformedRequestReply(Throwable cause) {
+  private static HttpReply malformedRequestReply(Throwable cause) {
     return switch (cause) {
       case TooLongHttpLineException ignored ->
           HttpReply.text(414, "the request line is too long\n");

@@ -14,6 +14,11 @@ import java.time.Duration;
 public record HttpLimits(
     Duration firstBytes, Duration idle, int lineBytes, int headerBytes, int bodyBytes) {
 
+  /** Returns a copy with a different idle timeout. */
+  public HttpLimits withIdle(Duration timeout) {
+    return new HttpLimits(firstBytes, timeout, lineBytes, headerBytes, bodyBytes);
+  }
+
   /** Returns a copy with a different maximum body size. */
   public HttpLimits withMaxBodyBytes(int bytes) {
     return new HttpLimits(firstBytes, idle, lineBytes, headerBytes, bytes);

@@ -1,65 +1,86 @@
 package dev.trimaran.server.http;
 
-import io.netty.channel.Channel;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.util.concurrent.TimeUnit;
 
-/** The handlers of an HTTP/1.1 connection. */
+/** Adds the handlers of an HTTP/1.1 connection. */
 final class HttpPipeline {
 
-  private final HttpRoutes routes;
-  private final HttpLimits limits;
+  private HttpPipeline() {}
 
-  HttpPipeline(HttpRoutes routes, HttpLimits limits) {
-    this.routes = routes;
-    this.limits = limits;
+  static void addRoutes(ChannelPipeline pipeline, HttpLimits limits, HttpRoutes routes) {
+    var handler = new RouteHandler(routes);
+    pipeline.addLast(
+        handler.backpressure,
+        idleTimer(limits),
+        codec(limits),
+        new HttpObjectAggregator(limits.bodyBytes()),
+        handler,
+        handler.gracefulClose());
   }
 
   /**
-   * Replaces the handlers after {@code ctx}, which belong to gRPC, with the HTTP/1.1 handlers. The
-   * handlers before it belong to TLS.
+   * The idle timer sees only complete requests here, so a client cannot hold one of the port's few
+   * connections by sending slowly.
    */
-  void install(ChannelHandlerContext ctx) {
-    ChannelPipeline pipeline = ctx.pipeline();
-    while (pipeline.last() != ctx.handler()) {
-      pipeline.removeLast();
-    }
-    add(pipeline);
+  static void addBlocking(
+      ChannelPipeline pipeline, HttpLimits limits, BlockingExchange.Responder responder) {
+    var handler = new BlockingHandler(responder);
+    int keptBytes = limits.bodyBytes() + 1;
+    pipeline.addLast(
+        handler.backpressure,
+        codec(limits),
+        new BodyTruncator(keptBytes),
+        new HttpObjectAggregator(keptBytes),
+        idleTimer(limits),
+        handler);
   }
 
-  private void add(ChannelPipeline pipeline) {
-    HttpBackpressure reads = new HttpBackpressure();
-    pipeline.addLast(reads);
-    pipeline.addLast(new IdleStateHandler(0, 0, limits.idle().toMillis(), TimeUnit.MILLISECONDS));
-    pipeline.addLast(codec(limits));
-    pipeline.addLast(new HttpObjectAggregator(limits.bodyBytes()));
-    HttpHandler handler = new HttpHandler(routes, reads);
-    pipeline.addLast(handler, handler.gracefulClose());
+  private static IdleStateHandler idleTimer(HttpLimits limits) {
+    return new IdleStateHandler(0, 0, limits.idle().toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  static HttpServerCodec codec(HttpLimits limits) {
+  private static HttpServerCodec codec(HttpLimits limits) {
     return new HttpServerCodec(
         new HttpDecoderConfig()
             .setMaxInitialLineLength(limits.lineBytes())
             .setMaxHeaderSize(limits.headerBytes()));
   }
 
-  /** Returns the initializer for a TCP port that serves only HTTP/1.1. */
-  ChannelInitializer<Channel> initializer(PortTls tls) {
-    return new ChannelInitializer<>() {
-      @Override
-      protected void initChannel(Channel channel) {
-        if (ConnectionLimit.INSTANCE.admit(channel)) {
-          tls.install(channel, limits);
-          add(channel.pipeline());
-        }
+  /** Discards the end of a long body. See {@link BlockingExchange#body}. */
+  private static final class BodyTruncator extends ChannelInboundHandlerAdapter {
+
+    private final int maxBytes;
+    private int remainingBytes;
+
+    BodyTruncator(int maxBytes) {
+      this.maxBytes = maxBytes;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object part) {
+      if (part instanceof HttpRequest request) {
+        // The aggregator would reject the request because of its declared length.
+        request.headers().remove(HttpHeaderNames.CONTENT_LENGTH);
+        remainingBytes = maxBytes;
       }
-    };
+      if (part instanceof HttpContent content) {
+        ByteBuf bytes = content.content();
+        int kept = Math.min(bytes.readableBytes(), remainingBytes);
+        bytes.writerIndex(bytes.readerIndex() + kept);
+        remainingBytes -= kept;
+      }
+      ctx.fireChannelRead(part);
+    }
   }
 }

@@ -2,53 +2,142 @@ package dev.trimaran.server.http;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.ServerChannel;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
-/** A TCP port that serves only HTTP/1.1. */
+/**
+ * A TCP port that serves only HTTP/1.1, on its own event loop.
+ *
+ * <p>The JDK's HTTP server is not used because it cannot accept TLS and clear text on one port,
+ * report why a handshake failed, or close the connection of a client whose certificate has been
+ * revoked. This port gets all of that from {@link PortTls}.
+ */
 public final class HttpPort implements AutoCloseable {
 
-  private final Channel channel;
+  private final ServerSocketChannel socket = ServerSocketChannel.open();
+  private final EventLoopGroup loop =
+      new MultiThreadIoEventLoopGroup(
+          1, new DefaultThreadFactory("http"), NioIoHandler.newFactory());
+  private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
+  private final Channel listener;
 
-  private HttpPort(Channel channel) {
-    this.channel = channel;
-  }
-
-  /**
-   * Binds the address and starts serving.
-   *
-   * @throws IOException if the address cannot be bound
-   */
-  public static HttpPort open(
-      EventLoopGroup loops,
-      Class<? extends ServerChannel> type,
-      InetSocketAddress address,
-      PortTls tls,
-      HttpRoutes routes)
+  private HttpPort(InetSocketAddress address, int maxConnections, Consumer<Channel> addHandlers)
       throws IOException {
+    ChannelFactory<NioServerSocketChannel> factory = () -> new NioServerSocketChannel(socket);
     ChannelFuture bound =
         new ServerBootstrap()
-            .group(loops)
-            .channel(type)
-            .childHandler(new HttpPipeline(routes, HttpLimits.DEFAULT).initializer(tls))
+            .group(loop)
+            .channelFactory(factory)
+            .childHandler(
+                new ChannelInitializer<Channel>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    if (connections.size() >= maxConnections) {
+                      channel.close();
+                    } else if (ConnectionLimit.INSTANCE.admit(channel)) {
+                      connections.add(channel);
+                      addHandlers.accept(channel);
+                    }
+                  }
+                })
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw new IOException(
-          "cannot listen on " + address + ": " + bound.cause().getMessage(), bound.cause());
+      stopLoop();
+      throw new IOException(bound.cause().getMessage(), bound.cause());
     }
-    return new HttpPort(bound.channel());
+    listener = bound.channel();
+  }
+
+  /**
+   * Binds the address and serves routes, which must not block.
+   *
+   * @throws IOException if the address cannot be bound
+   */
+  public static HttpPort open(InetSocketAddress address, PortTls tls, HttpRoutes routes)
+      throws IOException {
+    return new HttpPort(
+        address,
+        Integer.MAX_VALUE,
+        channel -> {
+          tls.install(channel, HttpLimits.DEFAULT);
+          HttpPipeline.addRoutes(channel.pipeline(), HttpLimits.DEFAULT, routes);
+        });
+  }
+
+  /**
+   * Binds the address and handles each request on a virtual thread.
+   *
+   * @param limits the limits of a request; {@link HttpLimits#idle} is the time that a client has to
+   *     send each complete request
+   * @param maxConnections the maximum number of connections; further connections are closed
+   * @throws IOException if the address cannot be bound
+   */
+  public static HttpPort openBlocking(
+      InetSocketAddress address,
+      PortTls tls,
+      HttpLimits limits,
+      int maxConnections,
+      BlockingExchange.Responder responder)
+      throws IOException {
+    return new HttpPort(
+        address,
+        maxConnections,
+        channel -> {
+          tls.install(channel, limits);
+          HttpPipeline.addBlocking(channel.pipeline(), limits, responder);
+        });
   }
 
   public InetSocketAddress address() {
-    return (InetSocketAddress) channel.localAddress();
+    return (InetSocketAddress) listener.localAddress();
   }
 
+  /**
+   * Frees the address, and closes this port once its open connections have ended. Call this method
+   * once, instead of {@link #close}.
+   */
+  public void drain() {
+    unbind();
+    connections.newCloseFuture().addListener(unused -> stopLoop());
+  }
+
+  /** Frees the address and closes all connections. */
   @Override
   public void close() {
-    channel.close().awaitUninterruptibly();
+    if (!loop.isShuttingDown()) {
+      unbind();
+      connections.close();
+      stopLoop();
+    }
+  }
+
+  /** The JDK keeps a closed socket bound until the event loop's selector has deregistered it. */
+  private void unbind() {
+    listener.close().awaitUninterruptibly();
+    boolean isBound = true;
+    while (isBound) {
+      isBound =
+          loop.schedule(socket::isRegistered, 1, TimeUnit.MILLISECONDS)
+              .syncUninterruptibly()
+              .getNow();
+    }
+  }
+
+  private void stopLoop() {
+    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

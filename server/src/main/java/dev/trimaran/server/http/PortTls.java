@@ -46,7 +46,7 @@ public record PortTls(Optional<ListenerTls> listener) {
    * could read a message only after the server's preface, and a gRPC client that receives the
    * preface considers the node connected and reconnects without backoff.
    */
-  static String replyToClearText(String firstBytes) {
+  private static String replyToClearText(String firstBytes) {
     if (!firstBytes.matches("(?s)[A-Z].*") || firstBytes.startsWith("PRI ")) {
       return "";
     }

@@ -27,7 +27,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 
   private final PortTls tls;
   private final Supplier<ChannelHandler> grpc;
-  private final HttpPipeline http;
+  private final HttpRoutes routes;
   private final HttpLimits limits;
   private final ChannelGroup open;
   private @Nullable ProtocolNegotiationEvent negotiation;
@@ -36,12 +36,12 @@ final class ProtocolDetector extends ByteToMessageDecoder {
   ProtocolDetector(
       PortTls tls,
       Supplier<ChannelHandler> grpc,
-      HttpPipeline http,
+      HttpRoutes routes,
       HttpLimits limits,
       ChannelGroup open) {
     this.tls = tls;
     this.grpc = grpc;
-    this.http = http;
+    this.routes = routes;
     this.limits = limits;
     this.open = open;
   }
@@ -114,7 +114,11 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       ctx.close();
       return;
     }
-    http.install(ctx);
+    // The handlers after this one belong to gRPC, and the handlers before it to TLS.
+    while (ctx.pipeline().last() != this) {
+      ctx.pipeline().removeLast();
+    }
+    HttpPipeline.addRoutes(ctx.pipeline(), limits, routes);
     ctx.pipeline().remove(this);
   }
 }

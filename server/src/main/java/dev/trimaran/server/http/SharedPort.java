@@ -27,11 +27,6 @@ public final class SharedPort implements AutoCloseable {
     this.limits = limits;
   }
 
-  /** Returns server credentials for a port without TLS. See {@link #credentials}. */
-  public ServerCredentials plaintext() {
-    return credentials(PortTls.NONE);
-  }
-
   /** Returns server credentials. Pass them to the gRPC server's builder to enable port sharing. */
   public ServerCredentials credentials(PortTls tls) {
     return InternalNettyServerCredentials.create(new Negotiator(tls));
@@ -59,7 +54,6 @@ public final class SharedPort implements AutoCloseable {
 
     private final InternalProtocolNegotiator.ProtocolNegotiator grpc =
         InternalProtocolNegotiators.serverPlaintext();
-    private final HttpPipeline http = new HttpPipeline(routes, limits);
     private final PortTls tls;
 
     Negotiator(PortTls tls) {
@@ -74,7 +68,7 @@ public final class SharedPort implements AutoCloseable {
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
       Http2Requests.listen(connection, routes, limits);
-      return new ProtocolDetector(tls, () -> grpc.newHandler(connection), http, limits, open);
+      return new ProtocolDetector(tls, () -> grpc.newHandler(connection), routes, limits, open);
     }
 
     @Override

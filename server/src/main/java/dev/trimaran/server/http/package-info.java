@@ -16,6 +16,9 @@
  * itself once the protocol is known. Sharing the port therefore adds only one check of the
  * request's headers to each gRPC call.
  *
+ * <p>{@code HttpPort} listens on the ports without gRPC: for metrics, for the dashboard, and for
+ * probes during startup. Its connections go to {@code HttpHandler} too.
+ *
  * <p>On a port with TLS, {@code PortTls} puts the handshake in front of all other handlers, which
  * see only decrypted data. {@code ConnectionAttributes} shows them the client's certificate.
  */

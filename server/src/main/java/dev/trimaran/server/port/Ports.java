@@ -15,8 +15,6 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -177,8 +175,7 @@ public final class Ports implements AutoCloseable {
         servers.add(start(builder.addServices(intercepted).build(), address, options.flag()));
       }
       Address address = options.metrics().orElse(null);
-      HttpPort metrics =
-          address == null ? null : openMetrics(loops.group(), loops.type(), address, metricsRoutes);
+      HttpPort metrics = address == null ? null : openMetrics(address, metricsRoutes);
       return new Ports(loops, shared, streams, servers, metrics);
     } catch (IOException e) {
       servers.forEach(Server::shutdownNow);
@@ -220,13 +217,11 @@ public final class Ports implements AutoCloseable {
   }
 
   /** Listens on the address for metrics and health probes. */
-  public static HttpPort openMetrics(
-      EventLoopGroup loops, Class<? extends ServerChannel> type, Address metrics, HttpRoutes routes)
-      throws IOException {
+  public static HttpPort openMetrics(Address metrics, HttpRoutes routes) throws IOException {
     HostPort address = metrics.hostPort();
     StartupProbes.release(address);
     try {
-      return HttpPort.open(loops, type, address.resolve(), metrics.tls(), routes);
+      return HttpPort.open(address.resolve(), metrics.tls(), routes);
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for metrics on %s: %s; is another server running there? %s"

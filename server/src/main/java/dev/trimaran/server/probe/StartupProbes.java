@@ -4,12 +4,14 @@ import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
+import dev.trimaran.server.http.BlockingExchange;
 import dev.trimaran.server.http.HttpLimits;
+import dev.trimaran.server.http.HttpPort;
 import dev.trimaran.server.http.HttpReply;
 import dev.trimaran.server.http.PortTls;
-import dev.trimaran.server.http.StartupPort;
 import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StartupProbes implements AutoCloseable {
 
+  /** The maximum number of connections to each address. Further connections are closed. */
+  public static final int MAX_CONNECTIONS = 128;
+
+  private static final HttpLimits LIMITS = HttpLimits.DEFAULT.withIdle(Duration.ofSeconds(10));
+
+  private interface Replies {
+    /** Returns the reply to a request, or null to close the connection without a reply. */
+    @Nullable HttpReply to(BlockingExchange request);
+  }
+
   private static final String STARTING = "this node is starting and is still loading its data";
 
   /**
@@ -40,21 +52,18 @@ public final class StartupProbes implements AutoCloseable {
    * The open startup ports, keyed by address. The map can be static because an address can be bound
    * only once.
    */
-  private static final Map<HostPort, StartupPort> OPEN_PORTS = new ConcurrentHashMap<>();
+  private static final Map<HostPort, HttpPort> OPEN_PORTS = new ConcurrentHashMap<>();
 
   /** The reason why this process is not ready. */
   private static volatile String status = STARTING;
 
-  private final Map<HostPort, StartupPort> openedPorts = new HashMap<>();
-  private final HttpLimits limits;
+  private final Map<HostPort, HttpPort> openedPorts = new HashMap<>();
 
-  private StartupProbes(ServerConfig config) {
-    limits = HttpLimits.DEFAULT.withMaxBodyBytes(2 * config.client().maxRequestBytes());
-  }
+  private StartupProbes() {}
 
   /** Starts answering probes on the addresses of this node's roles. */
   public static StartupProbes open(ServerConfig config, ServerTls tls) {
-    var probes = new StartupProbes(config);
+    var probes = new StartupProbes();
     probes.listenOnAll(config, tls);
     return probes;
   }
@@ -62,8 +71,7 @@ public final class StartupProbes implements AutoCloseable {
   private void listenOnAll(ServerConfig config, ServerTls tls) {
     boolean hasKv = config.roles().contains(Role.KV);
     boolean hasEvents = config.roles().contains(Role.EVENTS);
-    StartupPort.Responder onMetrics =
-        hasEvents && !hasKv ? StartupProbes::asEventStore : StartupProbes::asEtcd;
+    Replies onMetrics = hasEvents && !hasKv ? StartupProbes::asEventStore : StartupProbes::asEtcd;
     config.client().metricsListen().ifPresent(each -> listenOn(each, tls.metrics(each), onMetrics));
     if (hasKv) {
       config
@@ -89,13 +97,18 @@ public final class StartupProbes implements AutoCloseable {
     status = reason.isEmpty() ? STARTING : "this node is starting: " + reason;
   }
 
-  private void listenOn(
-      HostPort address, Optional<ListenerTls> tls, StartupPort.Responder responder) {
+  private void listenOn(HostPort address, Optional<ListenerTls> tls, Replies replies) {
     if (address.port() == 0) {
       return; // Port 0 stands for a free port that is chosen later, so probes cannot target it.
     }
     try {
-      StartupPort port = StartupPort.open(address.resolve(), new PortTls(tls), limits, responder);
+      HttpPort port =
+          HttpPort.openBlocking(
+              address.resolve(),
+              new PortTls(tls),
+              LIMITS,
+              MAX_CONNECTIONS,
+              exchange -> respond(exchange, replies));
       openedPorts.put(address, port);
       OPEN_PORTS.put(address, port);
     } catch (IOException e) {
@@ -104,15 +117,30 @@ public final class StartupProbes implements AutoCloseable {
     }
   }
 
-  private static HttpReply asEtcd(String method, String uri) {
-    String path = uri.split("\\?", 2)[0];
+  /**
+   * Answers one request and closes the connection, so that the client cannot keep the connection in
+   * a pool.
+   *
+   * <p>The preface of HTTP/2, whose method is {@code PRI}, gets no reply. A gRPC client therefore
+   * never considers this node connected, and sends its calls to the other nodes.
+   */
+  private static void respond(BlockingExchange exchange, Replies replies) throws IOException {
+    HttpReply reply = exchange.method().equals("PRI") ? null : replies.to(exchange);
+    if (reply != null) {
+      exchange.disableKeepAlive();
+      exchange.respond(reply.status(), reply.contentType(), reply.body());
+    }
+  }
+
+  private static HttpReply asEtcd(BlockingExchange request) {
+    String path = request.path();
     if (path.equals("/livez") || path.startsWith("/livez/")) {
       return HttpReply.text(200, "ok\n");
     }
     if (path.equals("/health")) {
       return Health.unhealthy("STARTING");
     }
-    return method.equals("POST")
+    return request.method().equals("POST")
         ? HttpReply.json(503, NO_LEADER)
         : HttpReply.text(503, status + "\n");
   }
@@ -121,10 +149,10 @@ public final class StartupProbes implements AutoCloseable {
    * Answers a probe for the event store. Unlike {@code /livez}, {@code /health/live} fails during
    * startup, because KurrentDB's clients connect as soon as that probe succeeds.
    */
-  private static HttpReply asEventStore(String method, String uri) {
-    String[] parts = uri.split("\\?", 2);
-    return parts[0].equals("/livez")
-        ? EventProbes.success(parts.length == 2 ? parts[1] : "")
+  private static HttpReply asEventStore(BlockingExchange request) {
+
+    return request.path().equals("/livez")
+        ? EventProbes.success(request.query())
         : HttpReply.text(503, status + "\n");
   }
 
@@ -133,8 +161,8 @@ public final class StartupProbes implements AutoCloseable {
    * show this node as starting. Fault injection requests get no response, so {@code trimaran fault}
    * treats the node as not running.
    */
-  private static @Nullable HttpReply asDashboard(String method, String uri) {
-    return method.equals("GET") ? HttpReply.text(503, status + "\n") : null;
+  private static @Nullable HttpReply asDashboard(BlockingExchange request) {
+    return request.method().equals("GET") ? HttpReply.text(503, status + "\n") : null;
   }
 
   /**
@@ -142,9 +170,9 @@ public final class StartupProbes implements AutoCloseable {
    * in use for probes. Call this method immediately before binding the address.
    */
   public static void release(HostPort address) {
-    StartupPort port = OPEN_PORTS.remove(address);
+    HttpPort port = OPEN_PORTS.remove(address);
     if (port != null) {
-      port.close();
+      port.drain();
     }
   }
 
@@ -152,8 +180,9 @@ public final class StartupProbes implements AutoCloseable {
   @Override
   public void close() {
     openedPorts.forEach((address, port) -> {
-      OPEN_PORTS.remove(address, port);
-      port.close();
+      if (OPEN_PORTS.remove(address, port)) {
+        port.drain();
+      }
     });
   }
 }

@@ -81,7 +81,8 @@ class Http2PostTest {
             new HttpRoutes(Map.of(), HttpGuard.OPEN, new Handler()),
             HttpLimits.DEFAULT.withMaxBodyBytes(MAX_BODY_BYTES));
     server =
-        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0), port.plaintext())
+        NettyServerBuilder.forAddress(
+                new InetSocketAddress("127.0.0.1", 0), port.credentials(PortTls.NONE))
             .directExecutor()
             .build()
             .start();

@@ -73,7 +73,7 @@ class Http2RequestsTest {
     server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress("127.0.0.1", 0),
-                new SharedPort(routes, HttpLimits.DEFAULT).plaintext())
+                new SharedPort(routes, HttpLimits.DEFAULT).credentials(PortTls.NONE))
             .directExecutor()
             .build()
             .start();

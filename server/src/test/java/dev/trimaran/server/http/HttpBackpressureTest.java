@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +43,13 @@ class HttpBackpressureTest {
           }
         };
     return new EmbeddedChannel(
-        socket, new HttpPipeline(routes, HttpLimits.DEFAULT).initializer(PortTls.NONE));
+        socket,
+        new ChannelInitializer<>() {
+          @Override
+          protected void initChannel(Channel added) {
+            HttpPipeline.addRoutes(added.pipeline(), HttpLimits.DEFAULT, routes);
+          }
+        });
   }
 
   private static void send(EmbeddedChannel connection, String text) {

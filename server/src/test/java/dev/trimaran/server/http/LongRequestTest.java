@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.server.http.HttpPostHandler.ResponseStream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.util.ArrayList;
@@ -37,7 +39,12 @@ class LongRequestTest {
         };
     var routes = new HttpRoutes(Map.of(), HttpGuard.OPEN, posts);
     return new EmbeddedChannel(
-        new HttpPipeline(routes, HttpLimits.DEFAULT).initializer(PortTls.NONE));
+        new ChannelInitializer<>() {
+          @Override
+          protected void initChannel(Channel added) {
+            HttpPipeline.addRoutes(added.pipeline(), HttpLimits.DEFAULT, routes);
+          }
+        });
   }
 
   @AfterEach

@@ -46,7 +46,8 @@ class SharedPortTest {
                 query -> CompletableFuture.failedFuture(new IllegalStateException("planted"))));
     server =
         NettyServerBuilder.forAddress(
-                new InetSocketAddress("127.0.0.1", 0), new SharedPort(routes, limits).plaintext())
+                new InetSocketAddress("127.0.0.1", 0),
+                new SharedPort(routes, limits).credentials(PortTls.NONE))
             .directExecutor()
             .addService(new Echo())
             .build()
