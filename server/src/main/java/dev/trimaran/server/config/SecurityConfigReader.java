@@ -2,6 +2,7 @@ package dev.trimaran.server.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.server.config.HostPort.Scheme;
 import dev.trimaran.server.config.TlsConfig.ClientAuth;
 import java.nio.file.Path;
@@ -106,8 +107,7 @@ final class SecurityConfigReader {
   }
 
   private Optional<TlsConfig> clients() {
-    Optional<ServerConfig.Tls> identity =
-        identity(Setting.TLS_CERT, Setting.TLS_KEY, Setting.TLS_AUTO);
+    Optional<Identity> identity = identity(Setting.TLS_CERT, Setting.TLS_KEY, Setting.TLS_AUTO);
     if (identity.isEmpty() && !parser.isOn(Setting.TLS_AUTO)) {
       requireUnset(
           "the client ports have no certificate; set %s and %s"
@@ -156,7 +156,7 @@ final class SecurityConfigReader {
   }
 
   private Optional<TlsConfig> peers() {
-    Optional<ServerConfig.Tls> identity =
+    Optional<Identity> identity =
         identity(Setting.PEER_TLS_CERT, Setting.PEER_TLS_KEY, Setting.PEER_TLS_AUTO);
     boolean isSelfSigned = parser.isOn(Setting.PEER_TLS_AUTO);
     if (identity.isEmpty()) {
@@ -206,7 +206,7 @@ final class SecurityConfigReader {
 
   /** Reads {@code cache.tls-*} or {@code events.tls-*}, which take nothing from {@code tls.*}. */
   private Optional<TlsConfig> ownSet(Setting certificate, Setting key, Optional<Path> authorities) {
-    Optional<ServerConfig.Tls> identity = keyPair(certificate, key);
+    Optional<Identity> identity = keyPair(certificate, key);
     if (identity.isEmpty() && authorities.isPresent()) {
       throw incomplete(certificate, key);
     }
@@ -292,8 +292,8 @@ final class SecurityConfigReader {
     }
   }
 
-  private Optional<ServerConfig.Tls> identity(Setting certificate, Setting key, Setting auto) {
-    Optional<ServerConfig.Tls> identity = keyPair(certificate, key);
+  private Optional<Identity> identity(Setting certificate, Setting key, Setting auto) {
+    Optional<Identity> identity = keyPair(certificate, key);
     if (identity.isPresent() && parser.isOn(auto)) {
       throw new ConfigException(
           "both %s and %s are set; set only one of them".formatted(name(certificate), name(auto)));
@@ -301,13 +301,11 @@ final class SecurityConfigReader {
     return identity;
   }
 
-  private Optional<ServerConfig.Tls> keyPair(Setting certificate, Setting key) {
+  private Optional<Identity> keyPair(Setting certificate, Setting key) {
     if (settings.isGiven(certificate) != settings.isGiven(key)) {
       throw incomplete(certificate, key);
     }
-    return parser
-        .path(certificate)
-        .map(path -> new ServerConfig.Tls(path, parser.path(key).orElseThrow()));
+    return parser.path(certificate).map(path -> new Identity(path, parser.path(key).orElseThrow()));
   }
 
   private ConfigException incomplete(Setting certificate, Setting key) {

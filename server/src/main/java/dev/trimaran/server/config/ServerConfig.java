@@ -118,14 +118,6 @@ public record ServerConfig(
   }
 
   /**
-   * The files of a certificate and its key.
-   *
-   * @param certificate the PEM file with the certificate chain
-   * @param key the PEM file with the private key
-   */
-  public record Tls(Path certificate, Path key) {}
-
-  /**
    * The settings of the cache.
    *
    * @param directory the directory for the cache's files

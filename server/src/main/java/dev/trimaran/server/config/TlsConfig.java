@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.tls.ClientTls.Identity;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +17,8 @@ import java.util.Optional;
  * @param isOptional whether clear-text connections are accepted as well
  */
 public record TlsConfig(
-    Optional<ServerConfig.Tls> identity,
-    Optional<ServerConfig.Tls> clientIdentity,
+    Optional<Identity> identity,
+    Optional<Identity> clientIdentity,
     Optional<Path> authorities,
     Optional<Path> revocations,
     List<String> names,

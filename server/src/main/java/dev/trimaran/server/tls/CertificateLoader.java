@@ -1,5 +1,6 @@
 package dev.trimaran.server.tls;
 
+import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
 import dev.trimaran.base.tls.TlsProblem;
@@ -123,9 +124,9 @@ final class CertificateLoader {
    * Loads the TLS with which the dashboard connects to the other nodes' dashboards. It differs from
    * the listeners' TLS, whose allowed names are those of clients and would reject a server.
    */
-  CertificateSet dashboardDialer(TlsConfig settings, Optional<ServerConfig.Tls> selfSigned)
+  CertificateSet dashboardDialer(TlsConfig settings, Optional<Identity> selfSigned)
       throws IOException {
-    ServerConfig.Tls own =
+    Identity own =
         settings.clientIdentity().or(settings::identity).or(() -> selfSigned).orElseThrow();
     Tls.Builder builder = builder(settings).identity(own.certificate(), own.key());
     if (selfSigned.isPresent()) {
@@ -207,7 +208,7 @@ final class CertificateLoader {
   }
 
   private Tls.Builder builder(TlsConfig settings, Optional<SelfSigned> selfSigned) {
-    ServerConfig.Tls own = settings.identity().orElseGet(() -> selfSigned.orElseThrow().files());
+    Identity own = settings.identity().orElseGet(() -> selfSigned.orElseThrow().files());
     Tls.Builder builder =
         builder(settings).identity(own.certificate(), own.key()).allowedNames(settings.names());
     settings

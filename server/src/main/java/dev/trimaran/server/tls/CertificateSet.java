@@ -1,9 +1,9 @@
 package dev.trimaran.server.tls;
 
+import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.base.tls.Reload;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsProblem;
-import dev.trimaran.server.config.ServerConfig;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class CertificateSet {
   }
 
   /** Returns the files of the certificate if the node has created it. */
-  Optional<ServerConfig.Tls> selfSignedFiles() {
+  Optional<Identity> selfSignedFiles() {
     return selfSigned.map(SelfSigned::files);
   }
 

@@ -2,9 +2,9 @@ package dev.trimaran.server.tls;
 
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.tls.CertificateNames;
+import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;
-import dev.trimaran.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -24,8 +24,8 @@ record SelfSigned(Path directory, String name, List<String> hosts, int years) {
   /** The certificate is replaced once it is valid for less than this time. */
   static final Duration RENEWAL_MARGIN = Duration.ofDays(30);
 
-  ServerConfig.Tls files() {
-    return new ServerConfig.Tls(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
+  Identity files() {
+    return new Identity(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
   }
 
   /** Creates the certificate, unless the files contain a usable one. */

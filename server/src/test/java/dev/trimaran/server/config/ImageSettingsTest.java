@@ -3,6 +3,7 @@ package dev.trimaran.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.server.config.ServerConfig.Role;
@@ -165,7 +166,7 @@ class ImageSettingsTest {
     ServerConfig config = ConfigReader.read(image.settings());
     assertThat(config.roles()).containsExactly(Role.EVENTS);
     assertThat(config.security().events().orElseThrow().identity())
-        .contains(new ServerConfig.Tls(Path.of("c"), Path.of("k")));
+        .contains(new Identity(Path.of("c"), Path.of("k")));
     assertThat(config.events().authentication()).isTrue();
     assertThat(image.settings().text(Setting.EVENTS_ADMIN_PASSWORD)).isEqualTo("hush");
     assertThat(config.events().opsPassword()).contains(new ServerConfig.Secret("hush2"));

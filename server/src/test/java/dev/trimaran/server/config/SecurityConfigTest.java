@@ -3,6 +3,7 @@ package dev.trimaran.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.server.config.HostPort.Scheme;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,7 +148,7 @@ class SecurityConfigTest {
             .security();
     assertThat(security.cache()).isEqualTo(security.events());
     TlsConfig own = security.events().orElseThrow();
-    assertThat(own.identity()).contains(new ServerConfig.Tls(Path.of("x"), Path.of("y")));
+    assertThat(own.identity()).contains(new Identity(Path.of("x"), Path.of("y")));
     assertThat(own.authorities()).isEmpty();
     assertThat(own.revocations()).isEmpty();
     assertThat(own.isOptional()).isFalse();
