@@ -49,10 +49,6 @@ final class BloomFilter {
     return true;
   }
 
-  long bytes() {
-    return (long) words.length * Long.BYTES;
-  }
-
   void encode(Encoder out) {
     out.varint(words.length);
     for (long word : words) {

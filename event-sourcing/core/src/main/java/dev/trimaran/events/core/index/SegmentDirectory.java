@@ -123,11 +123,6 @@ public final class SegmentDirectory {
     return head.size;
   }
 
-  /** Returns the index of the log entry that contains the segment's last event. */
-  public long lastEntry() {
-    return head.lastEntry;
-  }
-
   /** Returns the latest creation time of any event in the segment, in milliseconds since 1970. */
   public long latestCreated() {
     return head.latestCreated;
@@ -141,15 +136,6 @@ public final class SegmentDirectory {
   /** Returns the number of blocks in a section. */
   public int blocks(Section section) {
     return fences(section).blocks.length;
-  }
-
-  /** Returns the approximate memory footprint of the directory in bytes. */
-  public long memoryBytes() {
-    long bytes = filter.bytes();
-    for (Fences fences : sections) {
-      bytes += fences.blocks.length * 40L;
-    }
-    return bytes;
   }
 
   boolean mightContain(long hash) {

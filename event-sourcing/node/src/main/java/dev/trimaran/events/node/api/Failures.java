@@ -116,15 +116,6 @@ public final class Failures {
         stream);
   }
 
-  public static StatusRuntimeException streamNotFound(String stream) {
-    return failure(
-        Status.NOT_FOUND,
-        "stream-not-found",
-        "Event stream '" + stream + "' is not found.",
-        "stream-name",
-        stream);
-  }
-
   static StatusRuntimeException indexNotFound(String index) {
     return failure(
         Status.NOT_FOUND,

@@ -6,7 +6,6 @@ import dev.trimaran.raft.core.model.Restored;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The in-memory log and its indexes. Invariant: {@code firstIndex - 1 <= snapshot <= applied <=
@@ -33,7 +32,6 @@ public final class RaftLog {
   private long termBeforeFirst;
   private long snapshotIndex;
   private long snapshotTerm;
-  private @Nullable SnapshotMeta snapshot;
   private long applied;
 
   /**
@@ -57,7 +55,6 @@ public final class RaftLog {
     SnapshotMeta meta = restored.snapshot();
     List<Entry> stored = restored.entries();
     retention = restored.retention();
-    snapshot = meta;
     snapshotIndex = meta == null ? 0 : meta.index();
     snapshotTerm = meta == null ? 0 : meta.term();
     long first = stored.isEmpty() ? snapshotIndex + 1 : stored.getFirst().index();
@@ -111,10 +108,6 @@ public final class RaftLog {
 
   public long snapshotIndex() {
     return snapshotIndex;
-  }
-
-  public @Nullable SnapshotMeta snapshot() {
-    return snapshot;
   }
 
   public long applied() {
@@ -322,7 +315,6 @@ public final class RaftLog {
       first--;
     }
     termBeforeFirst = termAt(first - 1);
-    snapshot = meta;
     snapshotIndex = meta.index();
     snapshotTerm = meta.term();
     entries.dropBefore(first);
@@ -339,7 +331,6 @@ public final class RaftLog {
     writes.truncateFrom(1);
     entries.reset(meta.index() + 1);
     termBeforeFirst = meta.term();
-    snapshot = meta;
     snapshotIndex = meta.index();
     snapshotTerm = meta.term();
     applied = snapshotIndex;

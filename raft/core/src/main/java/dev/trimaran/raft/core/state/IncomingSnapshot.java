@@ -49,10 +49,6 @@ public final class IncomingSnapshot {
     return meta;
   }
 
-  public long term() {
-    return term;
-  }
-
   public long nextOffset() {
     return nextOffset;
   }

@@ -21,16 +21,4 @@ public record KvApiConfig(
     String version,
     ApiLimits limits,
     HistoryRetention retention,
-    AuthConfig auth) {
-
-  /** Creates a configuration with the default settings for authentication. */
-  public KvApiConfig(
-      long clusterId,
-      NodeId self,
-      Membership membership,
-      String version,
-      ApiLimits limits,
-      HistoryRetention retention) {
-    this(clusterId, self, membership, version, limits, retention, AuthConfig.DEFAULT);
-  }
-}
+    AuthConfig auth) {}

@@ -160,10 +160,6 @@ public final class KvReader {
    * Returns the error that a compaction at {@code revision} would fail with. Returns null if the
    * compaction would succeed.
    */
-  public @Nullable KvError compactError(long revision) {
-    return compactError(revision, store.revision());
-  }
-
   @Nullable KvError compactError(long revision, long now) {
     if (revision <= store.compactedRevision()) {
       return KvError.COMPACTED;

@@ -30,22 +30,6 @@ public record KeySpan(byte[] key, byte @Nullable [] end) {
     return end == null;
   }
 
-  /** Returns whether this span has no upper bound. */
-  public boolean isUnbounded() {
-    byte[] last = end;
-    return last != null && last.length == 0;
-  }
-
-  /** Returns whether this span contains the key {@code other}. */
-  public boolean contains(byte[] other) {
-    byte[] last = end;
-    if (last == null) {
-      return Arrays.equals(key, other);
-    }
-    return Arrays.compareUnsigned(key, other) <= 0
-        && (last.length == 0 || Arrays.compareUnsigned(other, last) < 0);
-  }
-
   <V> ConcurrentNavigableMap<byte[], V> within(ConcurrentNavigableMap<byte[], V> map) {
     byte[] last = end;
     if (last == null) {

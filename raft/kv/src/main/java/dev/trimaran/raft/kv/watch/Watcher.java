@@ -29,10 +29,6 @@ public final class Watcher {
     this.sink = sink;
   }
 
-  public WatchSpec spec() {
-    return spec;
-  }
-
   /** Collects a change if it passes this watch's filters, and returns whether it did. */
   boolean gather(Change change) {
     boolean filtered = change.version.isTombstone() ? spec.noDelete() : spec.noPut();

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +36,6 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   private final long intervalNanos;
   private final Map<Long, Network.Receiver> receivers = new ConcurrentHashMap<>();
   private final Map<NodeId, Map<Long, ByteBuffer>> queued = new TreeMap<>();
-  private final AtomicLong dropped = new AtomicLong();
   private volatile Loops.@Nullable Loop loop;
   private long nextSendNanos;
 
@@ -70,14 +68,6 @@ public final class SharedNetwork implements Poller, Network.Receiver {
    */
   public Network forGroup(long group) {
     return new GroupNetwork(group);
-  }
-
-  /**
-   * Returns the number of frames dropped because they were malformed or their group is not running
-   * on this node.
-   */
-  public long dropped() {
-    return dropped.get();
   }
 
   /** Closes the underlying network, which disconnects all groups. */
@@ -131,15 +121,13 @@ public final class SharedNetwork implements Poller, Network.Receiver {
         route(from, frame);
       }
     } catch (DecodeException e) {
-      dropped.incrementAndGet();
+      // Dropped like a lost frame, which Raft tolerates.
     }
   }
 
   private void route(NodeId from, ByteBuffer frame) throws DecodeException {
     Network.Receiver group = receivers.get(Bundle.group(frame));
-    if (group == null) {
-      dropped.incrementAndGet();
-    } else {
+    if (group != null) {
       group.received(from, frame);
     }
   }
