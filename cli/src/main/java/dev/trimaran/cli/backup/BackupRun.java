@@ -1,5 +1,9 @@
 package dev.trimaran.cli.backup;
 
+import dev.trimaran.admin.format.BackupManifest.Contents;
+import dev.trimaran.admin.format.BackupManifest.Store;
+import dev.trimaran.admin.format.ClusterBackup;
+import dev.trimaran.admin.format.ClusterBackupWriter;
 import dev.trimaran.cli.cache.BackupLoss;
 import dev.trimaran.cli.cache.CacheDownload;
 import dev.trimaran.cli.cache.CacheOptions;
@@ -13,11 +17,7 @@ import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
 import dev.trimaran.client.kv.KeyWitness;
 import dev.trimaran.client.text.ByteSize;
 import dev.trimaran.events.client.archive.Backup;
-import dev.trimaran.events.client.archive.BackupManifest.Contents;
-import dev.trimaran.events.client.archive.BackupManifest.Store;
 import dev.trimaran.events.client.archive.BadBackupException;
-import dev.trimaran.events.client.archive.ClusterBackup;
-import dev.trimaran.events.client.archive.ClusterBackupWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,5 +1,7 @@
 package dev.trimaran.cli.backup;
 
+import dev.trimaran.admin.format.BackupManifest;
+import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
@@ -8,8 +10,6 @@ import dev.trimaran.cli.stream.EventBackups;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.ByteSize;
-import dev.trimaran.events.client.archive.BackupManifest;
-import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,8 @@
 package dev.trimaran.cli.backup;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.admin.format.BackupManifest;
+import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.client.config.Credentials;
@@ -8,8 +10,6 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.GrpcLogin;
 import dev.trimaran.client.kv.KeyWitness;
 import dev.trimaran.client.transport.ClientConfigs;
-import dev.trimaran.events.client.archive.BackupManifest;
-import dev.trimaran.events.client.archive.ClusterBackup;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.local.Layout;
-import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

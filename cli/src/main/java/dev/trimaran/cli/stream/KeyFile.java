@@ -1,7 +1,7 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.admin.format.KeyExport;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.events.client.archive.KeyExport;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import java.io.IOException;
 import java.nio.file.Files;

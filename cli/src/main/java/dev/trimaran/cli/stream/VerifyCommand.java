@@ -1,12 +1,12 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.archive.Backup;
-import dev.trimaran.events.client.archive.ClusterBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package dev.trimaran.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.events.client.archive.BackupManifest.Store;
+import dev.trimaran.admin.format.BackupManifest.Store;
 import org.junit.jupiter.api.Test;
 
 class BackupRunTest {

@@ -1,10 +1,10 @@
 package dev.trimaran.server.restore;
 
+import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.client.archive.ArchivedEntry;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupReader;
-import dev.trimaran.events.client.archive.ClusterBackup;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.raft.core.model.Entry;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.admin.format.BackupManifest;
+import dev.trimaran.admin.format.ClusterBackupWriter;
+import dev.trimaran.admin.format.KeyExport;
 import dev.trimaran.events.client.archive.ArchivedEntry;
 import dev.trimaran.events.client.archive.Backup;
-import dev.trimaran.events.client.archive.BackupManifest;
 import dev.trimaran.events.client.archive.BackupWriter;
-import dev.trimaran.events.client.archive.ClusterBackupWriter;
-import dev.trimaran.events.client.archive.KeyExport;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.PutRequest;

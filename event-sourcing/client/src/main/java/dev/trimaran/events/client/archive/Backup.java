@@ -30,7 +30,8 @@ public final class Backup {
     this.parts = List.copyOf(parts);
   }
 
-  static String name(long number) {
+  /** Returns the file name of a part. The first part has the number 1. */
+  public static String name(long number) {
     return String.format(Locale.ROOT, "%010d%s", number, SUFFIX);
   }
 
@@ -47,7 +48,7 @@ public final class Backup {
   }
 
   /** Opens the backup as it was when it had {@code count} parts. Later parts are not read. */
-  static Backup openFirst(Path directory, int count) throws IOException {
+  public static Backup openFirst(Path directory, int count) throws IOException {
     return open(
         directory,
         IntStream.rangeClosed(1, count).mapToObj(n -> directory.resolve(name(n))).toList());
@@ -179,7 +180,7 @@ public final class Backup {
   }
 
   /** Locks the file {@code name} in a backup directory, until the returned channel is closed. */
-  static FileChannel lock(Path directory, String name) throws IOException {
+  public static FileChannel lock(Path directory, String name) throws IOException {
     FileChannel lock =
         FileChannel.open(
             directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -11,7 +11,7 @@ public final class BadBackupException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  BadBackupException(Path file, String problem, String remedy) {
+  public BadBackupException(Path file, String problem, String remedy) {
     super(file + ": " + problem + "; " + remedy);
   }
 

@@ -1,5 +1,5 @@
 /**
- * The backup formats. A backup of the event store is a directory of files called <em>parts</em>. A
+ * The backup format of the event store. A backup is a directory of files called <em>parts</em>. A
  * part is immutable once it is complete.
  *
  * <pre>
@@ -12,10 +12,6 @@
  * and after the footer. A reader therefore detects corruption before it uses an entry. The final
  * checksum of a part is repeated in the header of the next part, so parts from different backups
  * cannot be mixed.
- *
- * <p>A {@link dev.trimaran.events.client.archive.ClusterBackup} combines such a directory with
- * snapshots of the other two systems. A {@link dev.trimaran.events.client.archive.KeyExport} holds
- * the encryption keys, which are kept apart from every backup.
  */
 @NullMarked
 package dev.trimaran.events.client.archive;

@@ -1,7 +1,8 @@
-package dev.trimaran.events.client.archive;
+package dev.trimaran.admin.format;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

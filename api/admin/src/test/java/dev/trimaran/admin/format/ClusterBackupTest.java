@@ -1,10 +1,14 @@
-package dev.trimaran.events.client.archive;
+package dev.trimaran.admin.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.events.client.archive.BackupManifest.Contents;
-import dev.trimaran.events.client.archive.BackupManifest.Store;
+import dev.trimaran.admin.format.BackupManifest.Contents;
+import dev.trimaran.admin.format.BackupManifest.Store;
+import dev.trimaran.events.client.archive.ArchivedEntry;
+import dev.trimaran.events.client.archive.Backup;
+import dev.trimaran.events.client.archive.BackupWriter;
+import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +104,7 @@ class ClusterBackupTest {
     backUp(1);
     Path part = directory.resolve("event-log/0000000001.part");
     byte[] bytes = Files.readAllBytes(part);
-    bytes[PartHeader.BYTES + 40] ^= 1;
+    bytes[88] ^= 1; // In the data of the first entry, which opening the backup does not read.
     Files.write(part, bytes);
 
     assertThatThrownBy(() -> backUp(2)).hasMessageContaining("0000000001.part: damaged");

@@ -1,5 +1,7 @@
-package dev.trimaran.events.client.archive;
+package dev.trimaran.admin.format;
 
+import dev.trimaran.events.client.archive.Backup;
+import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
-package dev.trimaran.events.client.archive;
+package dev.trimaran.admin.format;
 
 import dev.trimaran.base.file.DurableFiles;
+import dev.trimaran.events.client.archive.Backup;
+import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

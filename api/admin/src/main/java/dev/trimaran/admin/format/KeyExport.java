@@ -1,4 +1,4 @@
-package dev.trimaran.events.client.archive;
+package dev.trimaran.admin.format;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.trimaran.base.file.DurableFiles;

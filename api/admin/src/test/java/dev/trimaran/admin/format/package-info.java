@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimaran.admin.format;
+
+import org.jspecify.annotations.NullMarked;
