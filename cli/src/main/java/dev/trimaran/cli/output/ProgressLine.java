@@ -64,7 +64,7 @@ public final class ProgressLine implements ProgressListener, AutoCloseable {
   }
 
   /** Returns a bar and a percentage for a fraction between 0 and 1. */
-  public static String bar(double fraction) {
+  private static String bar(double fraction) {
     int full = Math.clamp(Math.round(fraction * BAR_LENGTH), 0, BAR_LENGTH);
     return String.format(
         Locale.ROOT,

@@ -1,9 +1,10 @@
 package dev.trimaran.cli.projection;
 
+import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.cli.output.ProgressBar;
+import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.Projection;
@@ -40,13 +41,16 @@ final class RebuildCommand implements Runnable {
     Projection projection = projector.projection();
     projector.database.state(projection.name()); // Fails if the projection does not exist.
     Output printer = output.on(console);
-    var bar = new ProgressBar(printer);
     DatabaseOptions.translateErrors(() -> {
-      try (EventLog log = connection.connect().log()) {
-        projector.projector(log).rebuild(projection, workers.count, bar::show);
+      try (EventLog log = connection.connect().log();
+          var progress = new ProgressLine(printer)) {
+        projector
+            .projector(log)
+            .rebuild(
+                projection,
+                workers.count,
+                now -> progress.count("rebuilding", now.position(), now.head(), Unit.EVENTS));
         return true;
-      } finally {
-        bar.clear();
       }
     });
     var state = projector.database.state(projection.name());

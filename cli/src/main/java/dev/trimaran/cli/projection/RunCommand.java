@@ -1,9 +1,10 @@
 package dev.trimaran.cli.projection;
 
+import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.cli.output.ProgressBar;
+import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
@@ -75,20 +76,20 @@ final class RunCommand implements Runnable {
   void follow(EventLog log, RunningProjection running, String name) throws InterruptedException {
     Output printer = output.on(console);
     long last = log.read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
-    var bar = new ProgressBar(printer);
     String lastReported = "";
-    long startNanos = System.nanoTime();
-    while (!running.await(last, POLL_INTERVAL)) {
-      bar.show(running.position(), last + 1, Duration.ofNanos(System.nanoTime() - startNanos));
-      Optional<Throwable> failure = running.failure();
-      if (once && failure.filter(Projector::isPermanent).isPresent()) {
-        bar.clear();
-        throw new ProjectionException(
-            name + " cannot continue: " + failure.get().getMessage(), failure.get());
+    try (var progress = new ProgressLine(printer)) {
+      while (!running.await(last, POLL_INTERVAL)) {
+        if (running.position() >= 0) {
+          progress.count("catching up", running.position(), last + 1, Unit.EVENTS);
+        }
+        Optional<Throwable> failure = running.failure();
+        if (once && failure.filter(Projector::isPermanent).isPresent()) {
+          throw new ProjectionException(
+              name + " cannot continue: " + failure.get().getMessage(), failure.get());
+        }
+        lastReported = reportFailure(failure, lastReported, printer);
       }
-      lastReported = reportFailure(failure, lastReported, printer);
     }
-    bar.clear();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("projection", name);
     data.put("position", running.position());
