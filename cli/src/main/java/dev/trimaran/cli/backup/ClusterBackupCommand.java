@@ -1,22 +1,26 @@
 package dev.trimaran.cli.backup;
 
+import dev.trimaran.admin.backup.BackupDirectory;
 import dev.trimaran.admin.format.BackupManifest;
-import dev.trimaran.admin.format.ClusterBackup;
+import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.cli.stream.EventBackups;
-import dev.trimaran.client.failure.Failures;
+import dev.trimaran.cli.output.ProgressLine;
+import dev.trimaran.client.config.ClusterConfig;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.ByteSize;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -84,13 +88,13 @@ public final class ClusterBackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Output printer = output.on(console);
-    try (Progress progress = new Progress(printer)) {
+    try (var progress = new ProgressLine(printer)) {
       if (to != null && verify == null) {
         backUp(to, progress);
       } else if (verify != null && to == null && keysTo == null && !allowFewerKeys) {
-        verify(verify, progress);
+        describe(verify, new BackupDirectory(verify, progress).verify(), "valid");
       } else {
-        throw Sources.usage(
+        throw TrimaranException.usage(
             "either --to or --verify is needed, and --keys-to and --allow-fewer-keys go only with --to",
             "take a backup with --to DIRECTORY, or check one with --verify DIRECTORY");
       }
@@ -99,68 +103,28 @@ public final class ClusterBackupCommand implements Callable<Integer> {
     return ExitCode.OK.number();
   }
 
-  private void backUp(Path directory, Progress progress) throws IOException, InterruptedException {
-    sources.check();
+  private void backUp(Path directory, ProgressListener progress)
+      throws IOException, InterruptedException {
+    var options = new BackupDirectory.Options(allowFewerKeys, Optional.ofNullable(keysTo));
+    var backup = new BackupDirectory(directory, progress).update(cluster(), options);
+    describe(directory, backup, "complete");
     if (keysTo != null) {
-      checkKeyFile(keysTo, directory);
-    }
-    describe(
-        directory, new BackupRun(sources, directory, progress, allowFewerKeys).run(), "complete");
-    if (keysTo != null) {
-      progress.begin("exporting the encryption keys");
-      long subjects = exportKeys(keysTo, directory);
+      long subjects = backup.subjects();
       data.put("keys", Map.of("file", keysTo.toString(), "subjects", subjects));
       lines.add(keysTo + " has the keys of " + subjects + " subjects; delete any earlier exports");
     }
   }
 
-  private void checkKeyFile(Path file, Path directory) {
-    if (sources.events().isEmpty()) {
-      throw Sources.usage("--keys-to needs the event store", "remove --keys-to or --no-events");
-    }
-    if (file.toAbsolutePath().normalize().startsWith(directory.toAbsolutePath().normalize())) {
-      throw Sources.usage(
-          "--keys-to must be outside the backup; otherwise old copies of the backup would keep"
-              + " erased personal data readable",
-          "choose a file outside " + directory);
-    }
+  private ClusterConfig cluster() {
+    sources.check();
+    Map<Service, ServiceConfig> services = new EnumMap<>(Service.class);
+    sources.cache().ifPresent(cache -> services.put(Service.CACHE, cache.connect().config()));
+    sources.store().ifPresent(store -> services.put(Service.KV, store.connect().config()));
+    sources.events().ifPresent(events -> services.put(Service.EVENTS, events.connect().config()));
+    return new ClusterConfig(services);
   }
 
-  private long exportKeys(Path file, Path directory) {
-    String prefix = "the backup in " + directory + " is complete, but the keys were not exported: ";
-    try {
-      return new EventBackups(sources.events().orElseThrow()).exportKeys(file, false);
-    } catch (IOException e) {
-      throw TrimaranException.failed(
-          "BAD_FILE",
-          prefix + Failures.describe(e),
-          "export them with: trimaran stream keys --to FILE");
-    } catch (TrimaranException e) {
-      throw e.withMessage(prefix + e.message());
-    }
-  }
-
-  private void verify(Path directory, Progress progress) {
-    if (!ClusterBackup.existsIn(directory)) {
-      throw TrimaranException.wrongState(
-          "NO_BACKUP",
-          directory
-              + (Files.exists(directory) ? " is not a backup of a cluster" : " does not exist"),
-          "pass a directory written by trimaran backup; check a backup of the event store alone"
-              + " with trimaran stream verify");
-    }
-    progress.begin("verifying the backup");
-    try {
-      ClusterBackup backup = ClusterBackup.open(directory);
-      long total = backup.bytes();
-      backup.verify(bytes -> progress.updateBytes(bytes, total));
-      describe(directory, backup, "valid");
-    } catch (IOException e) {
-      throw TrimaranException.failed("BAD_BACKUP", Failures.describe(e), "");
-    }
-  }
-
-  private void describe(Path directory, ClusterBackup backup, String state) throws IOException {
+  private void describe(Path directory, BackupDirectory.Summary backup, String state) {
     BackupManifest manifest = backup.manifest();
     long bytes = backup.bytes();
     data.put("directory", directory.toString());

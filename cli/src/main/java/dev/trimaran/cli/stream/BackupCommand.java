@@ -1,18 +1,14 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.admin.backup.EventBackups;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.client.failure.Failures;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.events.client.archive.Backup;
-import java.io.IOException;
+import dev.trimaran.cli.output.ProgressLine;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,9 +22,7 @@ import picocli.CommandLine.Option;
     },
     footer = {"", "Example:", "  trimaran stream backup --to ./backup"},
     mixinStandardHelpOptions = true)
-final class BackupCommand implements Callable<Integer> {
-
-  private static final long PROGRESS_INTERVAL_NANOS = 1_000_000_000L;
+final class BackupCommand implements Runnable {
 
   private final Console console;
 
@@ -42,52 +36,31 @@ final class BackupCommand implements Callable<Integer> {
       description = "Directory to write the backup to.")
   Path directory = Path.of("");
 
-  private long lastReportNanos = System.nanoTime();
-
   BackupCommand(Console console) {
     this.console = console;
   }
 
   @Override
-  public Integer call() throws IOException {
+  public void run() {
     Output printer = output.on(console);
-    try {
-      Backup before = Backup.open(directory);
-      long position =
-          new EventBackups(connection)
-              .update(before, (last, targetIndex) -> reportProgress(printer, last, targetIndex));
-      Backup after = Backup.open(directory);
-      Map<String, Object> data = new LinkedHashMap<>();
-      data.put("directory", directory.toString());
-      data.put("position", position);
-      data.put("lastIndex", after.lastIndex());
-      data.put("bytes", after.bytes());
-      data.put("addedBytes", after.bytes() - before.bytes());
-      printer.result(
-          data,
-          String.format(
-              Locale.ROOT,
-              "%s has all events up to position %d (%d bytes, %d of them new)",
-              directory,
-              position,
-              after.bytes(),
-              after.bytes() - before.bytes()));
-      return ExitCode.OK.number();
-    } catch (IOException e) {
-      throw TrimaranException.failed("NO_BACKUP", Failures.describe(e), "");
+    EventBackups.Summary backup;
+    try (var progress = new ProgressLine(printer)) {
+      backup = new EventBackups(connection.connect().config()).update(directory, progress);
     }
-  }
-
-  private void reportProgress(Output printer, long last, long targetIndex) {
-    if (System.nanoTime() - lastReportNanos >= PROGRESS_INTERVAL_NANOS) {
-      lastReportNanos = System.nanoTime();
-      printer.progress(
-          String.format(
-              Locale.ROOT,
-              "%d of %d entries (%d %%)",
-              last,
-              targetIndex,
-              100 * last / targetIndex));
-    }
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("directory", directory.toString());
+    data.put("position", backup.position());
+    data.put("lastIndex", backup.lastIndex());
+    data.put("bytes", backup.bytes());
+    data.put("addedBytes", backup.addedBytes());
+    printer.result(
+        data,
+        String.format(
+            Locale.ROOT,
+            "%s has all events up to position %d (%d bytes, %d of them new)",
+            directory,
+            backup.position(),
+            backup.bytes(),
+            backup.addedBytes()));
   }
 }

@@ -1,18 +1,12 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.admin.backup.EventBackups;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.client.failure.Failures;
-import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.subjects.ImportResp;
-import dev.trimaran.events.client.subjects.SubjectKey;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -35,7 +29,7 @@ import picocli.CommandLine.Option;
       "  trimaran stream keys --from subjects.keys --dir ./restored"
     },
     mixinStandardHelpOptions = true)
-final class KeysCommand implements Callable<Integer> {
+final class KeysCommand implements Runnable {
 
   private final Console console;
 
@@ -68,21 +62,16 @@ final class KeysCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
-    try {
-      if (transfer.to != null) {
-        write(transfer.to);
-      } else if (transfer.from != null) {
-        read(transfer.from);
-      }
-      return ExitCode.OK.number();
-    } catch (IOException e) {
-      throw TrimaranException.failed("BAD_FILE", Failures.describe(e), "");
+  public void run() {
+    if (transfer.to != null) {
+      write(transfer.to);
+    } else if (transfer.from != null) {
+      read(transfer.from);
     }
   }
 
-  private void write(Path path) throws IOException {
-    long subjects = new EventBackups(connection).exportKeys(path, force);
+  private void write(Path path) {
+    long subjects = new EventBackups(connection.connect().config()).exportKeys(path, force);
     output
         .on(console)
         .result(
@@ -90,9 +79,8 @@ final class KeysCommand implements Callable<Integer> {
             path + " has the keys of " + subjects + " subjects; delete any earlier exports");
   }
 
-  private void read(Path path) throws IOException {
-    List<SubjectKey> keys = new KeyFile(path).read();
-    ImportResp answer = connection.connect().execute(client -> client.importKeys(keys));
+  private void read(Path path) {
+    ImportResp answer = new EventBackups(connection.connect().config()).importKeys(path);
     output
         .on(console)
         .result(

@@ -2,6 +2,7 @@ package dev.trimaran.admin.format;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -103,8 +103,7 @@ public record BackupManifest(
   }
 
   private static String lastLine(String preceding) {
-    byte[] digest = ClusterBackup.sha256().digest(preceding.getBytes(ISO_8859_1));
-    return LAST_LINE + HexFormat.of().formatHex(digest) + "\n";
+    return LAST_LINE + Digests.sha256Hex(preceding.getBytes(ISO_8859_1)) + "\n";
   }
 
   static BackupManifest read(Path file) throws IOException {

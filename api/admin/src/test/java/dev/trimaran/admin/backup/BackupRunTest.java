@@ -1,4 +1,4 @@
-package dev.trimaran.cli.backup;
+package dev.trimaran.admin.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,15 +1,16 @@
-package dev.trimaran.cli.backup;
+package dev.trimaran.admin.backup;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.admin.format.BackupManifest;
-import dev.trimaran.admin.format.ClusterBackup;
+import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.admin.model.ProgressListener.Unit;
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.file.DurableFiles;
-import dev.trimaran.cli.connection.StoreConnection;
-import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.GrpcLogin;
+import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.client.kv.KeyWitness;
-import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.kv.KvConnection;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
@@ -20,8 +21,6 @@ import dev.trimaran.raft.client.etcd.SnapshotRequest;
 import dev.trimaran.raft.client.etcd.SnapshotResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.Grpc;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -41,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 /** Downloads a snapshot of the key-value store from the first node that can provide one. */
 final class StoreDownload {
 
+  static final String PHASE = "copying the key-value store";
+
   /** The minimum time to wait for each message. A node sorts its versions before it sends any. */
   private static final Duration MIN_STALL_TIMEOUT = Duration.ofMinutes(1);
 
@@ -48,48 +49,31 @@ final class StoreDownload {
   private static final RangeRequest FIRST_KEY =
       RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).setLimit(1).build();
 
-  private final StoreConnection connection;
-  private final Progress progress;
+  private final KvConnection connection;
+  private final ProgressListener progress;
   private final Optional<KeyWitness> previous;
   private boolean hasOtherHistory;
 
   /** Takes the witness of the previous backup. */
-  StoreDownload(StoreConnection connection, Progress progress, Optional<KeyWitness> previous) {
+  StoreDownload(ServiceConfig config, ProgressListener progress, Optional<KeyWitness> previous) {
     this.previous = previous;
-    this.connection = connection;
+    this.connection = new KvConnection(config);
     this.progress = progress;
   }
 
   /** Writes the snapshot to a file, verifies its checksum and syncs the file. */
   BackupManifest.Store saveTo(Path file) throws IOException, InterruptedException {
-    Status reason = Status.UNAVAILABLE;
-    KvException failure = KvException.of(reason, true);
-    Credentials credentials = connection.credentials();
-    for (String address : connection.endpoints()) {
-      ManagedChannel channel =
-          Grpc.newChannelBuilder("dns:///" + address, ClientConfigs.grpc(credentials)).build();
-      try {
-        String token = GrpcLogin.token(channel, credentials, connection.timeout());
-        return download(GrpcLogin.authorized(channel, token), file);
-      } catch (StatusException | StatusRuntimeException e) {
-        Status status = Status.fromThrowable(e);
-        KvException next = KvException.of(status, true);
-        // The answer of a running node explains more than a refused connection to another node.
-        if (reason.getDescription() == null || next.kind() != KvException.Kind.UNREACHABLE) {
-          reason = status;
-          failure = next;
-        }
-      } finally {
-        channel.shutdownNow();
+    try {
+      return connection.onOneNode(channel -> download(channel, file));
+    } catch (KvException e) {
+      if (EtcdError.NO_SNAPSHOTS.matches(e)) {
+        throw TrimaranException.failed(
+            "OLD_RELEASE",
+            "the nodes run a release that cannot send a snapshot of the key-value store",
+            "upgrade at least one node, or back up the other systems with --no-store");
       }
+      throw connection.error(e);
     }
-    if (String.valueOf(reason.getDescription()).contains("snapshot is not supported")) {
-      throw TrimaranException.failed(
-          "OLD_RELEASE",
-          "the nodes run a release that cannot send a snapshot of the key-value store",
-          "upgrade at least one node, or back up the other systems with --no-store");
-    }
-    throw connection.connect().error(failure);
   }
 
   private BackupManifest.Store download(Channel channel, Path file)
@@ -107,7 +91,7 @@ final class StoreDownload {
             CallOptions.DEFAULT,
             SnapshotRequest.getDefaultInstance());
     long revision = header.getRevision();
-    MessageDigest digest = ClusterBackup.sha256();
+    MessageDigest digest = Digests.sha256();
     ByteString last = ByteString.EMPTY;
     try (FileChannel out = DurableFiles.create(file)) {
       for (var chunk = next(call); chunk != null; chunk = next(call)) {
@@ -115,7 +99,8 @@ final class StoreDownload {
         last = chunk.getBlob();
         last.writeTo(Channels.newOutputStream(out));
         revision = Math.max(revision, chunk.getHeader().getRevision());
-        progress.updateBytes(out.position(), out.position() + chunk.getRemainingBytes());
+        progress.count(
+            PHASE, out.position(), out.position() + chunk.getRemainingBytes(), Unit.BYTES);
       }
       if (!last.equals(ByteString.copyFrom(digest.digest()))) {
         throw Status.DATA_LOSS
@@ -140,7 +125,7 @@ final class StoreDownload {
       return Optional.of(
           KVGrpc.newBlockingStub(channel)
               .withMaxInboundMessageSize(Integer.MAX_VALUE)
-              .withDeadlineAfter(connection.timeout().toMillis(), TimeUnit.MILLISECONDS)
+              .withDeadlineAfter(connection.config().timeout().toMillis(), TimeUnit.MILLISECONDS)
               .range(request));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.OUT_OF_RANGE) {
@@ -153,7 +138,8 @@ final class StoreDownload {
   private @Nullable SnapshotResponse next(BlockingClientCall<?, SnapshotResponse> call)
       throws InterruptedException, StatusException {
     try {
-      long timeoutMs = Math.max(MIN_STALL_TIMEOUT.toMillis(), connection.timeout().toMillis());
+      long timeoutMs =
+          Math.max(MIN_STALL_TIMEOUT.toMillis(), connection.config().timeout().toMillis());
       return call.read(timeoutMs, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw Status.DEADLINE_EXCEEDED

@@ -1,7 +1,7 @@
-package dev.trimaran.cli.cache;
+package dev.trimaran.admin.backup;
 
 /** Decides whether a new copy is so small that it must not replace the previous copy. */
-public final class BackupLoss {
+final class BackupLoss {
 
   private BackupLoss() {}
 
@@ -12,7 +12,7 @@ public final class BackupLoss {
    * @param before the size of the previous copy, in any unit
    * @param hasRestarted whether a cache has restarted since then, which may have cost its data
    */
-  public static boolean isLikely(long before, long now, boolean hasRestarted) {
+  static boolean isLikely(long before, long now, boolean hasRestarted) {
     return now * (hasRestarted ? 2 : 10) < before;
   }
 }

@@ -1,4 +1,4 @@
-package dev.trimaran.cli.cache;
+package dev.trimaran.admin.backup;
 
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.cache.core.commands.dump.Payloads;

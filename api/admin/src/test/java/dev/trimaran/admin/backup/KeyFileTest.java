@@ -1,4 +1,4 @@
-package dev.trimaran.cli.stream;
+package dev.trimaran.admin.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -49,7 +49,7 @@ final class KeyFileTest {
   }
 
   @Test
-  void oneOfANewerReleaseIsRefused() throws IOException {
+  void rejectsAFileOfALaterRelease() throws IOException {
     Path path = directory.resolve("keys.bin");
     try (OutputStream out = Files.newOutputStream(path)) {
       ANNA.writeDelimitedTo(out);

@@ -1,4 +1,4 @@
-package dev.trimaran.cli.cache;
+package dev.trimaran.admin.backup;
 
 /**
  * The server for which an RDB file is written. The formats differ only in hashes with field TTLs.

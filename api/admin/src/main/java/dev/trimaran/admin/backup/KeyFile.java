@@ -1,4 +1,4 @@
-package dev.trimaran.cli.stream;
+package dev.trimaran.admin.backup;
 
 import dev.trimaran.admin.format.KeyExport;
 import dev.trimaran.client.failure.TrimaranException;

@@ -1,21 +1,20 @@
-package dev.trimaran.cli.backup;
+package dev.trimaran.admin.backup;
+
+import static dev.trimaran.admin.model.ProgressListener.UNKNOWN;
 
 import dev.trimaran.admin.format.BackupManifest.Contents;
 import dev.trimaran.admin.format.BackupManifest.Store;
 import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.admin.format.ClusterBackupWriter;
-import dev.trimaran.cli.cache.BackupLoss;
-import dev.trimaran.cli.cache.CacheDownload;
-import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.cache.RdbFormat;
-import dev.trimaran.cli.connection.StoreConnection;
-import dev.trimaran.cli.stream.EventBackups;
-import dev.trimaran.cli.stream.EventOptions;
+import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.admin.model.ProgressListener.Unit;
+import dev.trimaran.client.config.ClusterConfig;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
 import dev.trimaran.client.kv.KeyWitness;
-import dev.trimaran.client.text.ByteSize;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
@@ -27,6 +26,9 @@ import java.util.Optional;
 /** One backup of a cluster into a directory. */
 final class BackupRun {
 
+  static final String VERIFYING = "verifying the backup";
+  private static final String COPYING_CACHE = "copying the cache";
+
   /** Half of the amount by which {@code --recover} raises the revision. */
   private static final long MAX_NEW_REVISIONS = 500_000_000;
 
@@ -35,15 +37,16 @@ final class BackupRun {
     T run() throws IOException, InterruptedException;
   }
 
-  private final Sources sources;
+  private final ClusterConfig cluster;
   private final Path directory;
-  private final Progress progress;
+  private final ProgressListener progress;
   private final boolean allowsFewerKeys;
   private boolean hasPrevious;
 
-  BackupRun(Sources sources, Path directory, Progress progress, boolean allowsFewerKeys) {
+  BackupRun(
+      ClusterConfig cluster, Path directory, ProgressListener progress, boolean allowsFewerKeys) {
     this.allowsFewerKeys = allowsFewerKeys;
-    this.sources = sources;
+    this.cluster = cluster;
     this.directory = directory;
     this.progress = progress;
   }
@@ -62,23 +65,29 @@ final class BackupRun {
       writer.previous().ifPresent(this::requireSameSystems);
       Contents contents =
           new Contents(
-              step("copying the cache", () -> copyCache(writer)),
-              step("copying the key-value store", () -> copyStore(writer)),
-              step("copying the event log", () -> copyEvents(writer)));
+              step(COPYING_CACHE, () -> copyCache(writer)),
+              step(StoreDownload.PHASE, () -> copyStore(writer)),
+              step(EventBackups.PHASE, () -> copyEvents(writer)));
       return step(
-          "verifying the backup",
+          VERIFYING,
           () ->
               writer.finish(
-                  started, contents, bytes -> progress.update(() -> ByteSize.text(bytes))));
+                  started,
+                  contents,
+                  bytes -> progress.count(VERIFYING, bytes, UNKNOWN, Unit.BYTES)));
     }
   }
 
   /** Rejects a backup that would lack a system which the previous backup contains. */
   private void requireSameSystems(Contents previous) {
-    requireKept(previous.cacheKeys(), sources.cache(), "the cache", "add --cache");
-    requireKept(previous.store(), sources.store(), "the key-value store", "remove --no-store");
+    requireKept(previous.cacheKeys(), cluster.service(Service.CACHE), "the cache", "add --cache");
     requireKept(
-        previous.eventPosition(), sources.events(), "the event store", "remove --no-events");
+        previous.store(), cluster.service(Service.KV), "the key-value store", "remove --no-store");
+    requireKept(
+        previous.eventPosition(),
+        cluster.service(Service.EVENTS),
+        "the event store",
+        "remove --no-events");
   }
 
   private void requireKept(Optional<?> before, Optional<?> now, String system, String remedy) {
@@ -91,11 +100,12 @@ final class BackupRun {
   }
 
   private Optional<Long> copyCache(ClusterBackupWriter writer) throws IOException {
-    CacheOptions cache = sources.cache().orElse(null);
+    ServiceConfig cache = cluster.service(Service.CACHE).orElse(null);
     if (cache == null) {
       return Optional.empty();
     }
-    var download = new CacheDownload(cache, keys -> progress.update(() -> keys + " keys"));
+    var download =
+        new CacheDownload(cache, keys -> progress.count(COPYING_CACHE, keys, UNKNOWN, Unit.KEYS));
     long keys = download.saveTo(writer.cacheFile(), RdbFormat.redis);
     long before = writer.previous().flatMap(Contents::cacheKeys).orElse(-1L);
     if (before >= 0) {
@@ -126,14 +136,13 @@ final class BackupRun {
 
   private Optional<Store> copyStore(ClusterBackupWriter writer)
       throws IOException, InterruptedException {
-    StoreConnection connection = sources.store().orElse(null);
-    if (connection == null) {
+    ServiceConfig config = cluster.service(Service.KV).orElse(null);
+    if (config == null) {
       return Optional.empty();
     }
     Optional<Store> stored = writer.previous().flatMap(Contents::store);
     var download =
-        new StoreDownload(
-            connection, progress, stored.map(Store::witness).flatMap(KeyWitness::parse));
+        new StoreDownload(config, progress, stored.map(Store::witness).flatMap(KeyWitness::parse));
     Store store = download.saveTo(writer.storeFile());
     Store previous = stored.orElse(store);
     if (!continues(previous, store) || download.hasOtherHistory()) {
@@ -161,20 +170,16 @@ final class BackupRun {
   }
 
   private Optional<Long> copyEvents(ClusterBackupWriter writer) throws IOException {
-    EventOptions events = sources.events().orElse(null);
+    ServiceConfig events = cluster.service(Service.EVENTS).orElse(null);
     if (events == null) {
       return Optional.empty();
     }
-    return Optional.of(
-        new EventBackups(events)
-            .update(
-                Backup.open(writer.eventLog()),
-                (last, goal) -> progress.update(() -> last + " of " + goal + " entries")));
+    return Optional.of(new EventBackups(events).append(Backup.open(writer.eventLog()), progress));
   }
 
   /** Runs a step, and adds to any error which step failed and what the directory now contains. */
   private <T> T step(String name, Step<T> step) throws InterruptedException {
-    progress.begin(name);
+    progress.status(name + ": ...");
     try {
       return step.run();
     } catch (BadBackupException e) {

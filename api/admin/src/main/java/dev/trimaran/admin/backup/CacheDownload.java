@@ -1,10 +1,12 @@
-package dev.trimaran.cli.cache;
+package dev.trimaran.admin.backup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.cache.RedisReply;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,12 +29,12 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * connection. The copy includes every key that exists from its start to its end. Different keys may
  * be from different moments.
  */
-public final class CacheDownload {
+final class CacheDownload {
 
   private static final String KEYS_PER_SCAN = "256";
   private static final String FIRST_CURSOR = "0";
 
-  private final CacheOptions options;
+  private final CacheConnection cache;
   private final LongConsumer progress;
   private long keys;
   private long startedMs;
@@ -41,24 +43,22 @@ public final class CacheDownload {
   private byte @Nullable [] awaited;
 
   /** Creates a download that reports the number of keys copied so far to {@code progress}. */
-  public CacheDownload(CacheOptions options, LongConsumer progress) {
-    this.options = options;
+  CacheDownload(ServiceConfig config, LongConsumer progress) {
+    this.cache = new CacheConnection(config, 0);
     this.progress = progress;
   }
 
   /** Writes all databases and function libraries to a file, and returns the number of keys. */
-  public long saveTo(Path file, RdbFormat format) throws IOException {
+  long saveTo(Path file, RdbFormat format) throws IOException {
     try (RdbWriter out = new RdbWriter(file, format)) {
-      options
-          .connect()
-          .execute(connection -> {
-            try {
-              copy(connection, out);
-              return keys;
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+      cache.execute(connection -> {
+        try {
+          copy(connection, out);
+          return keys;
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      });
       out.finish();
       return keys;
     } catch (UncheckedIOException e) {
@@ -77,12 +77,12 @@ public final class CacheDownload {
   }
 
   /** Returns whether the node that was copied has started after the given time. */
-  public boolean hasRestartedSince(Instant time) {
+  boolean hasRestartedSince(Instant time) {
     return startedMs > time.toEpochMilli();
   }
 
   /** Returns the size of the keys and libraries in an RDB file, or 0 if there is no file. */
-  public static long contentBytes(Path file) {
+  static long contentBytes(Path file) {
     return Math.max(0, file.toFile().length() - RdbWriter.EMPTY_BYTES);
   }
 

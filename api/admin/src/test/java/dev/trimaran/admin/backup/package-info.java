@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimaran.admin.backup;
+
+import org.jspecify.annotations.NullMarked;
