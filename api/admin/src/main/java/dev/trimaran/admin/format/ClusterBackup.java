@@ -1,5 +1,7 @@
 package dev.trimaran.admin.format;
 
+import dev.trimaran.base.codec.Digests;
+
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
@@ -165,7 +167,7 @@ public final class ClusterBackup {
   }
 
   static String checksum(Path file, LongConsumer progress) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.sha256();
     try (InputStream in = Files.newInputStream(file)) {
       byte[] buffer = new byte[BUFFER_BYTES];
       long total = 0;
@@ -176,14 +178,5 @@ public final class ClusterBackup {
       }
     }
     return HexFormat.of().formatHex(digest.digest());
-  }
-
-  /** Returns a new instance of the hash function for all checksums of a backup. */
-  public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
   }
 }
