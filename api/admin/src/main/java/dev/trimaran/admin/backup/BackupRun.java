@@ -195,11 +195,7 @@ final class BackupRun {
   private TrimaranException failed(String step, TrimaranException cause) {
     // A backup only reads, so the advice for a write with an unknown outcome does not apply.
     boolean isIndefinite = cause instanceof OutcomeUnknown;
-    String message =
-        cause
-            .message()
-            .replaceAll(
-                "(; |the outcome is unknown, so )a write may or may not have happened(: )?", "");
+    String message = cause.detail();
     String hint =
         isIndefinite
             ? "check trimaran status, then try again; for very large keys, increase --timeout"

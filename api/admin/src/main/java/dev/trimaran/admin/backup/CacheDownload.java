@@ -64,7 +64,7 @@ final class CacheDownload {
     } catch (UncheckedIOException e) {
       throw Objects.requireNonNull(e.getCause());
     } catch (TrimaranException e) {
-      throw e.withMessage(e.message() + position());
+      throw e.withMessage(e.detail() + position());
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.trimaran.admin.format;
 
 import dev.trimaran.base.codec.Digests;
-
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
@@ -9,7 +8,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

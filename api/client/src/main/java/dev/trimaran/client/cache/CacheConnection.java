@@ -118,13 +118,11 @@ public final class CacheConnection {
    */
   private static TrimaranException connectionLost(
       String address, JedisConnectionException failure) {
-    return TrimaranException.outcomeUnknown(
+    String detail = "no reply from the cache at " + address + " (" + Failures.reason(failure) + ")";
+    return new TrimaranException.OutcomeUnknown(
         "INDEFINITE",
-        "no reply from the cache at "
-            + address
-            + " ("
-            + Failures.reason(failure)
-            + "); a write may or may not have happened",
+        detail + "; a write may or may not have happened",
+        detail,
         "check whether a write was applied before you retry it; for a blocking command, increase"
             + " --timeout");
   }

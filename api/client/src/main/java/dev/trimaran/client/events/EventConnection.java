@@ -93,9 +93,10 @@ public final class EventConnection {
   }
 
   private static TrimaranException indefinite(String reason) {
-    return TrimaranException.outcomeUnknown(
+    return new TrimaranException.OutcomeUnknown(
         "INDEFINITE",
         "the outcome is unknown, so a write may or may not have happened: " + reason,
+        reason,
         "check whether the write was applied before you retry it");
   }
 

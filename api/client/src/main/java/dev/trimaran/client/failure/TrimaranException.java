@@ -21,8 +21,16 @@ public abstract sealed class TrimaranException extends RuntimeException {
   public static final class OutcomeUnknown extends TrimaranException {
     private static final long serialVersionUID = 1L;
 
-    private OutcomeUnknown(String code, String message, String hint) {
+    private final String detail;
+
+    public OutcomeUnknown(String code, String message, String detail, String hint) {
       super(code, message, hint);
+      this.detail = detail;
+    }
+
+    @Override
+    public String detail() {
+      return detail;
     }
   }
 
@@ -158,7 +166,7 @@ public abstract sealed class TrimaranException extends RuntimeException {
 
   /** Reports a missing response. For a write, the code must be {@code INDEFINITE}. */
   public static TrimaranException outcomeUnknown(String code, String message, String hint) {
-    return new OutcomeUnknown(code, message, hint);
+    return new OutcomeUnknown(code, message, message, hint);
   }
 
   /** Returns a stable uppercase identifier for scripts, such as {@code PORT_TAKEN}. */
@@ -169,6 +177,11 @@ public abstract sealed class TrimaranException extends RuntimeException {
   /** Returns what failed and why. */
   public String message() {
     return String.valueOf(getMessage());
+  }
+
+  /** Returns the message for a caller that has only read, without a warning about writes. */
+  public String detail() {
+    return message();
   }
 
   /** Returns what the user should do next, or an empty string. */
@@ -200,7 +213,7 @@ public abstract sealed class TrimaranException extends RuntimeException {
   public TrimaranException asTransient() {
     return switch (this) {
       case Unreachable e -> new Unreachable(Unreachable.Reason.UNAVAILABLE, message(), hint);
-      case OutcomeUnknown e -> new OutcomeUnknown("UNAVAILABLE", message(), hint);
+      case OutcomeUnknown e -> new OutcomeUnknown("UNAVAILABLE", message(), e.detail, hint);
       default -> unavailable(message(), hint);
     };
   }
@@ -212,7 +225,9 @@ public abstract sealed class TrimaranException extends RuntimeException {
           case Denied e -> new Denied(code, message, newHint);
           case Unreachable e -> new Unreachable(e.reason, message, newHint);
           case Rejected e -> new Rejected(e.reason, code, message, newHint);
-          case OutcomeUnknown e -> new OutcomeUnknown(code, message, newHint);
+          case OutcomeUnknown e ->
+              new OutcomeUnknown(
+                  code, message, message.equals(message()) ? e.detail : message, newHint);
         };
     copy.setStackTrace(getStackTrace());
     return copy;
