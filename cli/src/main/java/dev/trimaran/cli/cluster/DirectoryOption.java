@@ -1,5 +1,6 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.client.local.ClusterDirectory;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;

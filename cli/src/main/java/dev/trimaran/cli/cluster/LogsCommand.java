@@ -1,5 +1,6 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;

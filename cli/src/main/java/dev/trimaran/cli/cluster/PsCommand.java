@@ -1,5 +1,6 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;

@@ -1,9 +1,11 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.admin.local.directory.ServerFlags;
+import dev.trimaran.admin.local.restore.LocalRestore;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
-import dev.trimaran.client.local.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Mixin private final DirectoryOption directory = new DirectoryOption();
+  @Mixin private final RestoreTarget target = new RestoreTarget();
   @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -53,15 +55,6 @@ public final class RestoreClusterCommand implements Callable<Integer> {
           "Flags to pass to the restoring node, such as --events-master-key-file. Put them after"
               + " --. They are saved for trimaran up. See trimaran server --help.")
   List<String> serverFlags = List.of();
-
-  @Option(
-      names = "--port-base",
-      paramLabel = "P",
-      defaultValue = "2379",
-      description =
-          "Port on which node 1 serves the key-value store. All other ports are derived from it"
-              + " (default: 2379).")
-  int portBase = Layout.DEFAULT_PORT_BASE;
 
   @Option(
       names = "--bump-revision",
@@ -84,21 +77,13 @@ public final class RestoreClusterCommand implements Callable<Integer> {
               + " client then has full access to its keys.")
   boolean withoutAuth;
 
-  @Option(
-      names = "--credentials-from",
-      paramLabel = "D",
-      description =
-          "Directory of the secure local cluster that was backed up. The restored cluster is secure"
-              + " too, and gets copies of that cluster's certificates and passwords.")
-  @Nullable Path credentials;
-
   public RestoreClusterCommand(Console console) {
     this.console = console;
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Spawner.requireFlags(serverFlags, "name one backup, and put server flags after --");
+    ServerFlags.requireFlags(serverFlags, "name one backup, and put server flags after --");
     List<String> flags = new ArrayList<>();
     if (revisionBump != null) {
       flags.add("--bump-revision=" + revisionBump);
@@ -109,11 +94,10 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     if (withoutAuth) {
       flags.add("--restore-without-auth");
     }
-    LocalRestore restore = new LocalRestore(directory.open(), backup, portBase, output.on(console));
-    if (credentials != null) {
-      restore.copyCredentialsFrom(credentials);
-    }
-    restore.everything(SUGGESTED_NODES, flags, serverFlags);
+    Output printer = output.on(console);
+    LocalRestore restore = target.open(backup, printer);
+    restore.everything(flags, serverFlags);
+    target.report(printer, 1, "n1", " --nodes " + SUGGESTED_NODES);
     return ExitCode.OK.number();
   }
 }

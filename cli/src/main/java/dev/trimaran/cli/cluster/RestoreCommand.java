@@ -1,15 +1,16 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.format.ClusterBackup;
+import dev.trimaran.admin.local.restore.LocalRestore;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.client.local.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +31,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Mixin private final DirectoryOption directory = new DirectoryOption();
+  @Mixin private final RestoreTarget target = new RestoreTarget();
   @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -47,37 +48,21 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Number of nodes, from 1 to 9 (default: 3).")
   int nodes = 3;
 
-  @Option(
-      names = "--port-base",
-      paramLabel = "P",
-      defaultValue = "2379",
-      description =
-          "Port on which node 1 serves the key-value store. All other ports are derived from it"
-              + " (default: 2379).")
-  int portBase = Layout.DEFAULT_PORT_BASE;
-
-  @Option(
-      names = "--credentials-from",
-      paramLabel = "D",
-      description =
-          "Directory of the secure local cluster that was backed up. The restored cluster is secure"
-              + " too, and gets copies of that cluster's certificates and passwords.")
-  @Nullable Path credentials;
-
   public RestoreCommand(Console console) {
     this.console = console;
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    LocalRestore restore = new LocalRestore(directory.open(), backup, portBase, output.on(console));
-    if (credentials != null) {
-      restore.copyCredentialsFrom(credentials);
-    }
+    Output printer = output.on(console);
+    LocalRestore restore = target.open(backup, printer);
     if (ClusterBackup.existsIn(backup)) {
-      restore.everything(nodes, List.of(), List.of());
+      Layout.requireNodeCount(nodes);
+      restore.everything(List.of(), List.of());
+      target.report(printer, 1, "n1", " --nodes " + nodes);
     } else {
       restore.events(nodes);
+      target.report(printer, nodes, nodes + (nodes == 1 ? " node" : " nodes"), "");
     }
     return ExitCode.OK.number();
   }

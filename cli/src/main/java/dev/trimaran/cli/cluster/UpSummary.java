@@ -1,5 +1,7 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.admin.local.LocalCluster;
+import dev.trimaran.admin.local.security.ClientExamples;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.local.Layout;
@@ -16,18 +18,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * The summary that {@code up} prints when the cluster is ready.
- *
- * @param started the names of the nodes that this invocation started
- */
+/** The summary that {@code up} prints when the cluster is ready. */
 record UpSummary(
-    WritableDirectory cluster,
-    Layout layout,
-    List<String> started,
-    Readiness.Leader leader,
-    double seconds,
-    boolean hasDashboard) {
+    ClusterDirectory cluster, Layout layout, LocalCluster.Ready ready, double seconds) {
 
   void report(Output output) {
     output.result(data(), this::print);
@@ -47,13 +40,13 @@ record UpSummary(
     if (layout.hasRing()) {
       data.put("cache_vnodes", layout.ring().vnodes());
     }
-    if (hasDashboard) {
+    if (ready.hasDashboard()) {
       data.put("dashboard", cluster.dashboard());
     }
     cluster.credentials().ifPresent(files -> data.put("secure", files(files)));
-    data.put("started", started);
-    data.put("leader", leader.name());
-    data.put("term", leader.term());
+    data.put("started", ready.started());
+    data.put("leader", ready.leader());
+    data.put("term", ready.term());
     data.put("seconds", Math.round(seconds * 1000) / 1000.0);
     data.put("directory", cluster.path().toString());
     return data;
@@ -86,12 +79,12 @@ record UpSummary(
         "✓ %s up in %.1f s    leader %s (term %d)    directory %s%n",
         nodes,
         seconds,
-        leader.name(),
-        leader.term(),
+        ready.leader(),
+        ready.term(),
         cluster.path());
     out.printf(
         "  Dashboard %s%n",
-        hasDashboard
+        ready.hasDashboard()
             ? cluster.dashboard()
             : "none: " + layout.dashboard(members.getFirst()) + " is in use");
     out.printf("  etcd API  %s%n", endpoints);

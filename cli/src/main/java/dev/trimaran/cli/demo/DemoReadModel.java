@@ -1,5 +1,6 @@
 package dev.trimaran.cli.demo;
 
+import dev.trimaran.admin.demo.DemoOrders;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.events.toolkit.projection.Projector;

@@ -1,10 +1,11 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.cli.cluster.LocalMembers;
-import dev.trimaran.cli.membership.ChangeMonitor;
+import dev.trimaran.admin.local.LocalMembers;
+import dev.trimaran.admin.member.ChangeMonitor;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.ClusterMember;
@@ -75,13 +76,11 @@ abstract class ChangeCommand implements Callable<Integer> {
 
   /** Prints a line to standard error, unless the output is JSON or YAML. */
   final void progress(String line) {
-    if (output.isText()) {
-      output.on(console).note(line);
-    }
+    output.on(console).info(line);
   }
 
   final ChangeMonitor monitor(MemberClient client, WaitOptions wait) {
-    return new ChangeMonitor(client, this::progress, wait.limit());
+    return new ChangeMonitor(client, new ProgressLine(output.on(console)), wait.limit());
   }
 
   /** Finds a member by the name or the ID that the user typed. */

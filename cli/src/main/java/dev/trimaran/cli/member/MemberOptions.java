@@ -1,6 +1,6 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.cli.cluster.LocalMembers;
+import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.client.config.Service;

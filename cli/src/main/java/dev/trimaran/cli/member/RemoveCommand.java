@@ -1,7 +1,7 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.cli.cluster.LocalMembers;
-import dev.trimaran.cli.membership.ChangeMonitor;
+import dev.trimaran.admin.local.LocalMembers;
+import dev.trimaran.admin.member.ChangeMonitor;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.cli.cluster.LocalMembers;
+import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;

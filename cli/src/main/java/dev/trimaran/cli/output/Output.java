@@ -53,6 +53,13 @@ public final class Output {
     }
   }
 
+  /** Prints a line to standard error, unless the output is JSON or YAML. */
+  public void info(String line) {
+    if (format == OutputFormat.table) {
+      note(line);
+    }
+  }
+
   /** Prints a notice to standard error, in any output format. */
   public void note(String line) {
     console.err().println(line);

@@ -93,6 +93,12 @@ public final class ProgressLine implements ProgressListener, AutoCloseable {
   }
 
   @Override
+  public synchronized void info(String text) {
+    status("");
+    output.info(text);
+  }
+
+  @Override
   public void close() {
     status("");
   }

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.ring;
 
+import dev.trimaran.admin.local.LocalRing;
 import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.cluster.LocalRing;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;

@@ -3,6 +3,7 @@ package dev.trimaran.cli.stream;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.events.GroupSettings;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.shared.Empty;
@@ -106,16 +107,10 @@ final class SubscriptionCreateCommand implements Runnable {
   }
 
   private CreateReq.Settings settings() {
-    return CreateReq.Settings.newBuilder()
+    return GroupSettings.DEFAULT.toBuilder()
         .setMessageTimeoutMs((int) messageTimeout.toMillis())
         .setMaxRetryCount(retries)
         .setResolveLinks(resolveLinks)
-        .setMinCheckpointCount(10)
-        .setMaxCheckpointCount(1_000)
-        .setCheckpointAfterMs(2_000)
-        .setLiveBufferSize(500)
-        .setHistoryBufferSize(500)
-        .setReadBatchSize(20)
         .setConsumerStrategy(strategy)
         .build();
   }

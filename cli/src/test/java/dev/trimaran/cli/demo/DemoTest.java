@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cli.model.ExitCode;
+import dev.trimaran.admin.demo.DemoOrders;
 import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputFormat;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.testsupport.Await;
@@ -39,19 +37,18 @@ class DemoTest {
 
   @Test
   void aFailedStartIsRepeatedAndLeavesNoDirectory() {
-    List<String> directories = new ArrayList<>();
+    List<Path> directories = new ArrayList<>();
     var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
     var demo =
         new DemoCommand(
             new Console(InputStream.nullInputStream(), nowhere, nowhere, false),
-            (console, words) -> {
-              directories.add(words[words.length - 1]);
-              new Output(console, OutputFormat.json)
-                  .error(TrimaranException.failed("NODE_EXITED", "n1 stopped", ""));
-              return ExitCode.FAILED.number();
+            (_, _) -> 0,
+            (directory, _) -> {
+              directories.add(directory);
+              throw TrimaranException.failed("NODE_EXITED", "n1 stopped", "");
             });
     assertThatThrownBy(demo::call).hasMessage("the demo cannot start: n1 stopped");
     assertThat(directories).hasSize(3);
-    assertThat(Path.of(directories.getFirst())).doesNotExist();
+    assertThat(directories.getFirst()).doesNotExist();
   }
 }

@@ -36,4 +36,7 @@ public interface ProgressListener {
 
   /** Reports a fact that belongs in a log, such as a warning or a reconnection. */
   default void note(String text) {}
+
+  /** Reports a routine fact that belongs in a log, but not in machine-readable output. */
+  default void info(String text) {}
 }

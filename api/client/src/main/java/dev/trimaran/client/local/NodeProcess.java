@@ -100,7 +100,7 @@ public final class NodeProcess {
   }
 
   /** Returns whether the process has not exited yet. */
-  public boolean isRunning(ProcessHandle handle) {
+  private boolean isRunning(ProcessHandle handle) {
     try {
       return liveness.isRunning(handle);
     } catch (IOException e) {

@@ -23,7 +23,7 @@ class LivenessTest {
     "(a) Z) S 1 2, true",
     "(a) S) Z 1 2, false",
   })
-  void aZombieHasEnded(String line, boolean running) throws IOException {
+  void aZombieHasExited(String line, boolean running) throws IOException {
     ProcessHandle own = ProcessHandle.current();
     Path stat = processes.resolve(own.pid() + "/stat");
     Files.createDirectories(stat.getParent());
@@ -32,13 +32,13 @@ class LivenessTest {
   }
 
   @Test
-  void whereThereIsNoProcessTableTheJdkIsBelieved() throws IOException {
+  void reliesOnTheJdkWithoutAProcessTable() throws IOException {
     assertThat(new Liveness(processes.resolve("absent")).isRunning(ProcessHandle.current()))
         .isTrue();
   }
 
   @Test
-  void theRealTableKnowsThisProcess() throws IOException {
+  void findsThisProcessInTheRealProcessTable() throws IOException {
     assertThat(new Liveness().isRunning(ProcessHandle.current())).isTrue();
   }
 }

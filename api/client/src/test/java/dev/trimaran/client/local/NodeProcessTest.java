@@ -34,7 +34,7 @@ class NodeProcessTest {
   }
 
   @Test
-  void aProcessIsKnownUntilItIsForgotten() throws IOException {
+  void findsAProcessUntilItsPidFileIsDeleted() throws IOException {
     assertThat(process().state()).isEqualTo(NodeProcess.State.STOPPED);
     process().record(own);
     assertThat(process().running()).contains(own);
@@ -44,14 +44,14 @@ class NodeProcessTest {
 
   /** The JDK reckons a start from the wall clock as it is now, not as it was then. */
   @Test
-  void aProcessIsKnownAfterTheClockWasSet() throws IOException {
+  void findsAProcessAfterAClockAdjustment() throws IOException {
     begun(700, "first");
     process().record(own, start.minus(Duration.ofMinutes(1)));
     assertThat(process().running()).contains(own);
   }
 
   @Test
-  void aLaterProcessWithTheSameNumberIsAnother() throws IOException {
+  void detectsAReusedPid() throws IOException {
     begun(700, "first");
     process().record(own);
     begun(701, "first");
@@ -61,7 +61,7 @@ class NodeProcessTest {
   }
 
   @Test
-  void withoutTheKernelsWordTheWallClockCounts() throws IOException {
+  void comparesWallClockTimesWithoutAProcessTable() throws IOException {
     process().record(own, start.minus(Duration.ofMinutes(1)));
     assertThat(process().state()).isEqualTo(NodeProcess.State.DEAD);
   }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.admin.migration.redis.OriginalServer.Release;
 import dev.trimaran.cli.ProcessCluster;
 import dev.trimaran.cli.RunningCommand;
-import dev.trimaran.cli.cluster.LocalCluster;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ class RedisClusterImportIT {
   }
 
   private List<String> nodes() {
-    return LocalCluster.cacheEndpoints(cluster.directory);
+    return new ClusterDirectory(cluster.directory).endpoints(Service.CACHE);
   }
 
   private RunningCommand importFrom(String address, String flags) throws IOException {

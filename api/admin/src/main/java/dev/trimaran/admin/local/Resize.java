@@ -1,0 +1,139 @@
+package dev.trimaran.admin.local;
+
+import dev.trimaran.admin.local.LocalMembers.NewNode;
+import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.fault.ProcessFaults;
+import dev.trimaran.admin.member.ChangeMonitor;
+import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.NodeProcess;
+import dev.trimaran.client.member.Listings;
+import dev.trimaran.client.member.MemberClient;
+import dev.trimaran.raft.client.members.AddMemberRequest;
+import dev.trimaran.raft.client.members.ClusterMember;
+import dev.trimaran.raft.client.members.MemberListing;
+import dev.trimaran.raft.client.members.MemberState;
+import dev.trimaran.raft.client.members.RemoveMemberRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Changes the number of nodes of a running local cluster, for {@code up --nodes}. An interrupted
+ * change is completed by running the same command again.
+ */
+final class Resize {
+
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+  private final WritableDirectory cluster;
+  private final ProgressListener progress;
+  private final UpOptions options;
+
+  /**
+   * Creates a resize operation. The caller must hold the directory's lock. The timeout applies to
+   * all new nodes together, or to each removal.
+   */
+  Resize(WritableDirectory cluster, ProgressListener progress, UpOptions options) {
+    this.cluster = cluster;
+    this.progress = progress;
+    this.options = options;
+  }
+
+  /** Stops a node gracefully, so that it saves its cache. */
+  static void stop(WritableDirectory cluster, Member member, Duration timeout)
+      throws IOException, InterruptedException {
+    ProcessFaults.endFaults(cluster, List.of(member));
+    NodeProcess process = cluster.process(member);
+    process.running().ifPresent(ProcessHandle::destroy);
+    if (!process.awaitExit(timeout)) {
+      throw TrimaranException.failed(
+          "STILL_RUNNING",
+          member.name() + " is still shutting down",
+          "run this command again when trimaran ps shows that the node has exited");
+    }
+    process.deletePidFile();
+  }
+
+  /** Grows or shrinks the cluster, and returns the nodes that were started. */
+  Map<Member, Process> to(int size) throws IOException, InterruptedException {
+    List<Member> members = cluster.requireMembers().raftMembers();
+    List<String> endpoints = members.stream().map(Member::client).toList();
+    try (var client = new MemberClient(endpoints, credentials(), REQUEST_TIMEOUT)) {
+      if (size < members.size()) {
+        for (Member member : members.subList(size, members.size()).reversed()) {
+          remove(client, member);
+        }
+        return Map.of();
+      }
+      return grow(client, size - members.size());
+    } catch (TrimaranException e) {
+      if (!(e instanceof Denied) || cluster.credentials().isPresent()) {
+        throw e;
+      }
+      throw e.withHint(
+          "set TRIMARAN_KV_PASSWORD to the password of the key-value store's user root, or stop"
+              + " the cluster and start it with trimaran up --secure");
+    }
+  }
+
+  /** A cluster that is not secure may still have users, for example after a restore. */
+  private Credentials credentials() {
+    Credentials own = cluster.credentials(Service.KV);
+    String password = options.security().rootPassword().get();
+    return own.usesTls() || password.isEmpty()
+        ? own
+        : own.withLogin(LocalCredentials.KV_USER, password);
+  }
+
+  private Map<Member, Process> grow(MemberClient client, int count)
+      throws IOException, InterruptedException {
+    LocalMembers local = new LocalMembers(cluster);
+    List<NewNode> nodes = new ArrayList<>();
+    Map<Member, Process> started = new LinkedHashMap<>();
+    for (int i = 0; i < count; i++) {
+      NewNode node =
+          local.addLocked(client, AddMemberRequest.getDefaultInstance(), options.flags().given());
+      progress.info("added " + node.member.name());
+      nodes.add(node);
+      started.put(node.member, node.process);
+    }
+    new ChangeMonitor(client, progress, options.timeout())
+        .await(
+            nodes.getLast().change().getListing(),
+            nodes.stream().map(node -> node.change().getMember().getId()).toList(),
+            () -> nodes.forEach(NewNode::requireAlive));
+    return started;
+  }
+
+  private void remove(MemberClient client, Member member) throws IOException, InterruptedException {
+    LocalMembers local = new LocalMembers(cluster);
+    MemberListing listing = client.list(true);
+    ClusterMember listed = Listings.named(listing, member.name()).orElse(null);
+    if (listed == null) {
+      cluster.setRemoved(member);
+      return;
+    }
+    if (listed.getState() != MemberState.LEAVING) {
+      var request = RemoveMemberRequest.newBuilder().setMember(member.name()).build();
+      listing = client.change(stub -> stub.remove(request)).getListing();
+    }
+    new ChangeMonitor(client, progress, options.timeout()).awaitRemoval(listing, listed.getId());
+    local.removed(listed);
+    if (cluster.process(member).running().isEmpty()) {
+      cluster.write(cluster.requireLayout());
+      cluster.clear(member);
+      progress.info("removed " + member.name() + " and deleted " + cluster.data(member));
+    } else {
+      progress.info("removed " + member.name() + ", which has not exited yet");
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.trimaran.admin.local;
+
+import dev.trimaran.admin.local.directory.ServerFlags;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requested cache cluster. A null value keeps the setting of an existing cluster, or selects
+ * the default.
+ *
+ * @param vnodes the number of shards, 1 or 256
+ * @param clusterPort the port of node 1 for Redis Cluster clients
+ */
+public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPort) {
+
+  public static final RingRequest DEFAULT = new RingRequest(null, null);
+
+  private static final int UNSHARDED = 1;
+  private static final int SHARDED = 256;
+
+  /** Rejects invalid options. These checks do not depend on whether a cluster already exists. */
+  void check(ServerFlags serverFlags) {
+    if (vnodes != null && vnodes != UNSHARDED && vnodes != SHARDED) {
+      throw TrimaranException.usage(
+          "--cache-vnodes is " + vnodes + ", but must be 1 or 256",
+          "use --cache-vnodes 256 to shard the keys across all nodes");
+    }
+    if (serverFlags.value("--cache-vnodes").isPresent()) {
+      throw TrimaranException.usage(
+          "--cache-vnodes cannot follow --, because it must be saved in the cluster directory",
+          "put it before --: trimaran up --cache-vnodes 256");
+    }
+  }
+
+  /**
+   * Returns the layout with the requested cache cluster (ring). If an existing cluster has a
+   * standalone cache on node 1, that cache is converted to a cache cluster the next time that all
+   * nodes start together.
+   *
+   * @param isDown whether all nodes are stopped
+   * @param size the number of nodes that the cluster is going to have
+   */
+  Layout applyTo(Layout layout, boolean isDown, int size) {
+    Layout.Ring ring = layout.ring();
+    if (layout.hasRing() && vnodes != null && vnodes != ring.vnodes()) {
+      throw TrimaranException.wrongState(
+          "OTHER_LAYOUT",
+          "this cluster was created with --cache-vnodes "
+              + ring.vnodes()
+              + ", which cannot be changed",
+          "omit the flag to start this cluster, or create another cluster with --dir and"
+              + " --port-base");
+    }
+    boolean isRequested = vnodes != null || clusterPort != null;
+    if (layout.cachePort() == 0 || (!layout.hasRing() && size == 1 && vnodes == null)) {
+      if (isRequested) {
+        throw layout.cachePort() == 0
+            ? TrimaranException.usage(
+                "this cluster has no cache", "create a cluster without --no-cache in a new --dir")
+            : TrimaranException.usage(
+                "a single node has no cluster port", "add --cache-vnodes 1, or increase --nodes");
+      }
+      return layout;
+    }
+    int usualPort = layout.hasRing() ? ring.clusterPort() : Layout.clusterPort(layout.portBase());
+    Layout next =
+        layout.with(
+            new Layout.Ring(
+                vnodes == null ? Math.max(UNSHARDED, ring.vnodes()) : vnodes,
+                clusterPort == null ? usualPort : clusterPort,
+                ring.added()));
+    if (!isDown && isRequested && !next.equals(layout)) {
+      throw TrimaranException.wrongState(
+          "OTHER_LAYOUT",
+          "the cache layout cannot be changed while nodes are running",
+          "stop the nodes with trimaran down, then run this command again");
+    }
+    return isDown ? next : layout;
+  }
+}

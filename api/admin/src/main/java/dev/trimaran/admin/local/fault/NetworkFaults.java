@@ -1,0 +1,94 @@
+package dev.trimaran.admin.local.fault;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.process.Spawner;
+import dev.trimaran.base.port.LinkFault;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials.Password;
+import dev.trimaran.client.transport.ClientConfigs;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.HttpsURLConnection;
+
+/**
+ * Instructs the nodes of a local cluster to drop or delay the messages that they send to each
+ * other.
+ */
+record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
+
+  private static final int TIMEOUT_MS = 2_000;
+
+  /** Allows for the first TLS handshake of this process. */
+  private static final int TLS_TIMEOUT_MS = 5_000;
+
+  /** Injects the fault into the messages that the victim sends, for {@code seconds}. */
+  void injectOutgoing(Member victim, List<Member> others, LinkFault link, long seconds) {
+    if (!configureLinks(victim, others, link, seconds)) {
+      throw ProcessFaults.notRunning(victim);
+    }
+  }
+
+  /**
+   * Injects the fault in both directions. Peers that are not running are skipped, because they send
+   * nothing.
+   */
+  void injectBothWays(Member victim, List<Member> others, LinkFault link, long seconds) {
+    injectOutgoing(victim, others, link, seconds);
+    others.forEach(other -> configureLinks(other, List.of(victim), link, seconds));
+  }
+
+  void heal(Member victim, List<Member> others) {
+    configureLinks(victim, others, LinkFault.NONE, 0);
+    others.forEach(other -> configureLinks(other, List.of(victim), LinkFault.NONE, 0));
+  }
+
+  /** Configures the sender's links, and returns false if the sender does not respond. */
+  private boolean configureLinks(
+      Member sender, List<Member> receivers, LinkFault link, long seconds) {
+    List<String> peers = new ArrayList<>();
+    for (Member peer : receivers) {
+      peers.addAll(List.of(peer.name(), peer.bus(), Spawner.LOOPBACK_PREFIX + peer.busPort()));
+    }
+    peers.removeIf(String::isEmpty);
+    try {
+      Credentials credentials = credentials();
+      String scheme = credentials.usesTls() ? "https://" : "http://";
+      URI uri = URI.create(scheme + cluster.requireLayout().dashboard(sender) + LinkFault.PATH);
+      var call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+      if (call instanceof HttpsURLConnection encrypted) {
+        encrypted.setSSLSocketFactory(ClientConfigs.sslContext(credentials).getSocketFactory());
+      }
+      call.setConnectTimeout(TIMEOUT_MS);
+      call.setReadTimeout(credentials.usesTls() ? TLS_TIMEOUT_MS : TIMEOUT_MS);
+      call.setDoOutput(true);
+      call.setRequestProperty("Authorization", credentials.basicAuthorization());
+      call.getOutputStream().write(link.request(peers, seconds).getBytes(UTF_8));
+      if (call.getResponseCode() != HttpURLConnection.HTTP_OK) {
+        throw TrimaranException.denied(
+            "NO_CHAOS",
+            sender.name() + " rejected the fault (HTTP " + call.getResponseCode() + ")",
+            "start the cluster with trimaran up --chaos; if the dashboard has a password, set"
+                + " TRIMARAN_DASHBOARD_PASSWORD");
+      }
+      return true;
+    } catch (IOException ignored) {
+      return false;
+    }
+  }
+
+  private Credentials credentials() {
+
+    return cluster
+        .credentials()
+        .map(files -> files.certificateOnly().withLogin("", files.read(Password.DASHBOARD)))
+        .orElse(Credentials.NONE.withLogin("", dashboardPassword));
+  }
+}

@@ -1,0 +1,136 @@
+package dev.trimaran.admin.local.fault;
+
+import dev.trimaran.admin.local.directory.SavedFlags;
+import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.process.Spawner;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.NodeProcess;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Kills and pauses the processes of a local cluster. Each fault is ended by a timer: a separate
+ * shell process that sleeps and then runs {@code trimaran fault resume}.
+ */
+public final class ProcessFaults {
+
+  private static final long POLL_MILLIS = 5;
+
+  private final WritableDirectory cluster;
+
+  /** Creates an instance. Fails if the cluster was not started with {@code --chaos}. */
+  ProcessFaults(WritableDirectory cluster) {
+    this.cluster = cluster;
+    if (!cluster.isChaosAllowed()) {
+      throw TrimaranException.denied(
+          "NO_CHAOS",
+          "the cluster in " + cluster.path() + " was started without --chaos",
+          "if you can afford to lose its data, run trimaran down and then trimaran up"
+              + " --chaos");
+    }
+  }
+
+  void kill(Member member, long seconds) throws IOException, InterruptedException {
+    ProcessHandle process = requireRunning(member);
+    resumeAfter(member, seconds);
+    process.destroyForcibly();
+  }
+
+  void pause(Member member, long seconds) throws IOException, InterruptedException {
+    ProcessHandle process = requireRunning(member);
+    resumeAfter(member, seconds);
+    signal(process, "STOP");
+  }
+
+  void restart(Member member) throws IOException, InterruptedException {
+    List<String> serverFlags = SavedFlags.read(cluster, List.of(member)).of(member).words();
+    NodeProcess process = cluster.process(member);
+    process.running().ifPresent(ProcessHandle::destroyForcibly);
+    while (process.state() == NodeProcess.State.RUNNING) {
+      Thread.sleep(POLL_MILLIS);
+    }
+    endFault(cluster, member);
+    new Spawner(cluster, cluster.requireLayout(), serverFlags).start(member);
+  }
+
+  /** Ends a kill or pause fault. A node that crashed without an injected fault is not restarted. */
+  void resume(Member member) throws IOException, InterruptedException {
+    if (endFault(cluster, member) && cluster.process(member).state() == NodeProcess.State.DEAD) {
+      restart(member);
+    }
+  }
+
+  /**
+   * Cancels the restarts that would end kill faults, and wakes paused nodes so that they can exit.
+   */
+  public static void endFaults(WritableDirectory cluster, List<Member> members)
+      throws IOException, InterruptedException {
+    try (FileChannel ignored = cluster.lockFaults()) {
+      for (Member member : members) {
+        endFault(cluster, member);
+      }
+    }
+  }
+
+  /**
+   * Stops the node's timer and resumes the node if it is paused. Returns false if the node has no
+   * fault.
+   */
+  private static boolean endFault(WritableDirectory cluster, Member member)
+      throws IOException, InterruptedException {
+    if (!stopTimer(cluster.timer(member))) {
+      return false;
+    }
+    Optional<ProcessHandle> process = cluster.process(member).running();
+    if (process.isPresent()) {
+      signal(process.get(), "CONT");
+    }
+    return true;
+  }
+
+  public static boolean stopTimer(NodeProcess timer) throws IOException {
+    boolean isSet = timer.state() != NodeProcess.State.STOPPED;
+    timer
+        .running()
+        .filter(shell -> !shell.equals(ProcessHandle.current()))
+        .ifPresent(shell -> {
+          List<ProcessHandle> sleeping = shell.children().toList();
+          shell.destroyForcibly();
+          sleeping.forEach(ProcessHandle::destroyForcibly);
+        });
+    timer.deletePidFile();
+    return isSet;
+  }
+
+  private void resumeAfter(Member member, long seconds) throws IOException {
+    stopTimer(cluster.timer(member));
+    List<String> words = new ArrayList<>(Spawner.newSessionPrefix());
+    words.addAll(List.of("sh", "-c", "sleep \"$0\" && exec \"$@\"", Long.toString(seconds)));
+    words.addAll(List.of(Spawner.launcher(), "fault", "resume", member.name()));
+    words.addAll(List.of("--dir", cluster.path().toAbsolutePath().toString()));
+    cluster.timer(member).record(Spawner.startDetached(words, cluster.log(member)).toHandle());
+  }
+
+  private ProcessHandle requireRunning(Member member) {
+    return cluster.process(member).running().orElseThrow(() -> notRunning(member));
+  }
+
+  static TrimaranException notRunning(Member member) {
+    return TrimaranException.wrongState(
+        "NOT_RUNNING",
+        member.name() + " is not running or does not respond",
+        "run trimaran fault heal or trimaran up");
+  }
+
+  private static void signal(ProcessHandle process, String name)
+      throws IOException, InterruptedException {
+    new ProcessBuilder("sh", "-c", "kill -s \"$0\" \"$1\"", name, Long.toString(process.pid()))
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start()
+        .waitFor();
+  }
+}

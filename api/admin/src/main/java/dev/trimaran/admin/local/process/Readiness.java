@@ -1,0 +1,299 @@
+package dev.trimaran.admin.local.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EndpointStatus;
+import dev.trimaran.client.kv.EtcdCall;
+import dev.trimaran.client.kv.EtcdClient;
+import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.transport.HttpConnection;
+import dev.trimaran.client.transport.TransportErrors;
+import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvException;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URL;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * Waits until every node of a local cluster is ready. A node is ready when its key-value store and
+ * event store answer linearizable reads and it has received its share of the cache data. This class
+ * does not wait for nodes that are leaving the cache cluster or have been removed, and it is not an
+ * error if they exit.
+ */
+public final class Readiness {
+
+  private static final byte[] PROBE_KEY = "health".getBytes(UTF_8);
+  private static final String READY_PATH = "/health/ready";
+  private static final String TLS_HINT =
+      "; if it uses TLS, specify the certificate to trust with --tls-ca";
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
+
+  /** The first TLS handshake of two new JVMs can take seconds on a busy machine. */
+  private static final Duration TLS_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final long PAUSE_MILLIS = 50;
+
+  /** The name and term of the node that reports itself as leader. */
+  public record Leader(String name, long term) {}
+
+  private final WritableDirectory cluster;
+  private final Layout layout;
+  private final Map<Member, Process> started;
+  private final Credentials store;
+  private final Credentials events;
+  private boolean hasSeenExit;
+
+  /**
+   * Creates a readiness check.
+   *
+   * @param started the newly started processes; waiting fails if one of them exits
+   */
+  public Readiness(WritableDirectory cluster, Layout layout, Map<Member, Process> started) {
+    this.cluster = cluster;
+    this.layout = layout;
+    this.started = started;
+    this.store = cluster.credentials(Service.KV);
+    this.events = cluster.credentials(Service.EVENTS).withoutLogin();
+  }
+
+  /**
+   * Waits up to {@code limit} and returns the leader. On failure, the error names the node that is
+   * not ready and the reason.
+   */
+  public Leader await(Duration limit) throws InterruptedException, IOException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    // A probe of a starting node would take processor time from it: each attempt costs two TLS
+    // handshakes, or loads gRPC because the JSON gateway does not answer yet.
+    for (Member member : layout.raftMembers()) {
+      if (store.usesTls()) {
+        var http = new HttpConnection(member.client(), store, TLS_ATTEMPT_TIMEOUT);
+        await(member, http, "/version", deadline);
+      } else {
+        pollInClearText(member, member.client() + "/version", deadline);
+      }
+    }
+    List<Probe> probes =
+        layout.raftMembers().stream().map(member -> Probe.of(member, store)).toList();
+    for (Probe probe : probes) {
+      awaitRead(probe, deadline);
+    }
+    for (Member member : layout.members()) {
+      if (member.eventsPort() != 0) {
+        await(member, member.events(), events, READY_PATH, deadline);
+      }
+    }
+    for (Member member : layout.members()) {
+      if (layout.hasRing() && !cluster.isLeaving(member)) {
+        // The probe is on the store's port, so it needs no credentials of the cache.
+        String path = member.isAdded() ? "/readyz" : "/readyz/cache";
+        await(member, member.client(), store, path, deadline);
+      }
+    }
+    return awaitLeader(probes, deadline);
+  }
+
+  /** Returns whether {@link #await} has failed because a started node exited. */
+  public boolean hasSeenExit() {
+    return hasSeenExit;
+  }
+
+  private static Duration attemptTimeout(Credentials credentials) {
+    return credentials.usesTls() ? TLS_ATTEMPT_TIMEOUT : ATTEMPT_TIMEOUT;
+  }
+
+  /** A member, with a client that connects only to that member. */
+  private record Probe(Member member, EtcdClient client) {
+
+    static Probe of(Member member, Credentials credentials) {
+      List<String> endpoint = List.of(member.client());
+      return new Probe(
+          member,
+          new EtcdClient(
+              KvClientConfig.of(endpoint).withTimeout(attemptTimeout(credentials)).withoutWaiting(),
+              credentials));
+    }
+
+    EndpointStatus status() {
+      try {
+        return new EndpointStatus.Answer(client.call(EtcdCall.STATUS, new EtcdMessage()));
+      } catch (KvException e) {
+        return new EndpointStatus.NoAnswer(e);
+      }
+    }
+
+    boolean isLearner() {
+      return status() instanceof EndpointStatus.Answer(EtcdMessage answer)
+          && answer.flag("isLearner");
+    }
+  }
+
+  private void awaitRead(Probe probe, long deadline) throws InterruptedException, IOException {
+    while (!cluster.isRemoved(probe.member())) {
+      try {
+        probe.client().call(EtcdCall.RANGE, new EtcdMessage().with("key", PROBE_KEY));
+        return;
+      } catch (KvException e) {
+        if (e.kind() == KvException.Kind.DENIED) {
+          return; // A node checks permissions only once it is up to date.
+        }
+        if (probe.isLearner()) {
+          return; // A learner serves no linearizable reads.
+        }
+        checkAndSleep(probe.member(), e.text(), deadline);
+      }
+    }
+  }
+
+  private void await(
+      Member member, String endpoint, Credentials credentials, String path, long deadline)
+      throws InterruptedException, IOException {
+    if (credentials.usesTls() || !pollInClearText(member, endpoint + path, deadline)) {
+      var http = new HttpConnection(endpoint, credentials, attemptTimeout(credentials));
+      await(member, http, path, deadline);
+    }
+  }
+
+  /**
+   * Polls a URL while the node is unavailable, and returns whether it finally reported success.
+   * This avoids {@link HttpConnection}, which explains failures but takes a second to initialize.
+   */
+  private boolean pollInClearText(Member member, String location, long deadline)
+      throws InterruptedException, IOException {
+    while (!cluster.isRemoved(member) && System.nanoTime() < deadline) {
+      int status = httpStatus(location);
+      if (status != HttpURLConnection.HTTP_UNAVAILABLE) {
+        return status / 100 == 2;
+      }
+      requireRunning();
+      Thread.sleep(PAUSE_MILLIS);
+    }
+    return false;
+  }
+
+  /** Returns the status of a GET request, or 503 if there was no response. */
+  private static int httpStatus(String location) throws IOException {
+    URL url = URI.create("http://" + location).toURL();
+    var http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+    http.setConnectTimeout((int) ATTEMPT_TIMEOUT.toMillis());
+    http.setReadTimeout((int) ATTEMPT_TIMEOUT.toMillis());
+    try {
+      return http.getResponseCode();
+    } catch (IOException ignored) {
+      return HttpURLConnection.HTTP_UNAVAILABLE;
+    } finally {
+      http.disconnect();
+    }
+  }
+
+  /** Sends GET requests for {@code path} until one succeeds, and then closes the HTTP client. */
+  private void await(Member member, HttpConnection http, String path, long deadline)
+      throws InterruptedException, IOException {
+
+    while (!cluster.isRemoved(member)) {
+      String reason;
+      try {
+        HttpConnection.Response response = http.get(path);
+        if (response.statusCode() < 300) {
+          return;
+        }
+        reason =
+            (http.address(path) + " returned " + response.statusCode() + " " + response.body())
+                .strip();
+      } catch (IOException e) {
+        reason =
+            http.address(path)
+                + ": "
+                + Failures.reason(e)
+                + (path.equals(READY_PATH) && mayUseTls(e) ? TLS_HINT : "");
+      }
+      checkAndSleep(member, reason, deadline);
+    }
+  }
+
+  /**
+   * Returns whether the failure suggests that the node uses TLS although the CLI connected in
+   * plaintext. The CLI sees only the node's flags, so it cannot tell if a configuration file or an
+   * environment variable has enabled TLS.
+   */
+  private boolean mayUseTls(IOException failure) {
+    return !events.usesTls() && TransportErrors.isHangUp(failure);
+  }
+
+  /** Waits until a member reports itself as the leader. */
+  private Leader awaitLeader(List<Probe> probes, long deadline)
+      throws InterruptedException, IOException {
+    while (true) {
+      for (Probe probe : probes) {
+        EndpointStatus status = probe.status();
+        OptionalLong term = StoreLeader.term(probe.member(), status, store, attemptTimeout(store));
+        if (term.isPresent()) {
+          return new Leader(probe.member().name(), term.getAsLong());
+        }
+        if (status instanceof EndpointStatus.NoAnswer(KvException e)
+            && !cluster.isRemoved(probe.member())) {
+          checkAndSleep(probe.member(), e.text(), deadline);
+        }
+      }
+      checkAndSleep(layout.members().getFirst(), "no leader", deadline);
+    }
+  }
+
+  private void requireRunning() throws IOException {
+    for (Map.Entry<Member, Process> entry : started.entrySet()) {
+      Member node = entry.getKey();
+      if (!entry.getValue().isAlive() && !cluster.isLeaving(node) && !cluster.isRemoved(node)) {
+        hasSeenExit = true;
+        throw nodeExitedError(cluster, node, entry.getValue());
+      }
+    }
+  }
+
+  private void checkAndSleep(Member member, String reason, long deadline)
+      throws InterruptedException, IOException {
+    requireRunning();
+    if (System.nanoTime() >= deadline) {
+      throw TrimaranException.failed(
+          "NOT_SERVING",
+          member.name() + " is not ready yet: " + reason,
+          "the nodes are still running; check trimaran ps and trimaran logs "
+              + member.name()
+              + ", or increase --timeout");
+    }
+    Thread.sleep(PAUSE_MILLIS);
+  }
+
+  /** Returns the error for a node that has exited, including the end of its log. */
+  public static TrimaranException nodeExitedError(
+      WritableDirectory cluster, Member member, Process process) throws IOException {
+    return TrimaranException.failed(
+        "NODE_EXITED",
+        String.format(
+            Locale.ROOT,
+            "%s exited with code %d:\n%s",
+            member.name(),
+            process.exitValue(),
+            logTail(cluster, member)),
+        "see the full log in " + cluster.log(member));
+  }
+
+  private static String logTail(WritableDirectory cluster, Member member) throws IOException {
+    List<String> lines = cluster.logLines(member);
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - 8), lines.size()))
+        .indent(4)
+        .stripTrailing();
+  }
+}

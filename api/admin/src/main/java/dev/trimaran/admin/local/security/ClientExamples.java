@@ -1,0 +1,70 @@
+package dev.trimaran.admin.local.security;
+
+import static dev.trimaran.client.local.ClusterDirectory.shellQuote;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Shell commands that connect third-party clients to a secure local cluster. A command reads its
+ * password from the file and passes it in the environment, so the password appears neither on the
+ * terminal nor in a process's arguments.
+ */
+public record ClientExamples(LocalCredentials files, Layout layout) {
+
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    Member first = layout.raftMembers().getFirst();
+    String tls =
+        "--cacert %s --cert %s --key %s"
+            .formatted(quote(files.authority()), quote(files.certificate()), quote(files.key()));
+    String endpoints = shellQuote(join(member -> "https://" + member.client()));
+    lines.add("etcdctl --endpoints " + endpoints + " " + tls + " get hello");
+    if (first.cachePort() != 0) {
+      lines.add(
+          "REDISCLI_AUTH=%s redis-cli -h %s -p %s --tls %s set hello world"
+              .formatted(read(Password.CACHE), first.host(), first.cachePort(), tls));
+    }
+    if (first.eventsPort() != 0) {
+      lines.add(
+          "export KURRENTDB_URL=\"kurrentdb://%s:%s@%s?tlsCaFile=%s&userCertFile=%s&userKeyFile=%s\""
+              .formatted(
+                  LocalCredentials.EVENTS_USER,
+                  read(Password.EVENTS),
+                  join(Member::events),
+                  parameter(files.authority()),
+                  parameter(files.certificate()),
+                  parameter(files.key())));
+    }
+    return lines;
+  }
+
+  private String join(Function<Member, String> address) {
+    return layout.raftMembers().stream().map(address).collect(Collectors.joining(","));
+  }
+
+  private String read(Password password) {
+    return "$(cat " + quote(files.file(password)) + ")";
+  }
+
+  private static String quote(Path file) {
+    return shellQuote(file.toString());
+  }
+
+  /** Encodes a path for a URL. The result is also safe between a shell's double quotes. */
+  private static String parameter(Path file) {
+    return URLEncoder.encode(WritableDirectory.absolute(file), UTF_8)
+        .replace("%2F", "/")
+        .replace("+", "%20");
+  }
+}
