@@ -3,6 +3,7 @@ package dev.trimaran.admin.demo;
 import dev.trimaran.admin.local.process.StoreLeader;
 import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.retry.Retry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ final class CrashMonitor {
 
   private static final long POLL_MILLIS = 15;
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Retry POLL = Retry.every(Duration.ofMillis(POLL_MILLIS)).within(TIMEOUT);
 
   private final ClusterDirectory cluster;
   private final List<RecordedLoad> loads;
@@ -56,16 +58,15 @@ final class CrashMonitor {
    */
   private String describeCrash(String dead, String leader, long lastSeenAliveNanos)
       throws InterruptedException {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    Retry.Attempts attempts = POLL.start();
     Optional<String> next = StoreLeader.find(cluster);
     for (; next.isEmpty(); next = StoreLeader.find(cluster)) {
-      if (System.nanoTime() - deadline > 0) {
+      if (!attempts.pause()) {
         return dead
             + " killed, no leader after "
             + TIMEOUT.toSeconds()
             + " s: an election requires two of the three nodes to reach each other";
       }
-      Thread.sleep(POLL_MILLIS);
     }
     String leaderText =
         next.get().equals(leader)
@@ -74,22 +75,17 @@ final class CrashMonitor {
                 + " leads after "
                 + (System.nanoTime() - lastSeenAliveNanos) / 1_000_000
                 + " ms";
-    return dead
-        + " killed, "
-        + leaderText
-        + ", "
-        + describeLosses(System.nanoTime() + TIMEOUT.toNanos());
+    return dead + " killed, " + leaderText + ", " + describeLosses(POLL.start());
   }
 
-  private String describeLosses(long deadline) throws InterruptedException {
+  private String describeLosses(Retry.Attempts attempts) throws InterruptedException {
     while (true) {
       try {
         return loads.stream().mapToInt(RecordedLoad::lost).sum() + " acknowledged writes lost";
       } catch (RuntimeException e) {
-        if (System.nanoTime() - deadline > 0) {
+        if (!attempts.pause()) {
           return "but the writes cannot be read back right now: " + e.getMessage();
         }
-        Thread.sleep(POLL_MILLIS);
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
+import dev.trimaran.client.retry.Retry;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MemberState;
@@ -25,10 +26,9 @@ public final class ChangeMonitor {
 
   private final MemberClient client;
   private final ProgressListener progress;
-  private final Duration limit;
-  private final long begin = System.nanoTime();
+  private final Retry.Attempts attempts;
   private String reported = "";
-  private long reportedAt = begin - REPORT_INTERVAL.toNanos();
+  private long reportedAt = System.nanoTime() - REPORT_INTERVAL.toNanos();
 
   /**
    * Creates a monitor.
@@ -39,7 +39,8 @@ public final class ChangeMonitor {
   public ChangeMonitor(MemberClient client, ProgressListener progress, Duration limit) {
     this.client = client;
     this.progress = progress;
-    this.limit = limit;
+    Retry poll = Retry.every(POLL_INTERVAL);
+    this.attempts = (limit.isPositive() ? poll.within(limit) : poll).start();
   }
 
   /**
@@ -56,18 +57,13 @@ public final class ChangeMonitor {
 
   /** Waits up to {@code grace} for a new member to connect, and returns whether it has. */
   public boolean awaitContact(long id, Duration grace) throws InterruptedException {
-    long deadline = System.nanoTime() + grace.toNanos();
-    do {
-      try {
-        if (Listings.withId(client.list(false), id).getReachable()) {
-          return true;
-        }
-      } catch (TrimaranException ignored) {
-        return false; // The change is recorded, so the command has succeeded regardless.
-      }
-      Thread.sleep(POLL_INTERVAL);
-    } while (System.nanoTime() - deadline < 0);
-    return false;
+    try {
+      return Retry.every(POLL_INTERVAL)
+          .within(grace)
+          .until(() -> Listings.withId(client.list(false), id).getReachable());
+    } catch (TrimaranException ignored) {
+      return false; // The change is recorded, so the command has succeeded regardless.
+    }
   }
 
   /**
@@ -107,10 +103,9 @@ public final class ChangeMonitor {
           throw unfinished("CONTACT_LOST", "the change is recorded, but " + pending);
         }
       }
-      if (limit.isPositive() && System.nanoTime() - begin > limit.toNanos()) {
+      if (!attempts.pause()) {
         throw unfinished("TIMEOUT", "the change is not complete yet: " + pending);
       }
-      Thread.sleep(POLL_INTERVAL);
     }
   }
 

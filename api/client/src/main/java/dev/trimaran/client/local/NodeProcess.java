@@ -1,6 +1,7 @@
 package dev.trimaran.client.local;
 
 import dev.trimaran.base.file.DurableFiles;
+import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -89,14 +90,7 @@ public final class NodeProcess {
 
   /** Waits up to {@code timeout} for the process to exit, and returns whether it has. */
   public boolean awaitExit(Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    while (running().isPresent()) {
-      if (System.nanoTime() - deadline >= 0) {
-        return false;
-      }
-      Thread.sleep(POLL_INTERVAL);
-    }
-    return true;
+    return Retry.every(POLL_INTERVAL).within(timeout).until(() -> running().isEmpty());
   }
 
   /** Returns whether the process has not exited yet. */

@@ -1,7 +1,5 @@
 package dev.trimaran.admin.local.fault;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.local.process.Spawner;
 import dev.trimaran.base.port.LinkFault;
@@ -9,14 +7,12 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials.Password;
-import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.HttpConnection;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.HttpsURLConnection;
 
 /**
  * Instructs the nodes of a local cluster to drop or delay the messages that they send to each
@@ -24,10 +20,10 @@ import javax.net.ssl.HttpsURLConnection;
  */
 record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
 
-  private static final int TIMEOUT_MS = 2_000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Allows for the first TLS handshake of this process. */
-  private static final int TLS_TIMEOUT_MS = 5_000;
+  private static final Duration TLS_TIMEOUT = Duration.ofSeconds(5);
 
   /** Injects the fault into the messages that the victim sends, for {@code seconds}. */
   void injectOutgoing(Member victim, List<Member> others, LinkFault link, long seconds) {
@@ -60,26 +56,21 @@ record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
     peers.removeIf(String::isEmpty);
     try {
       Credentials credentials = credentials();
-      String scheme = credentials.usesTls() ? "https://" : "http://";
-      URI uri = URI.create(scheme + cluster.requireLayout().dashboard(sender) + LinkFault.PATH);
-      var call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-      if (call instanceof HttpsURLConnection encrypted) {
-        encrypted.setSSLSocketFactory(ClientConfigs.sslContext(credentials).getSocketFactory());
-      }
-      call.setConnectTimeout(TIMEOUT_MS);
-      call.setReadTimeout(credentials.usesTls() ? TLS_TIMEOUT_MS : TIMEOUT_MS);
-      call.setDoOutput(true);
-      call.setRequestProperty("Authorization", credentials.basicAuthorization());
-      call.getOutputStream().write(link.request(peers, seconds).getBytes(UTF_8));
-      if (call.getResponseCode() != HttpURLConnection.HTTP_OK) {
+      var http =
+          new HttpConnection(
+              cluster.requireLayout().dashboard(sender),
+              credentials,
+              credentials.usesTls() ? TLS_TIMEOUT : TIMEOUT);
+      int status = http.post(LinkFault.PATH, link.request(peers, seconds)).statusCode();
+      if (status != HttpURLConnection.HTTP_OK) {
         throw TrimaranException.denied(
             "NO_CHAOS",
-            sender.name() + " rejected the fault (HTTP " + call.getResponseCode() + ")",
+            sender.name() + " rejected the fault (HTTP " + status + ")",
             "start the cluster with trimaran up --chaos; if the dashboard has a password, set"
                 + " TRIMARAN_DASHBOARD_PASSWORD");
       }
       return true;
-    } catch (IOException ignored) {
+    } catch (IOException | TrimaranException.Unreachable ignored) {
       return false;
     }
   }

@@ -6,8 +6,10 @@ import dev.trimaran.admin.local.process.Spawner;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.NodeProcess;
+import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,7 @@ import java.util.Optional;
  */
 public final class ProcessFaults {
 
-  private static final long POLL_MILLIS = 5;
+  private static final Retry POLL = Retry.every(Duration.ofMillis(5));
 
   private final WritableDirectory cluster;
 
@@ -50,9 +52,7 @@ public final class ProcessFaults {
     List<String> serverFlags = SavedFlags.read(cluster, List.of(member)).of(member).words();
     NodeProcess process = cluster.process(member);
     process.running().ifPresent(ProcessHandle::destroyForcibly);
-    while (process.state() == NodeProcess.State.RUNNING) {
-      Thread.sleep(POLL_MILLIS);
-    }
+    POLL.until(() -> process.running().isEmpty());
     endFault(cluster, member);
     new Spawner(cluster, cluster.requireLayout(), serverFlags).start(member);
   }

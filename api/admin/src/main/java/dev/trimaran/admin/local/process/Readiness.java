@@ -13,15 +13,12 @@ import dev.trimaran.client.kv.EtcdClient;
 import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.client.local.Layout;
 import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.retry.Retry;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
-import java.net.URL;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +42,7 @@ public final class Readiness {
   /** The first TLS handshake of two new JVMs can take seconds on a busy machine. */
   private static final Duration TLS_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final long PAUSE_MILLIS = 50;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** The name and term of the node that reports itself as leader. */
   public record Leader(String name, long term) {}
@@ -75,35 +72,30 @@ public final class Readiness {
    * not ready and the reason.
    */
   public Leader await(Duration limit) throws InterruptedException, IOException {
-    long deadline = System.nanoTime() + limit.toNanos();
+    Retry.Attempts attempts = Retry.every(POLL_INTERVAL).within(limit).start();
     // A probe of a starting node would take processor time from it: each attempt costs two TLS
     // handshakes, or loads gRPC because the JSON gateway does not answer yet.
     for (Member member : layout.raftMembers()) {
-      if (store.usesTls()) {
-        var http = new HttpConnection(member.client(), store, TLS_ATTEMPT_TIMEOUT);
-        await(member, http, "/version", deadline);
-      } else {
-        pollInClearText(member, member.client() + "/version", deadline);
-      }
+      await(member, member.client(), store, "/version", attempts);
     }
     List<Probe> probes =
         layout.raftMembers().stream().map(member -> Probe.of(member, store)).toList();
     for (Probe probe : probes) {
-      awaitRead(probe, deadline);
+      awaitRead(probe, attempts);
     }
     for (Member member : layout.members()) {
       if (member.eventsPort() != 0) {
-        await(member, member.events(), events, READY_PATH, deadline);
+        await(member, member.events(), events, READY_PATH, attempts);
       }
     }
     for (Member member : layout.members()) {
       if (layout.hasRing() && !cluster.isLeaving(member)) {
         // The probe is on the store's port, so it needs no credentials of the cache.
         String path = member.isAdded() ? "/readyz" : "/readyz/cache";
-        await(member, member.client(), store, path, deadline);
+        await(member, member.client(), store, path, attempts);
       }
     }
-    return awaitLeader(probes, deadline);
+    return awaitLeader(probes, attempts);
   }
 
   /** Returns whether {@link #await} has failed because a started node exited. */
@@ -141,7 +133,8 @@ public final class Readiness {
     }
   }
 
-  private void awaitRead(Probe probe, long deadline) throws InterruptedException, IOException {
+  private void awaitRead(Probe probe, Retry.Attempts attempts)
+      throws InterruptedException, IOException {
     while (!cluster.isRemoved(probe.member())) {
       try {
         probe.client().call(EtcdCall.RANGE, new EtcdMessage().with("key", PROBE_KEY));
@@ -153,56 +146,16 @@ public final class Readiness {
         if (probe.isLearner()) {
           return; // A learner serves no linearizable reads.
         }
-        checkAndSleep(probe.member(), e.text(), deadline);
+        checkAndSleep(probe.member(), e.text(), attempts);
       }
     }
   }
 
+  /** Sends GET requests for {@code path} until one succeeds. */
   private void await(
-      Member member, String endpoint, Credentials credentials, String path, long deadline)
+      Member member, String endpoint, Credentials credentials, String path, Retry.Attempts attempts)
       throws InterruptedException, IOException {
-    if (credentials.usesTls() || !pollInClearText(member, endpoint + path, deadline)) {
-      var http = new HttpConnection(endpoint, credentials, attemptTimeout(credentials));
-      await(member, http, path, deadline);
-    }
-  }
-
-  /**
-   * Polls a URL while the node is unavailable, and returns whether it finally reported success.
-   * This avoids {@link HttpConnection}, which explains failures but takes a second to initialize.
-   */
-  private boolean pollInClearText(Member member, String location, long deadline)
-      throws InterruptedException, IOException {
-    while (!cluster.isRemoved(member) && System.nanoTime() < deadline) {
-      int status = httpStatus(location);
-      if (status != HttpURLConnection.HTTP_UNAVAILABLE) {
-        return status / 100 == 2;
-      }
-      requireRunning();
-      Thread.sleep(PAUSE_MILLIS);
-    }
-    return false;
-  }
-
-  /** Returns the status of a GET request, or 503 if there was no response. */
-  private static int httpStatus(String location) throws IOException {
-    URL url = URI.create("http://" + location).toURL();
-    var http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
-    http.setConnectTimeout((int) ATTEMPT_TIMEOUT.toMillis());
-    http.setReadTimeout((int) ATTEMPT_TIMEOUT.toMillis());
-    try {
-      return http.getResponseCode();
-    } catch (IOException ignored) {
-      return HttpURLConnection.HTTP_UNAVAILABLE;
-    } finally {
-      http.disconnect();
-    }
-  }
-
-  /** Sends GET requests for {@code path} until one succeeds, and then closes the HTTP client. */
-  private void await(Member member, HttpConnection http, String path, long deadline)
-      throws InterruptedException, IOException {
-
+    var http = new HttpConnection(endpoint, credentials, attemptTimeout(credentials));
     while (!cluster.isRemoved(member)) {
       String reason;
       try {
@@ -220,7 +173,7 @@ public final class Readiness {
                 + Failures.reason(e)
                 + (path.equals(READY_PATH) && mayUseTls(e) ? TLS_HINT : "");
       }
-      checkAndSleep(member, reason, deadline);
+      checkAndSleep(member, reason, attempts);
     }
   }
 
@@ -234,7 +187,7 @@ public final class Readiness {
   }
 
   /** Waits until a member reports itself as the leader. */
-  private Leader awaitLeader(List<Probe> probes, long deadline)
+  private Leader awaitLeader(List<Probe> probes, Retry.Attempts attempts)
       throws InterruptedException, IOException {
     while (true) {
       for (Probe probe : probes) {
@@ -245,10 +198,10 @@ public final class Readiness {
         }
         if (status instanceof EndpointStatus.NoAnswer(KvException e)
             && !cluster.isRemoved(probe.member())) {
-          checkAndSleep(probe.member(), e.text(), deadline);
+          checkAndSleep(probe.member(), e.text(), attempts);
         }
       }
-      checkAndSleep(layout.members().getFirst(), "no leader", deadline);
+      checkAndSleep(layout.members().getFirst(), "no leader", attempts);
     }
   }
 
@@ -262,10 +215,10 @@ public final class Readiness {
     }
   }
 
-  private void checkAndSleep(Member member, String reason, long deadline)
+  private void checkAndSleep(Member member, String reason, Retry.Attempts attempts)
       throws InterruptedException, IOException {
     requireRunning();
-    if (System.nanoTime() >= deadline) {
+    if (!attempts.pause()) {
       throw TrimaranException.failed(
           "NOT_SERVING",
           member.name() + " is not ready yet: " + reason,
@@ -273,7 +226,6 @@ public final class Readiness {
               + member.name()
               + ", or increase --timeout");
     }
-    Thread.sleep(PAUSE_MILLIS);
   }
 
   /** Returns the error for a node that has exited, including the end of its log. */

@@ -3,28 +3,25 @@ package dev.trimaran.admin.local.security;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
-import com.google.protobuf.Message;
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.GrpcLogin;
+import dev.trimaran.client.kv.KvConnection;
 import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
-import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.retry.Retry;
 import dev.trimaran.client.transport.HttpConnection;
-import dev.trimaran.raft.client.etcd.AuthGrpc;
-import dev.trimaran.raft.client.etcd.AuthenticateRequest;
-import io.grpc.Grpc;
-import io.grpc.ManagedChannel;
+import dev.trimaran.raft.client.KvException;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -45,21 +42,16 @@ public final class LoginSetup {
   private static final String PROTECTED_PATH = "/stats";
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
-  private static final long PAUSE_MILLIS = 200;
+  private static final Retry POLL = Retry.every(Duration.ofMillis(200));
 
   private final LocalCredentials files;
   private final Consumer<String> notes;
-  private final long deadline;
-
-  /** An attempt that is repeated until it returns true. */
-  private interface Step {
-    boolean isDone() throws IOException, InterruptedException;
-  }
+  private final Retry.Attempts attempts;
 
   private LoginSetup(LocalCredentials files, Consumer<String> notes, Duration timeout) {
     this.files = files;
     this.notes = notes;
-    this.deadline = System.nanoTime() + timeout.toNanos();
+    this.attempts = POLL.within(timeout).start();
   }
 
   /**
@@ -111,77 +103,57 @@ public final class LoginSetup {
     return isKnown.get();
   }
 
-  private boolean accepts(Member member, String user, String password)
-      throws IOException, InterruptedException {
+  private boolean accepts(Member member, String user, String password) throws IOException {
     Credentials login = files.certificateOnly().withLogin(user, password);
-    return status(member, PROTECTED_PATH, login) != HTTP_UNAUTHORIZED;
-  }
-
-  private int status(Member member, String path, Credentials credentials)
-      throws IOException, InterruptedException {
-    var http = new HttpConnection(member.events(), credentials, REQUEST_TIMEOUT);
-    int status = http.get(path).statusCode();
+    var http = new HttpConnection(member.events(), login, REQUEST_TIMEOUT);
+    int status = http.get(PROTECTED_PATH).statusCode();
     if (status >= HTTP_INTERNAL_ERROR) {
-      throw new IOException(http.address(path) + " returned " + status);
+      throw new IOException(http.address(PROTECTED_PATH) + " returned " + status);
     }
-    return status;
+    return status != HTTP_UNAUTHORIZED;
   }
 
   /** Reports if the users that the key-value store already had prevent the generated login. */
   private void checkStore(Member member) throws InterruptedException {
-    ManagedChannel channel = connect(member.client());
-    try {
-      await(member, () -> checkRoot(channel));
-    } finally {
-      channel.shutdownNow();
-    }
+    var config =
+        new ServiceConfig(List.of(member.client()), files.certificateOnly(), REQUEST_TIMEOUT);
+    await(member, () -> checkRoot(new KvConnection(config)));
   }
 
-  private boolean checkRoot(ManagedChannel channel) {
-    var request =
-        AuthenticateRequest.newBuilder()
-            .setName(LocalCredentials.KV_USER)
-            .setPassword(files.read(Password.KV));
+  private boolean checkRoot(KvConnection store) throws IOException, InterruptedException {
+    Credentials root =
+        files.certificateOnly().withLogin(LocalCredentials.KV_USER, files.read(Password.KV));
     try {
-      Message ignored =
-          AuthGrpc.newBlockingStub(channel)
-              .withDeadlineAfter(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-              .authenticate(request.build());
-    } catch (StatusRuntimeException e) {
-      Status.Code code = e.getStatus().getCode();
-      if (code == Status.Code.FAILED_PRECONDITION) {
+      String token = store.onOneNode(channel -> GrpcLogin.token(channel, root, REQUEST_TIMEOUT));
+      if (token.isEmpty()) {
         notes.accept(
             "trimaran: the key-value store has had users before, and its authentication is off, so"
                 + " every client certificate has full access; turn it on with etcdctl auth enable");
-      } else if (code == Status.Code.INVALID_ARGUMENT) {
-        notes.accept(
-            "trimaran: the key-value store's user root keeps the password that it had, which is not"
-                + " the one in "
-                + files.file(Password.KV));
-      } else {
+      }
+    } catch (KvException e) {
+      if (e.code() != Status.Code.INVALID_ARGUMENT) {
         throw e;
       }
+      notes.accept(
+          "trimaran: the key-value store's user root keeps the password that it had, which is not"
+              + " the one in "
+              + files.file(Password.KV));
     }
     return true;
   }
 
-  private ManagedChannel connect(String address) {
-    return Grpc.newChannelBuilder(address, ClientConfigs.grpc(files.certificateOnly()))
-        .proxyDetector(ignored -> null)
-        .build();
-  }
-
-  private void await(Member member, Step step) throws InterruptedException {
+  private void await(Member member, Retry.Work<Boolean, IOException> step)
+      throws InterruptedException {
     while (true) {
       String reason = "a default password still works";
       try {
-        if (step.isDone()) {
+        if (step.run()) {
           return;
         }
-      } catch (IOException | StatusRuntimeException e) {
+      } catch (IOException | KvException e) {
         reason = Failures.reason(e);
       }
-      if (System.nanoTime() >= deadline) {
+      if (!attempts.pause()) {
         throw TrimaranException.failed(
             "NOT_SECURED",
             "the passwords are not yet in effect on " + member.name() + ": " + reason,
@@ -189,7 +161,6 @@ public final class LoginSetup {
                 + member.name()
                 + ", and run trimaran down and trimaran up");
       }
-      Thread.sleep(PAUSE_MILLIS);
     }
   }
 }
