@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.cluster;
 
+import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.chaos.process.resp.RespClient;
 import dev.trimaran.raft.client.KvClient;
@@ -33,11 +34,10 @@ public final class Connector {
     this.security = security;
   }
 
-  /** Returns a connector that uses TLS with a client certificate. The files must not change. */
+  /** Returns a connector that uses TLS with a client certificate. */
   public static Connector withTls(Path authorities, Path certificate, Path key) throws IOException {
-    return new Connector(
-        Tls.builder().trust(authorities).identity(certificate, key).load(),
-        KvSecurity.none().withTrusted(authorities).withCertificate(certificate, key));
+    ClientTls files = ClientTls.DEFAULT.withTrusted(authorities).withCertificate(certificate, key);
+    return new Connector(files.load(), KvSecurity.none().withTls(files));
   }
 
   /** Connects to the key-value store. */
