@@ -49,6 +49,7 @@ import dev.trimaran.server.metrics.KurrentMetrics;
 import dev.trimaran.server.metrics.RequestCounts;
 import dev.trimaran.server.port.ClientLoops;
 import dev.trimaran.server.port.Ports;
+import dev.trimaran.server.probe.EndpointsRoute;
 import dev.trimaran.server.probe.EventProbes;
 import io.grpc.BindableService;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -181,7 +182,7 @@ public final class EventServer implements AutoCloseable {
               host.instrument(
                   access.guard(
                       services.definitions(others(host, services, access), this::statistics))),
-              routes(others, access));
+              routes(others, access, EndpointsRoute.of(config)));
     } catch (IOException e) {
       closeStore();
       throw e;
@@ -352,7 +353,8 @@ public final class EventServer implements AutoCloseable {
     return new EventServer(host, config, others, checks);
   }
 
-  private HttpRoutes routes(List<Consumer<PrometheusRegistry>> others, Access access) {
+  private HttpRoutes routes(
+      List<Consumer<PrometheusRegistry>> others, Access access, HttpRoute endpoints) {
     EventPages pages = new EventPages(node, members, groups, config);
     Exposition exposition =
         new Exposition(registry -> {
@@ -365,6 +367,7 @@ public final class EventServer implements AutoCloseable {
     routes.put("/livez", probes::live);
     routes.put("/readyz", probes::allReady);
     routes.put("/gossip", query -> completed(pages.gossip()));
+    routes.put(EndpointsRoute.PATH, endpoints);
     routes.put("/info", query -> completed(pages.info()));
     routes.put("/stats", query -> completed(pages.stats()));
     routes.put("/metrics", query -> completed(exposition.scrape()));
@@ -373,7 +376,8 @@ public final class EventServer implements AutoCloseable {
 
   /**
    * Requires authentication for statistics and metrics. The health probes are public, and so are
-   * {@code /gossip} and {@code /info}, which clients read before they authenticate.
+   * {@code /endpoints}, {@code /gossip} and {@code /info}, which clients read before they
+   * authenticate.
    */
   private static HttpGuard guard(Access access) {
     return (path, authorization) ->

@@ -38,6 +38,7 @@ import dev.trimaran.server.metrics.RequestCounts;
 import dev.trimaran.server.metrics.RoundTripMetrics;
 import dev.trimaran.server.port.ClientLoops;
 import dev.trimaran.server.port.Ports;
+import dev.trimaran.server.probe.EndpointsRoute;
 import dev.trimaran.server.probe.Health;
 import dev.trimaran.server.tls.ServerTls;
 import io.grpc.ServerServiceDefinition;
@@ -164,6 +165,7 @@ public final class KvServer implements AutoCloseable {
     String versions = new EtcdVersion(version).json();
     routes.put(
         "/version", query -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
+    routes.put(EndpointsRoute.PATH, EndpointsRoute.of(config));
     routes.put("/metrics", query -> CompletableFuture.completedFuture(metrics.get()));
     return routes;
   }
