@@ -8,15 +8,11 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.ProgressLine;
-import dev.trimaran.client.config.ClusterConfig;
-import dev.trimaran.client.config.Service;
-import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.ByteSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,22 +102,13 @@ public final class ClusterBackupCommand implements Callable<Integer> {
   private void backUp(Path directory, ProgressListener progress)
       throws IOException, InterruptedException {
     var options = new BackupDirectory.Options(allowFewerKeys, Optional.ofNullable(keysTo));
-    var backup = new BackupDirectory(directory, progress).update(cluster(), options);
+    var backup = new BackupDirectory(directory, progress).update(sources.resolve(), options);
     describe(directory, backup, "complete");
     if (keysTo != null) {
       long subjects = backup.subjects();
       data.put("keys", Map.of("file", keysTo.toString(), "subjects", subjects));
       lines.add(keysTo + " has the keys of " + subjects + " subjects; delete any earlier exports");
     }
-  }
-
-  private ClusterConfig cluster() {
-    sources.check();
-    Map<Service, ServiceConfig> services = new EnumMap<>(Service.class);
-    sources.cache().ifPresent(cache -> services.put(Service.CACHE, cache.connect().config()));
-    sources.store().ifPresent(store -> services.put(Service.KV, store.connect().config()));
-    sources.events().ifPresent(events -> services.put(Service.EVENTS, events.connect().config()));
-    return new ClusterConfig(services);
   }
 
   private void describe(Path directory, BackupDirectory.Summary backup, String state) {

@@ -2,14 +2,12 @@ package dev.trimaran.cli.cache;
 
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
+import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.cache.CacheConnection;
-import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.client.config.ServiceConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,17 +17,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Options for connecting to the cache. The address is taken from {@code --endpoint}, the
- * environment variable {@code TRIMARAN_CACHE_ENDPOINT} or the local cluster in {@code --dir}. The
- * default address is 127.0.0.1:6379. {@link CredentialLookup} determines the TLS settings and the
- * login. If there are several addresses, the request is sent to the first node that accepts a
- * connection. A request is never sent twice.
- */
+/** Options for connecting to the cache; see {@link Selection}. */
 public final class CacheOptions {
-
-  private static final String ENDPOINT_VARIABLE = "TRIMARAN_CACHE_ENDPOINT";
-  private static final String DEFAULT_ENDPOINT = "127.0.0.1:6379";
 
   @Option(
       names = {"--endpoint", "--endpoints"},
@@ -76,58 +65,25 @@ public final class CacheOptions {
   Duration timeout = Duration.ofSeconds(5);
 
   private List<String> fallbacks = List.of();
-  private @Nullable CredentialLookup lookup;
 
-  /** Determined on first use, because a password file may be a pipe that can be read only once. */
-  private @Nullable Credentials credentials;
+  private @Nullable Selection selection;
 
-  /**
-   * Returns options for a subcommand that connects to several systems, and therefore declares the
-   * flags itself. A null argument stands for a flag that was not given.
-   */
-  public static CacheOptions of(
-      @Nullable String endpoint,
-      @Nullable Path directory,
-      CredentialLookup lookup,
-      Duration timeout) {
-    CacheOptions options = new CacheOptions();
-    options.endpoint = endpoint;
-    options.directory = directory;
-    options.lookup = lookup;
-    options.timeout = timeout;
-    return options;
-  }
-
-  private CredentialLookup lookup() {
-    return lookup == null
-        ? new CredentialLookup(Service.CACHE, tls, Login.of(user, passwordFile))
-        : lookup;
-  }
-
-  private Credentials credentials() {
-    if (credentials == null) {
-      Optional<Path> local =
-          localDirectory()
-              .filter(cluster -> !new ClusterDirectory(cluster).endpoints(Service.CACHE).isEmpty());
-      credentials =
-          local.isPresent()
-              ? lookup().forCluster(local.get())
-              : lookup().forEndpoints(endpoints(), directory);
+  private Selection selection() {
+    if (selection == null) {
+      selection =
+          new Selection(
+              Service.CACHE,
+              endpoint == null ? null : List.of(endpoint),
+              directory,
+              () -> new CredentialLookup(Service.CACHE, tls, Login.of(user, passwordFile)),
+              timeout);
     }
-    return credentials;
+    return selection;
   }
 
-  /** Returns the directory of the local cluster, or empty if an endpoint was specified. */
+  /** Returns the directory of the local cluster that the addresses come from, if any. */
   public Optional<Path> localDirectory() {
-    return explicitEndpoints().isPresent()
-        ? Optional.empty()
-        : Optional.of(directory == null ? ClusterDirectory.DEFAULT_PATH : directory);
-  }
-
-  private Optional<String> explicitEndpoints() {
-    return endpoint != null || directory != null
-        ? Optional.ofNullable(endpoint)
-        : Optional.ofNullable(System.getenv(ENDPOINT_VARIABLE)).filter(text -> !text.isBlank());
+    return selection().localDirectory();
   }
 
   /**
@@ -138,36 +94,16 @@ public final class CacheOptions {
     fallbacks = others;
   }
 
-  /** Returns the configured addresses, without the fallback nodes. */
-  public List<String> addresses() {
-    return endpoints().addresses();
-  }
-
   /** Returns the database that an option or the endpoint's URL selects. */
   public Optional<Integer> selectedDatabase() {
-    return Optional.ofNullable(database).or(() -> endpoints().database());
-  }
-
-  private Endpoints endpoints() {
-    Optional<String> explicitEndpoints = explicitEndpoints();
-    if (explicitEndpoints.isPresent()) {
-      return Endpoints.parse(Service.CACHE, explicitEndpoints.get());
-    }
-    List<String> local =
-        new ClusterDirectory(localDirectory().orElseThrow()).endpoints(Service.CACHE);
-    if (local.isEmpty() && directory != null) {
-      throw TrimaranException.wrongState(
-          "NO_CACHE",
-          "there is no local cluster with a cache in " + directory,
-          "start one with: trimaran up --dir " + directory);
-    }
-    return Endpoints.of(local.isEmpty() ? List.of(DEFAULT_ENDPOINT) : local);
+    return Optional.ofNullable(database).or(selection()::database);
   }
 
   /** Returns the connection that the options describe. */
   public CacheConnection connect() {
-    List<String> all = Stream.concat(addresses().stream(), fallbacks.stream()).distinct().toList();
-    return new CacheConnection(
-        lookup().config(all, credentials(), timeout), selectedDatabase().orElse(0));
+    ServiceConfig config = selection().config();
+    List<String> all =
+        Stream.concat(config.addresses().stream(), fallbacks.stream()).distinct().toList();
+    return new CacheConnection(config.withAddresses(all), selectedDatabase().orElse(0));
   }
 }

@@ -3,6 +3,7 @@ package dev.trimaran.cli.connection;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -124,15 +125,23 @@ public final class ClusterOptions extends StoreConnection {
     return tls.with(false, kvAuthority);
   }
 
-  /** Returns the source of the event store's credentials. */
-  public CredentialLookup events() {
-    return new CredentialLookup(
-        Service.EVENTS, tls.with(eventsTls, eventsAuthority), sharedLogin());
+  /** Returns whether {@code --endpoints} is given without {@code --dir}. */
+  public boolean hasOnlyEndpointsOption() {
+    return endpoints != null && directory == null;
   }
 
-  /** Returns the source of the cache's credentials. */
-  public CredentialLookup cache() {
-    return new CredentialLookup(Service.CACHE, tls.with(cacheTls, cacheAuthority), cacheLogin());
+  /** Selects the event store at the given addresses, or at its default addresses. */
+  public Selection events(@Nullable List<String> addresses) {
+    var lookup =
+        new CredentialLookup(Service.EVENTS, tls.with(eventsTls, eventsAuthority), sharedLogin());
+    return new Selection(Service.EVENTS, addresses, directory, () -> lookup, timeout);
+  }
+
+  /** Selects the cache at the given addresses, or at its default addresses. */
+  public Selection cache(@Nullable List<String> addresses) {
+    var lookup =
+        new CredentialLookup(Service.CACHE, tls.with(cacheTls, cacheAuthority), cacheLogin());
+    return new Selection(Service.CACHE, addresses, directory, () -> lookup, timeout);
   }
 
   private Login sharedLogin() {

@@ -1,8 +1,6 @@
 package dev.trimaran.cli.connection;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -23,26 +21,6 @@ public final class ConnectionOptions extends StoreConnection {
           "File whose first line is the user's password (default: the password in"
               + " $TRIMARAN_KV_PASSWORD).")
   @Nullable Path passwordFile;
-
-  /**
-   * Returns options for a subcommand that declares the flags itself. A null argument stands for a
-   * flag that was not given.
-   */
-  public static ConnectionOptions of(
-      @Nullable List<String> endpoints,
-      @Nullable Path directory,
-      TlsOptions tls,
-      Login login,
-      Duration timeout) {
-    ConnectionOptions options = new ConnectionOptions();
-    options.endpoints = endpoints;
-    options.directory = directory;
-    options.tls = tls;
-    options.user = login.user();
-    options.passwordFile = login.passwordFile();
-    options.timeout = timeout;
-    return options;
-  }
 
   @Override
   protected Login login() {

@@ -6,6 +6,7 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.discovery.PaddedPassword;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.local.LocalCredentials;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the credentials for one system. The sources are the options, the endpoint URL, the
- * environment and the directory of a local cluster.
+ * credentials file, the environment and the directory of a local cluster.
  *
  * <ol>
  *   <li>If any option or URL asks for TLS, the connection uses TLS. A password therefore never
@@ -53,8 +54,13 @@ public final class CredentialLookup {
     this.environment = environment;
   }
 
+  /** Returns the lookup for discovery on a system's port, which ignores the login options. */
+  CredentialLookup withoutLogin(Service system) {
+    return new CredentialLookup(system, tls, Login.of(null, null), environment);
+  }
+
   /** Returns the credentials for addresses that were read from a cluster directory. */
-  public Credentials forCluster(Path directory) {
+  Credentials forCluster(Path directory) {
     Credentials local = new ClusterDirectory(directory).credentials(service);
     return PaddedPassword.resolve(
         service, combine(Endpoints.of(List.of()), Optional.of(local)), () -> addresses(directory));
@@ -65,7 +71,7 @@ public final class CredentialLookup {
    *
    * @param directory the value of {@code --dir}, or null
    */
-  public Credentials forEndpoints(Endpoints endpoints, @Nullable Path directory) {
+  Credentials forEndpoints(Endpoints endpoints, @Nullable Path directory) {
     Path cluster = directory == null ? ClusterDirectory.DEFAULT_PATH : directory;
     Credentials found =
         isSecureCluster(endpoints, cluster)
@@ -80,7 +86,7 @@ public final class CredentialLookup {
    */
   private boolean isSecureCluster(Endpoints endpoints, Path cluster) {
     boolean hasOwnSettings =
-        tls.isGiven()
+        asksForTls()
             || endpoints.isClearText()
             || !endpoints.credentials().tls().orElse(ClientTls.DEFAULT).equals(ClientTls.DEFAULT);
     if (hasOwnSettings || LocalCredentials.in(cluster).isEmpty()) {
@@ -93,12 +99,12 @@ public final class CredentialLookup {
         && new ClusterDirectory(cluster).isRunning();
   }
 
+  private boolean asksForTls() {
+    return tls.isGiven() || tls.saved(service).usesTls();
+  }
+
   private List<String> addresses(Path cluster) {
-    return switch (service) {
-      case KV -> new ClusterDirectory(cluster).endpoints(Service.KV);
-      case CACHE -> new ClusterDirectory(cluster).endpoints(Service.CACHE);
-      case EVENTS -> new ClusterDirectory(cluster).endpoints(Service.EVENTS);
-    };
+    return new ClusterDirectory(cluster).endpoints(service);
   }
 
   private Credentials combine(Endpoints url, Optional<Credentials> local) {
@@ -112,10 +118,13 @@ public final class CredentialLookup {
         service == Service.EVENTS && local.isEmpty() && !url.isClearText()
             ? file(EVENTS_CA_VARIABLE)
             : Optional.empty();
-    if (!tls.isGiven() && !url.isEncrypted() && known.isEmpty() && eventsAuthority.isEmpty()) {
+    if (!asksForTls() && !url.isEncrypted() && known.isEmpty() && eventsAuthority.isEmpty()) {
       return Optional.empty();
     }
-    ClientTls given = tls.files().orElse(url.credentials().tls().orElse(ClientTls.DEFAULT));
+    ClientTls given =
+        tls.files()
+            .orElse(url.credentials().tls().orElse(ClientTls.DEFAULT))
+            .orElse(tls.saved(service).tls().orElse(ClientTls.DEFAULT));
     // The variables describe a remote cluster, so they do not apply to a local cluster's CA.
     ClientTls defaults =
         known.orElseGet(() ->
@@ -143,7 +152,8 @@ public final class CredentialLookup {
 
   private Credentials withLogin(Credentials connection, Credentials url, Credentials local) {
     String named = login.user() == null ? url.user() : login.user();
-    String user = named.isEmpty() ? local.user() : named;
+    Credentials saved = tls.saved(service);
+    String user = named.isEmpty() ? (saved.hasLogin() ? saved : local).user() : named;
     boolean hasDefaultUser = service == Service.CACHE;
     if (user.isEmpty() && !hasDefaultUser) {
       if (login.isGiven()) {
@@ -155,13 +165,13 @@ public final class CredentialLookup {
       return connection;
     }
     boolean usesUrlPassword = !url.password().isEmpty() && (login.user() == null || hasDefaultUser);
-    boolean usesLocalPassword = local.hasLogin() && user.equals(local.user());
     Optional<String> password =
         login
             .passwordFromFile()
             .or(() -> usesUrlPassword ? Optional.of(url.password()) : Optional.empty())
+            .or(() -> passwordOf(user, saved))
             .or(() -> variable(service.passwordVariable()))
-            .or(() -> usesLocalPassword ? Optional.of(local.password()) : Optional.empty());
+            .or(() -> passwordOf(user, local));
     if (password.isEmpty() && !user.isEmpty()) {
       throw TrimaranException.invalid(
           "NO_PASSWORD",
@@ -171,8 +181,14 @@ public final class CredentialLookup {
     return connection.withLogin(user, password.orElse(""));
   }
 
+  private static Optional<String> passwordOf(String user, Credentials known) {
+    return known.hasLogin() && user.equals(known.user())
+        ? Optional.of(known.password())
+        : Optional.empty();
+  }
+
   /** Returns the settings of a connection whose hints name the options. */
-  public ServiceConfig config(List<String> addresses, Credentials used, Duration timeout) {
+  ServiceConfig config(List<String> addresses, Credentials used, Duration timeout) {
     return new ServiceConfig(
         addresses,
         used,
@@ -182,7 +198,10 @@ public final class CredentialLookup {
 
   /** Returns the advice for a request that the server denied. */
   private String deniedHint(Credentials used) {
-    String password = service.passwordVariable() + " or " + login.fileOption();
+    String password =
+        used.hasLogin() && used.password().equals(tls.saved(service).password())
+            ? "--credentials"
+            : service.passwordVariable() + " or " + login.fileOption();
     if (used.hasLogin()) {
       String user = used.user().isEmpty() ? "the default user" : "the user " + used.user();
       return "check the password (" + password + ") and the permissions of " + user;

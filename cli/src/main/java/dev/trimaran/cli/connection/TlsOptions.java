@@ -2,14 +2,29 @@ package dev.trimaran.cli.connection;
 
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.ClientTls.Identity;
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.CredentialsFile;
+import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The TLS options that all subcommands share. Each of the options enables TLS. */
+/**
+ * The credentials file and the TLS options, which all subcommands share. Each TLS option enables
+ * TLS.
+ */
 public final class TlsOptions {
+
+  @Option(
+      names = "--credentials",
+      paramLabel = "FILE",
+      description =
+          "File with the TLS settings and the logins of all systems, one 'name = value' per line."
+              + " Other options override it.")
+  @Nullable Path credentialsFile;
 
   @Option(
       names = "--tls",
@@ -49,6 +64,21 @@ public final class TlsOptions {
               + " (default: $TRIMARAN_CLIENT_TLS_CRL).")
   @Nullable Path revocationList;
 
+  /** Read on first use, and only once, because the file may be a pipe. */
+  private @Nullable Map<Service, Credentials> saved;
+
+  /** Returns a system's entries in the credentials file. */
+  Credentials saved(Service service) {
+    return saved().getOrDefault(service, Credentials.NONE);
+  }
+
+  private Map<Service, Credentials> saved() {
+    if (saved == null) {
+      saved = credentialsFile == null ? Map.of() : CredentialsFile.read(credentialsFile);
+    }
+    return saved;
+  }
+
   /** Returns a copy with the additional options of one system, whose CA takes precedence. */
   TlsOptions with(boolean systemUsesTls, @Nullable Path systemAuthority) {
     TlsOptions copy = new TlsOptions();
@@ -56,6 +86,7 @@ public final class TlsOptions {
     copy.authority = systemAuthority == null ? authority : systemAuthority;
     copy.certificate = certificate;
     copy.key = key;
+    copy.saved = saved();
     copy.revocationList = revocationList;
     return copy;
   }

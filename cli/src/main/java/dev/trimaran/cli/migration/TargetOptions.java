@@ -1,13 +1,11 @@
 package dev.trimaran.cli.migration;
 
 import dev.trimaran.admin.migration.model.Target;
-import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
+import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.client.config.Service;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,26 +58,11 @@ final class TargetOptions {
 
   /** Call this method only once, because a password file may be a pipe. */
   Target select(Service service) {
-    return switch (service) {
-      case KV ->
-          new Target(
-              ConnectionOptions.of(endpoints, directory, tls, Login.of(user, passwordFile), timeout)
-                  .connect()
-                  .config());
-      case CACHE -> {
-        String addresses = endpoints == null ? null : String.join(",", endpoints);
-        CacheOptions cache = CacheOptions.of(addresses, directory, lookup(Service.CACHE), timeout);
-        yield new Target(() -> cache.connect().config(), cache.selectedDatabase());
-      }
-      case EVENTS ->
-          new Target(
-              EventOptions.of(endpoints, directory, lookup(Service.EVENTS), timeout)
-                  .connect()
-                  .config());
-    };
-  }
 
-  private CredentialLookup lookup(Service service) {
-    return new CredentialLookup(service, tls, Login.of(user, passwordFile));
+    var lookup = new CredentialLookup(service, tls, Login.of(user, passwordFile));
+    var selection = new Selection(service, endpoints, directory, () -> lookup, timeout);
+    return service == Service.CACHE
+        ? new Target(selection::config, selection.database())
+        : new Target(selection.config());
   }
 }

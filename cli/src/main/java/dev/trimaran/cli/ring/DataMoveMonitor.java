@@ -3,7 +3,9 @@ package dev.trimaran.cli.ring;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.RingHealth;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.retry.Retry;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -103,7 +105,7 @@ final class DataMoveMonitor {
         ring.nodes().stream()
             .anyMatch(node -> node.number("planned") > 0 && !RingState.isAlive(node));
     return (isAnyNodeDown || ring.health().moving() == 0)
-        && RingReply.fetch(connection, List.of("PLAN")).parts("nodes").stream()
+        && RingReply.fetch(connection.connect(), List.of("PLAN")).parts("nodes").stream()
             .allMatch(node -> node.number("would_hold") == planned(ring, node.text("name")));
   }
 
@@ -112,7 +114,8 @@ final class DataMoveMonitor {
   }
 
   private void await(Runnable check, Predicate<RingState> isDone) throws InterruptedException {
-    long lastProgressNanos = System.nanoTime();
+    Retry untilStalled = Retry.every(Duration.ofMillis(POLL_MILLIS)).within(STALL_TIMEOUT);
+    Retry.Attempts attempts = untilStalled.start();
     try {
       while (true) {
         check.run();
@@ -131,11 +134,11 @@ final class DataMoveMonitor {
           reason = e.message();
         }
         if (!progress().equals(before)) {
-          lastProgressNanos = System.nanoTime();
-        } else if (System.nanoTime() - lastProgressNanos > STALL_TIMEOUT.toNanos()) {
+          attempts = untilStalled.start();
+        }
+        if (!attempts.pause()) {
           throw stalled(reason);
         }
-        Thread.sleep(POLL_MILLIS);
       }
     } finally {
       printer.updateProgress("");

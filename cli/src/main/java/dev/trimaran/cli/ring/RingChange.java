@@ -6,6 +6,7 @@ import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -91,7 +92,7 @@ abstract sealed class RingChange implements Callable<Integer> {
               && existing.filter(node -> node.text("state").equals("active")).isPresent();
       if (starter.isEmpty()
           || existing.filter(node -> node.text("state").equals("leaving")).isPresent()) {
-        RingReply.fetch(connection, List.of("ADD", name));
+        RingReply.fetch(connection.connect(), List.of("ADD", name));
       }
       DataMoveMonitor move = new DataMoveMonitor(connection, printer(), before, name);
       if (starter.isPresent()) {
@@ -188,7 +189,8 @@ abstract sealed class RingChange implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
       RingState before = RingState.fetch(connection);
       boolean isVoter = before.node(name).filter(node -> node.number("voter") == 1).isPresent();
-      RingReply.fetch(connection, lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
+      RingReply.fetch(
+          connection.connect(), lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
       Optional<LocalRing> local = local();
       if (local.isPresent()) {
         local.get().setLeaving(name, true);

@@ -1,6 +1,7 @@
 package dev.trimaran.cli.ring;
 
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.text.ByteSize;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;

@@ -5,6 +5,7 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.client.cache.RingReply;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,7 @@ abstract sealed class RingQuery implements Runnable {
 
     @Override
     public void run() {
-      RingReply location = RingReply.fetch(connection, List.of("LOOKUP", key));
+      RingReply location = RingReply.fetch(connection.connect(), List.of("LOOKUP", key));
       Table table =
           new Table("SLOT", "VNODE", "PRIMARY", "REPLICAS", "EPOCH")
               .row(
@@ -116,7 +117,7 @@ abstract sealed class RingQuery implements Runnable {
       List<String> words = new ArrayList<>(List.of("PLAN"));
       removed.forEach(name -> words.addAll(List.of("REMOVE", name)));
       added.forEach(name -> words.addAll(List.of("ADD", name)));
-      RingReply plan = RingReply.fetch(connection, words);
+      RingReply plan = RingReply.fetch(connection.connect(), words);
       printer().result(plan.data(), out -> print(out, plan));
     }
 

@@ -2,6 +2,7 @@ package dev.trimaran.cli.ring;
 
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.RingHealth;
+import dev.trimaran.client.cache.RingReply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ record RingState(RingReply reply) {
   record Range(int firstSlot, int lastSlot, String primary, List<String> replicas) {}
 
   static RingState fetch(CacheOptions connection) {
-    return new RingState(RingReply.fetch(connection, List.of("SHOW")));
+    return new RingState(RingReply.fetch(connection.connect(), List.of("SHOW")));
   }
 
   List<RingReply> nodes() {

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.CacheStatus;
 import dev.trimaran.cli.cache.RingHealth;
+import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.failure.TrimaranException;
@@ -33,11 +33,11 @@ record CacheStatusReport(List<Outcome> outcomes) {
   record NoAnswer(String endpoint, TrimaranException reason) implements Outcome {}
 
   /** Queries all endpoints concurrently. */
-  static CacheStatusReport of(List<String> endpoints, CacheOptions cache) {
+  static CacheStatusReport of(List<String> endpoints, Selection cache) {
     List<CompletableFuture<Outcome>> pending =
         endpoints.stream()
             .map(endpoint -> {
-              CacheConnection node = cache.connect().forNode(endpoint);
+              CacheConnection node = new CacheConnection(cache.config(), 0).forNode(endpoint);
               return CompletableFuture.supplyAsync(
                   () -> fetch(endpoint, node), Thread::startVirtualThread);
             })

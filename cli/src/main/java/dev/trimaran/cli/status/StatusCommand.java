@@ -1,13 +1,14 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.connection.ClusterOptions;
+import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.client.kv.EndpointStatus;
@@ -60,18 +61,12 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    boolean hasEvents = !connection.eventsEndpoints().isEmpty();
-    connection.select(true, hasEvents, !connection.cacheEndpoints().isEmpty());
-    CacheOptions cache =
-        CacheOptions.of(
-            null,
-            connection.localDirectory().orElse(null),
-            connection.cache(),
-            connection.timeout());
+    boolean hasEvents = !connection.selection().localAddresses(Service.EVENTS).isEmpty();
+    connection.select(
+        true, hasEvents, !connection.selection().localAddresses(Service.CACHE).isEmpty());
+    Selection cache = connection.cache(null).local();
     Credentials events =
-        hasEvents
-            ? connection.events().forCluster(connection.localDirectory().orElseThrow())
-            : Credentials.NONE;
+        hasEvents ? connection.events(null).local().config().credentials() : Credentials.NONE;
     ExitCode exit = report(cache, events);
     while (watch && !console.out().checkError()) {
       Thread.sleep(WATCH_INTERVAL_MILLIS);
@@ -82,13 +77,17 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   /** Prints the status once, and returns the exit code for it. */
-  private ExitCode report(CacheOptions cacheOptions, Credentials eventCredentials) {
+  private ExitCode report(Selection cacheNodes, Credentials eventCredentials) {
     Map<String, EndpointStatus> reports =
         EndpointStatus.ofEach(connection.connect().clientConfig(), connection.credentials());
     OtherMembers others = addOtherMembers(reports);
-    CacheStatusReport cache = CacheStatusReport.of(connection.cacheEndpoints(), cacheOptions);
+    CacheStatusReport cache =
+        CacheStatusReport.of(connection.selection().localAddresses(Service.CACHE), cacheNodes);
     EventStatusReport events =
-        EventStatusReport.of(connection.eventsEndpoints(), eventCredentials, connection.timeout());
+        EventStatusReport.of(
+            connection.selection().localAddresses(Service.EVENTS),
+            eventCredentials,
+            connection.timeout());
     Output printer = output.on(console);
     Map<String, Object> data = data(reports, cache);
     if (!events.isEmpty()) {

@@ -7,6 +7,8 @@ import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.discovery.Clusters;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.local.LocalCredentials;
@@ -15,6 +17,7 @@ import dev.trimaran.pki.CertificateRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -133,5 +136,25 @@ class CredentialLookupTest {
     // The cluster is not running, so another program may be using its port.
     assertThat(forUrl(service, new ClusterDirectory(directory).endpoints(Service.KV).getFirst()))
         .isEqualTo(Credentials.NONE);
+  }
+
+  @Test
+  void theCredentialsFileRanksBetweenTheOptionsAndTheEnvironment() throws IOException {
+    tls.credentialsFile =
+        Files.writeString(directory.resolve("file"), "tls=true\nkv-user=ann\nkv-password=saved");
+    environment.put(Service.KV.passwordVariable(), "variable");
+    assertThat(forUrl(Service.KV, "http://a"))
+        .isEqualTo(Credentials.NONE.withTls(ClientTls.DEFAULT).withLogin("ann", "saved"));
+    tls.authority = Path.of("ca");
+    login = Login.of("bob", null);
+    assertThat(forUrl(Service.KV, "a:1")).isEqualTo(trusting("ca").withLogin("bob", "variable"));
+  }
+
+  @Test
+  void theLibraryFindsTheSameCredentialsInAClusterDirectory() throws IOException {
+    secureCluster();
+    assertThat(Clusters.inDirectory(directory, Duration.ofSeconds(1)).service(Service.KV))
+        .map(ServiceConfig::credentials)
+        .contains(lookup(Service.KV).forCluster(directory));
   }
 }

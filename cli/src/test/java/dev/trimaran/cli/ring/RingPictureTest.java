@@ -3,6 +3,7 @@ package dev.trimaran.cli.ring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.client.cache.RingReply;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;

@@ -51,8 +51,8 @@ public record Endpoints(
   /**
    * Parses a list of addresses.
    *
-   * @throws TrimaranException if an address is malformed, or contains a setting that the CLI does
-   *     not support
+   * @throws TrimaranException if an address is malformed, or contains a setting that the client
+   *     does not support
    */
   public static Endpoints parse(Service service, String text) {
     List<String> addresses = new ArrayList<>();
@@ -71,6 +71,22 @@ public record Endpoints(
       addresses.addAll(next.addresses);
     }
     return Objects.requireNonNull(first).withAddresses(addresses);
+  }
+
+  /** Returns whether the text names a whole cluster, as {@code trimaran://db1,db2} does. */
+  public static boolean isClusterUri(String text) {
+    String uri = text.strip().toLowerCase(Locale.ROOT);
+    return uri.startsWith("trimaran://") || uri.startsWith("trimarans://");
+  }
+
+  /** Returns whether the text is one {@code host:port}. */
+  public static boolean isAddress(String text) {
+    try {
+      address(Service.KV, text, false);
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   private Endpoints withAddresses(List<String> others) {
@@ -117,7 +133,7 @@ public record Endpoints(
         new Endpoints(
             addresses,
             new Credentials(tls, decoded(group(url, "user")), decoded(group(url, "password"))),
-            tls.isEmpty() && !scheme.isEmpty(),
+            tls.isEmpty() && !scheme.isEmpty() && !isClusterUri(text),
             path.isEmpty() ? Optional.empty() : Optional.of(Integer.parseInt(path)));
     Checks.argument(
         service != Service.KV || url.group("user") == null,
@@ -146,7 +162,8 @@ public record Endpoints(
    * connection string implies TLS unless it contains {@code tls=false}.
    */
   private static Optional<ClientTls> tls(String scheme, Map<String, String> parameters) {
-    boolean isTlsScheme = !Set.of("", "http", "etcd", "redis", "valkey").contains(scheme);
+    boolean isTlsScheme =
+        !Set.of("", "http", "trimaran", "etcd", "redis", "valkey").contains(scheme);
     boolean tls = isTrue("tls", parameters.getOrDefault("tls", String.valueOf(isTlsScheme)));
     boolean verifiesCertificate =
         isTrue("tlsVerifyCert", parameters.getOrDefault("tlsverifycert", "true"));

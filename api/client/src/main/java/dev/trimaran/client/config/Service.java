@@ -2,10 +2,11 @@ package dev.trimaran.client.config;
 
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import java.util.Locale;
 
-/** The three services that the CLI connects to, with their default ports and URL schemes. */
+/** The three services of a cluster, with their default ports and URL schemes. */
 public enum Service {
-  KV("key-value store", "kv", 2379, "http|https|etcd"),
+  KV("key-value store", "kv", 2379, "http|https|etcd|trimarans?"),
   CACHE("cache", "cache", 6379, "rediss?|valkeys?"),
   EVENTS("event store", "stream", 2113, "https?|(esdb|kurrentdb|kurrent|kdb)(\\+discover)?");
 
@@ -26,6 +27,11 @@ public enum Service {
     return title;
   }
 
+  /** Returns the name of this service in files and messages, such as "events". */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
   /** Returns the environment variable that holds the password for this service. */
   public String passwordVariable() {
     return "TRIMARAN_" + name() + "_PASSWORD";
@@ -37,7 +43,7 @@ public enum Service {
     return password != null && !password.isEmpty();
   }
 
-  int defaultPort() {
+  public int defaultPort() {
     return defaultPort;
   }
 

@@ -9,7 +9,6 @@ import dev.trimaran.raft.client.KvException;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +27,6 @@ public final class EtcdClient {
 
   private final KvClientConfig config;
   private final Credentials credentials;
-  private final @Nullable SSLSocketFactory tls;
   private int endpointIndex;
 
   /** The token to send, which may be empty, or null if the client must log in first. */
@@ -47,8 +45,9 @@ public final class EtcdClient {
   public EtcdClient(KvClientConfig config, Credentials credentials) {
     this.config = config;
     this.credentials = credentials;
-    this.tls =
-        credentials.usesTls() ? ClientConfigs.sslContext(credentials).getSocketFactory() : null;
+    if (credentials.usesTls()) {
+      ClientConfigs.sslContext(credentials); // Reports an unusable file before the first request.
+    }
     this.token = credentials.hasLogin() ? null : "";
   }
 
@@ -68,7 +67,7 @@ public final class EtcdClient {
         return send(endpoints.get(endpointIndex), call, body, deadline);
       } catch (NoGatewayException e) {
         if (e.isBadRequest
-            && tls == null
+            && !credentials.usesTls()
             && TransportErrors.acceptsTls(endpoints.get(endpointIndex))) {
           // The gRPC client would only see closed connections, and retry until the timeout.
           throw KvException.of(Status.UNAVAILABLE.withDescription("the port requires TLS"), true);
@@ -127,7 +126,7 @@ public final class EtcdClient {
   private EtcdMessage post(
       String endpoint, String authorization, EtcdCall call, byte[] body, long deadline)
       throws NoGatewayException {
-    var gateway = new GatewayRequest.Gateway(endpoint, tls, authorization);
+    var gateway = new GatewayRequest.Gateway(endpoint, credentials, authorization);
     return GatewayRequest.send(gateway, call, body, timeout(call, deadline));
   }
 

@@ -1,5 +1,7 @@
 package dev.trimaran.client.kv;
 
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.raft.client.KvException;
 import io.grpc.Status;
 import java.io.IOException;
@@ -9,15 +11,10 @@ import java.net.ConnectException;
 import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.ProtocolException;
-import java.net.Proxy;
 import java.net.SocketTimeoutException;
-import java.net.URI;
-import java.net.URL;
 import java.net.UnknownHostException;
-import javax.net.ssl.HttpsURLConnection;
+import java.time.Duration;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLSocketFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to call an etcd API method. The request is sent as an HTTP POST to the JSON gateway
@@ -49,10 +46,10 @@ final class GatewayRequest {
    * The destination of a request.
    *
    * @param endpoint the address as {@code host:port}
-   * @param tls the source of TLS connections, or null for clear text
+   * @param credentials the TLS settings
    * @param token the authentication token, or an empty string
    */
-  record Gateway(String endpoint, @Nullable SSLSocketFactory tls, String token) {
+  record Gateway(String endpoint, Credentials credentials, String token) {
     @Override
     public String toString() {
       return endpoint;
@@ -82,28 +79,21 @@ final class GatewayRequest {
       throws NoGatewayException {
     HttpURLConnection http;
     try {
-      String scheme = gateway.tls() == null ? "http://" : "https://";
-      URL url = URI.create(scheme + gateway.endpoint() + "/v3/" + call.path()).toURL();
-      http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+      http =
+          new HttpConnection(gateway.endpoint(), gateway.credentials(), Duration.ofMillis(millis))
+              .prepare("/v3/" + call.path());
       http.setRequestMethod("POST");
     } catch (IOException e) {
       throw new IllegalStateException("the JVM does not support HTTP", e);
-    }
-    if (gateway.tls() != null) {
-      ((HttpsURLConnection) http).setSSLSocketFactory(gateway.tls());
     }
     if (!gateway.token().isEmpty()) {
       http.setRequestProperty("Authorization", gateway.token());
     }
     http.setDoOutput(true);
-    http.setInstanceFollowRedirects(false);
-    http.setConnectTimeout(millis);
-    http.setReadTimeout(millis);
     // Stream the body, because the JDK would otherwise resend the request after a broken
     // connection.
     http.setFixedLengthStreamingMode(body.length);
     http.setRequestProperty("Content-Type", "application/json");
-    http.setRequestProperty("Connection", "close");
     if (!call.isSafeToRetry()) {
       // With this header, a server that has no gateway closes the connection before the body is
       // sent. We then know that the write was not applied.

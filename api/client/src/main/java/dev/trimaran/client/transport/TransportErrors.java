@@ -15,7 +15,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +45,6 @@ public final class TransportErrors {
     }
     boolean isTimeout =
         root(failure) instanceof SocketTimeoutException
-            || root(failure) instanceof HttpTimeoutException
             || failure instanceof KvException call && call.code() == Status.Code.DEADLINE_EXCEEDED;
     if (isTimeout || !isHangUp(failure)) {
       return Optional.empty();

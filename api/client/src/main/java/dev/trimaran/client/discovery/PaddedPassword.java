@@ -1,15 +1,14 @@
-package dev.trimaran.cli.connection;
+package dev.trimaran.client.discovery;
 
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.kv.GrpcLogin;
 import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.transport.GrpcChannels;
 import dev.trimaran.client.transport.HttpConnection;
-import dev.trimaran.raft.client.etcd.AuthGrpc;
-import dev.trimaran.raft.client.etcd.AuthenticateRequest;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -27,7 +26,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * their white space, and clients can set such passwords too. Only a login can distinguish the two
  * cases.
  */
-final class PaddedPassword {
+public final class PaddedPassword {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private PaddedPassword() {}
@@ -36,7 +35,8 @@ final class PaddedPassword {
    * Returns the credentials to use. Contacts a server only if the password has white space around
    * it.
    */
-  static Credentials resolve(Service service, Credentials given, Supplier<List<String>> addresses) {
+  public static Credentials resolve(
+      Service service, Credentials given, Supplier<List<String>> addresses) {
     String password = given.password().strip();
     if (password.isEmpty() || password.equals(given.password())) {
       return given;
@@ -51,27 +51,18 @@ final class PaddedPassword {
               case CACHE -> cacheRejects(address, stripped);
             };
         return isRejected ? given : stripped;
-      } catch (IOException | StatusRuntimeException | JedisException _) {
+      } catch (IOException | StatusRuntimeException | JedisException ignored) {
         // Ask the next node. If none responds, the command's own request reports the cause.
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        break;
+
       }
     }
     return stripped;
   }
 
-  private static boolean storeRejects(String address, Credentials login)
-      throws IOException, InterruptedException {
-    ManagedChannel channel =
-        Grpc.newChannelBuilder(address, ClientConfigs.grpc(login)).proxyDetector(_ -> null).build();
-    var request =
-        AuthenticateRequest.newBuilder().setName(login.user()).setPassword(login.password());
+  private static boolean storeRejects(String address, Credentials login) throws IOException {
+    ManagedChannel channel = GrpcChannels.builder(address, login).build();
     try {
-      var _ =
-          AuthGrpc.newBlockingStub(channel)
-              .withDeadlineAfter(TIMEOUT)
-              .authenticate(request.build());
+      GrpcLogin.token(channel, login, TIMEOUT);
       return false;
     } catch (StatusRuntimeException e) {
       return switch (e.getStatus().getCode()) {
@@ -85,8 +76,7 @@ final class PaddedPassword {
     }
   }
 
-  private static boolean eventStoreRejects(String address, Credentials login)
-      throws IOException, InterruptedException {
+  private static boolean eventStoreRejects(String address, Credentials login) throws IOException {
     var http = new HttpConnection(address, login, TIMEOUT);
     int status = http.get("/stats").statusCode();
     if (status >= HTTP_INTERNAL_ERROR) {
@@ -97,9 +87,10 @@ final class PaddedPassword {
 
   private static boolean cacheRejects(String address, Credentials login) {
     var config = ClientConfigs.jedis(login).timeoutMillis((int) TIMEOUT.toMillis());
-    try (var _ = new Jedis(HostAndPort.from(address), config.build())) {
+    try {
+      new Jedis(HostAndPort.from(address), config.build()).close();
       return false;
-    } catch (JedisDataException _) {
+    } catch (JedisDataException ignored) {
       return true;
     }
   }

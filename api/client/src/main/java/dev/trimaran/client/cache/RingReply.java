@@ -1,6 +1,5 @@
-package dev.trimaran.cli.ring;
+package dev.trimaran.client.cache;
 
-import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,16 +11,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param data the fields; hyphens in their names are replaced by underscores, as in JSON output
  */
-record RingReply(Map<String, Object> data) {
+public record RingReply(Map<String, Object> data) {
 
   /** Sends {@code RING} with the given arguments. */
-  static RingReply fetch(CacheOptions connection, List<String> words) {
+  public static RingReply fetch(CacheConnection connection, List<String> words) {
     try {
-      return of(connection.connect().request("RING", words));
+      return of(connection.request("RING", words));
     } catch (TrimaranException e) {
-      if (e.message().startsWith("ERR unknown command")) {
-        throw TrimaranException.failed(
-            "REFUSED",
+      if (e.is(TrimaranException.Rejected.Reason.UNSUPPORTED)) {
+        throw e.reword(
             "this server has no ring: it is Redis or an older release of Trimaran",
             "select a node of a cache cluster with --endpoint or --dir");
       }
@@ -30,7 +28,7 @@ record RingReply(Map<String, Object> data) {
   }
 
   /** Parses a list of alternating names and values. */
-  static RingReply of(@Nullable Object reply) {
+  public static RingReply of(@Nullable Object reply) {
     Map<String, Object> data = new LinkedHashMap<>();
     List<?> flat = reply instanceof List<?> list ? list : List.of();
     for (int i = 0; i + 1 < flat.size(); i += 2) {
@@ -49,24 +47,24 @@ record RingReply(Map<String, Object> data) {
         : value;
   }
 
-  long number(String name) {
+  public long number(String name) {
     return data.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
-  String text(String name) {
+  public String text(String name) {
     return String.valueOf(data.getOrDefault(name, ""));
   }
 
-  List<String> texts(String name) {
+  public List<String> texts(String name) {
     return list(name).stream().map(String::valueOf).toList();
   }
 
   @SuppressWarnings("unchecked") // value() creates these maps.
-  List<RingReply> parts(String name) {
+  public List<RingReply> parts(String name) {
     return list(name).stream().map(each -> new RingReply((Map<String, Object>) each)).toList();
   }
 
-  List<?> list(String name) {
+  public List<?> list(String name) {
     return data.get(name) instanceof List<?> list ? list : List.of();
   }
 }

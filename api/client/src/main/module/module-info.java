@@ -1,0 +1,20 @@
+/** Connections to a Trimaran cluster: addresses, TLS, credentials, failover and failures. */
+open module dev.trimaran.client {
+  requires transitive dev.trimaran.events.toolkit.remote;
+  requires transitive dev.trimaran.raft.client;
+  requires transitive redis.clients.jedis;
+  requires com.google.protobuf.util;
+  requires io.grpc.netty;
+
+  exports dev.trimaran.client.cache;
+  exports dev.trimaran.client.config;
+  exports dev.trimaran.client.discovery;
+  exports dev.trimaran.client.events;
+  exports dev.trimaran.client.failure;
+  exports dev.trimaran.client.kv;
+  exports dev.trimaran.client.local;
+  exports dev.trimaran.client.member;
+  exports dev.trimaran.client.retry;
+  exports dev.trimaran.client.text;
+  exports dev.trimaran.client.transport;
+}
