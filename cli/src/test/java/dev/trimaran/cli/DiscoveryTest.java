@@ -76,7 +76,7 @@ class DiscoveryTest {
       awaitReady(node);
       Invocation.of("cache set k v " + options).success();
       assertThat(backUp("--cache " + options).success())
-          .contains("key-value store", "event store", "cache");
+          .contains("store   revision", "events  position", "cache   keys      1");
       backUp("--endpoints " + store).assertFails(3, "uses TLS");
       // The event store has no TLS option, but must not be contacted in clear text.
       backUp("--endpoints " + store + " --kv-tls-ca " + certificate)
@@ -99,7 +99,8 @@ class DiscoveryTest {
                   .orElseThrow()
                   .addresses()
                   .equals(all));
-      assertThat(backUp("--events-endpoints " + all.getLast()).success()).contains("event store");
+      assertThat(backUp("--events-endpoints " + all.getLast()).success())
+          .contains("events  position");
       assertThat(backUp("--cache --events-endpoints " + all.getLast()).failure())
           .contains("runs no cache");
     }

@@ -86,6 +86,7 @@ class SecureCommandsIT {
     local("member list", "3 voters");
     local("status", "EVENT STORE");
     local("backup --cache --to " + files.resolve("local"), "complete");
+    local("backup --cache --to " + files.resolve("discovered") + store, "complete");
     local("kv get k" + store, "v");
     local("cache get k" + cache, "v");
     local("stream read s" + events, "T");

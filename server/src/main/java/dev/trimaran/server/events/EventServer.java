@@ -182,7 +182,7 @@ public final class EventServer implements AutoCloseable {
               host.instrument(
                   access.guard(
                       services.definitions(others(host, services, access), this::statistics))),
-              routes(others, access, EndpointsRoute.of(config)));
+              routes(others, access, EndpointsRoute.of(config, ServerConfig.Role.EVENTS)));
     } catch (IOException e) {
       closeStore();
       throw e;

@@ -165,7 +165,7 @@ public final class KvServer implements AutoCloseable {
     String versions = new EtcdVersion(version).json();
     routes.put(
         "/version", query -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
-    routes.put(EndpointsRoute.PATH, EndpointsRoute.of(config));
+    routes.put(EndpointsRoute.PATH, EndpointsRoute.of(config, ServerConfig.Role.KV));
     routes.put("/metrics", query -> CompletableFuture.completedFuture(metrics.get()));
     return routes;
   }

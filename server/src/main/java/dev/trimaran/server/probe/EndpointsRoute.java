@@ -25,13 +25,15 @@ public final class EndpointsRoute {
 
   private EndpointsRoute() {}
 
-  public static HttpRoute of(ServerConfig config) {
-    return query -> CompletableFuture.completedFuture(HttpReply.json(200, json(config)));
+  /** Returns the route for the port of the given role. */
+  public static HttpRoute of(ServerConfig config, Role responder) {
+    return query -> CompletableFuture.completedFuture(HttpReply.json(200, json(config, responder)));
   }
 
-  private static String json(ServerConfig config) {
+  private static String json(ServerConfig config, Role responder) {
     Map<String, Object> fields = new TreeMap<>();
     fields.put("incarnation", Long.toHexString(INCARNATION));
+    fields.put("responder", responder.name().toLowerCase(Locale.ROOT));
     for (Role role : config.roles()) {
       fields.put(role.name().toLowerCase(Locale.ROOT), addresses(config, role));
     }

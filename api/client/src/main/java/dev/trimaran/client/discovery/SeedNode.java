@@ -139,7 +139,7 @@ public final class SeedNode {
     Checks.argument(
         !usesTls || config.credentials().usesTls(),
         "a system that was discovered over TLS must use TLS");
-    if (service != Service.CACHE && !own.equals(address) && !report.equals(report(own, config))) {
+    if (service != Service.CACHE && !own.equals(address) && !isSameNode(report(own, config))) {
       throw unsupported(
           address
               + " advertises its "
@@ -157,7 +157,7 @@ public final class SeedNode {
     if (!runs(service)) {
       throw unsupported(address + " runs no " + service.title());
     }
-    if (isSeedPort(service)) {
+    if (service.key().equals(report.get("responder"))) {
       return address;
     }
     return advertised(service).stream()
@@ -179,13 +179,16 @@ public final class SeedNode {
     return list(report.get(service.key())).stream().map(String::valueOf).toList();
   }
 
-  private boolean isSeedPort(Service service) {
-    return advertised(service).stream().anyMatch(each -> port(each).equals(port(address)));
+  /** Nodes that run in one JVM share an incarnation, but have different addresses. */
+  private boolean isSameNode(Map<?, ?> other) {
+    return Stream.of("incarnation", Service.KV.key(), Service.EVENTS.key())
+        .allMatch(field -> Objects.equals(report.get(field), other.get(field)));
   }
 
   /** Returns whether the node was reached at a port number that it knows as its own. */
   private boolean isDirect() {
-    return isSeedPort(Service.KV) || isSeedPort(Service.EVENTS);
+    return list(report.get(String.valueOf(report.get("responder")))).stream()
+        .anyMatch(each -> port(String.valueOf(each)).equals(port(address)));
   }
 
   private boolean isUsable(String other) {

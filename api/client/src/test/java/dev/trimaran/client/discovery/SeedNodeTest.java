@@ -18,7 +18,9 @@ class SeedNodeTest {
   private static SeedNode node(String askedAt, String cache) {
     var seeds = new ServiceConfig(List.of(askedAt), Credentials.NONE, Duration.ofSeconds(1));
     return new SeedNode(
-        seeds, askedAt, Map.of("kv", List.of("0.0.0.0:2379"), "cache", List.of(cache)));
+        seeds,
+        askedAt,
+        Map.of("responder", "kv", "kv", List.of("0.0.0.0:2379"), "cache", List.of(cache)));
   }
 
   @ParameterizedTest
@@ -30,6 +32,7 @@ class SeedNodeTest {
   })
   void choosesAnAddressThatTheClientCanReach(String askedAt, String advertised, String expected) {
     assertThat(node(askedAt, advertised).address(Service.CACHE)).isEqualTo(expected);
+    assertThat(node(askedAt, advertised).address(Service.KV)).isEqualTo(askedAt);
   }
 
   @ParameterizedTest
