@@ -2,6 +2,8 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.admin.format.BackupManifest.Contents;
+import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.local.LocalCredentials;
@@ -114,6 +116,7 @@ class SecureCommandsIT {
         0,
         "complete");
 
+    assertBackupNeedsOneAddressAndOneFile(store, own);
     assertPaddedPasswordsWork(store + tls, cache + tls, events + tls);
     String wrong = " --password-file " + Files.writeString(files.resolve("wrong"), "mistyped");
     remote("kv put k v" + store + tls + " --user root" + wrong, 6, "authentication failed");
@@ -162,5 +165,35 @@ class SecureCommandsIT {
       remote(command + ca, 3, "requires a client certificate");
       remote(command + stranger, 3, "unknown CA");
     }
+  }
+
+  /** Updates the backup that was taken with the address of each system. */
+  private void assertBackupNeedsOneAddressAndOneFile(String store, LocalCredentials own)
+      throws IOException {
+    Path credentials =
+        Files.write(
+            files.resolve("prod.conf"),
+            List.of(
+                "tls-ca = " + own.authority(),
+                "tls-cert = " + own.certificate(),
+                "tls-key = " + own.key(),
+                "events-user = admin",
+                "events-password-file = " + own.file(Password.EVENTS),
+                "cache-password-file = " + own.file(Password.CACHE)));
+    Path backup = files.resolve("remote");
+    Contents before = ClusterBackup.open(backup).manifest().contents();
+    local("kv put later v", "OK");
+    local("cache set later v", "OK");
+    local("stream append later T {}", "later");
+
+    Invocation.of(
+            "backup --cache --timeout 30 --to " + backup + store + " --credentials " + credentials)
+        .success();
+
+    Contents after = ClusterBackup.open(backup).manifest().contents();
+    assertThat(after.cacheKeys()).contains(2L);
+    assertThat(after.store().orElseThrow().keys()).isEqualTo(2);
+    assertThat(after.eventPosition().orElseThrow())
+        .isGreaterThan(before.eventPosition().orElseThrow());
   }
 }
