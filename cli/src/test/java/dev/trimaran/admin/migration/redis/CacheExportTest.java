@@ -1,5 +1,7 @@
 package dev.trimaran.admin.migration.redis;
 
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,6 +99,9 @@ class CacheExportTest {
       assertThat(backup(redis.address, " -o json").assertSucceeds()).contains("\"keys\":2");
       redis.replies.put("DUMP b", () -> AlteredServer.UNKNOWN);
       backup(redis.address, "").assertFails(1, "the key \"b\"");
+redis.replies.put("DUMP b", () -> { throw new JedisConnectionException("closes the connection"); });
+// No warning about writes stands between the reason and the key.
+backup(redis.address, "").assertFails(1, "no reply from the cache", ") (at or after the key");
     }
   }
 }
