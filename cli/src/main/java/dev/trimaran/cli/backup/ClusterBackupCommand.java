@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  trimaran backup --to ./backup",
       "  trimaran backup --to ./backup --cache --keys-to subjects.keys",
+      "  trimaran backup --to ./backup --endpoints db1 --credentials prod.conf",
       "  trimaran backup --verify ./backup"
     },
     mixinStandardHelpOptions = true)

@@ -15,6 +15,7 @@ import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
+import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.ClusterDirectory;
@@ -71,6 +72,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private final Console console;
+  private final ProgressLine progress;
   private final ToIntBiFunction<Console, String[]> subcommands;
   private final Starter starter;
   private final Console silent;
@@ -116,6 +118,7 @@ public final class DemoCommand implements Callable<Integer> {
   DemoCommand(Console console, ToIntBiFunction<Console, String[]> subcommands, Starter starter) {
     this.starter = starter;
     this.console = console;
+    this.progress = new ProgressLine(new Output(console, OutputFormat.table));
     this.subcommands = subcommands;
     var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
     this.silent = new Console(InputStream.nullInputStream(), nowhere, nowhere, false);
@@ -154,7 +157,7 @@ public final class DemoCommand implements Callable<Integer> {
    */
   private void start() throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
-    new Output(console, OutputFormat.table).updateProgress("starting " + NODES + " nodes ...");
+    progress.status("starting " + NODES + " nodes ...");
     for (int attempt = 1; ; attempt++) {
       PortChoice ports = PortChoice.choose(NODES, portBase);
       var options =
@@ -195,8 +198,7 @@ public final class DemoCommand implements Callable<Integer> {
       readModel = new DemoReadModel(loads.log(), cluster);
       for (char key = ' '; key != 'q' && !isStopping; key = keyboard.next()) {
         handleKey(key);
-        new Output(console, OutputFormat.table)
-            .updateProgress(loads.writes() + " writes, " + loads.errors() + " errors");
+        progress.status(loads.writes() + " writes, " + loads.errors() + " errors");
       }
     }
     return (isStopping ? ExitCode.INTERRUPTED : ExitCode.OK).number();
@@ -235,7 +237,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private void fault(Console target, String fault, String node) {
-    new Output(console, OutputFormat.table).updateProgress("");
+    progress.status("");
     var errors = new Console(silent.in(), target.out(), console.err(), false);
     if (node.isEmpty()) {
       runSubcommand(errors, "fault", fault);
@@ -266,7 +268,7 @@ public final class DemoCommand implements Callable<Integer> {
     if (isStopping) {
       return;
     }
-    new Output(console, OutputFormat.table).updateProgress("");
+    progress.status("");
     console.out().println(line);
     console.out().flush();
   }
@@ -274,7 +276,7 @@ public final class DemoCommand implements Callable<Integer> {
   /** Stops the workloads, the read model and the nodes, and then deletes the demo's directory. */
   private void cleanUp() {
     isStopping = true;
-    new Output(console, OutputFormat.table).updateProgress("");
+    progress.status("");
     try {
       try {
         if (loads != null) {

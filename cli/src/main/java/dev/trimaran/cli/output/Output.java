@@ -46,7 +46,7 @@ public final class Output {
   }
 
   /** Overwrites the current progress line, but only for text output in a terminal. */
-  public void updateProgress(String line) {
+  void updateProgress(String line) {
     if (console.terminal() && format == OutputFormat.table) {
       console.err().print("\r\u001b[K" + line);
       console.err().flush();

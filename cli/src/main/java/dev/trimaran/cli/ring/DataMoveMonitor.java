@@ -3,6 +3,7 @@ package dev.trimaran.cli.ring;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.cache.RingHealth;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.retry.Retry;
@@ -116,7 +117,7 @@ final class DataMoveMonitor {
   private void await(Runnable check, Predicate<RingState> isDone) throws InterruptedException {
     Retry untilStalled = Retry.every(Duration.ofMillis(POLL_MILLIS)).within(STALL_TIMEOUT);
     Retry.Attempts attempts = untilStalled.start();
-    try {
+    try (var line = new ProgressLine(printer)) {
       while (true) {
         check.run();
         List<Long> before = progress();
@@ -127,7 +128,7 @@ final class DataMoveMonitor {
             return;
           }
           RingHealth health = last.health();
-          printer.updateProgress(
+          line.status(
               health.moving() + " of " + health.vnodes() + " virtual nodes are still moving ...");
           reason = health.line();
         } catch (TrimaranException e) {
@@ -140,8 +141,6 @@ final class DataMoveMonitor {
           throw stalled(reason);
         }
       }
-    } finally {
-      printer.updateProgress("");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.trimaran.cli.stream;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.monitoring.StatsResp;
@@ -95,6 +96,7 @@ final class ScavengeCommand implements Runnable {
   private static NodeScavenge await(
       String endpoint, EventClient client, String id, Output printer) {
     Iterator<StatsResp> reports = client.stats();
+    var progress = new ProgressLine(printer);
     int others = 0;
     while (true) {
       Map<String, String> stats = reports.next().getStatsMap();
@@ -106,10 +108,12 @@ final class ScavengeCommand implements Runnable {
       }
       NodeScavenge now = NodeScavenge.of(stats);
       boolean isRequestedScavenge = now.id().equals(id);
-      if (isRequestedScavenge) {
-        printer.updateProgress(now.bar(endpoint) + (now.isRunning() ? "" : "\n"));
-      } else {
+      if (!isRequestedScavenge) {
         others++;
+      } else if (now.isRunning()) {
+        progress.status(now.bar(endpoint));
+      } else {
+        progress.step(now.bar(endpoint));
       }
       if (isRequestedScavenge && !now.isRunning() || others > MAX_OTHER_REPORTS) {
         return now;

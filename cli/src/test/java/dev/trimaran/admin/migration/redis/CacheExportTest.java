@@ -1,7 +1,5 @@
 package dev.trimaran.admin.migration.redis;
 
-import redis.clients.jedis.exceptions.JedisConnectionException;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Checks the header and the checksum of an export. {@link RedisImportIT} loads such files. */
 class CacheExportTest {
@@ -99,9 +98,13 @@ class CacheExportTest {
       assertThat(backup(redis.address, " -o json").assertSucceeds()).contains("\"keys\":2");
       redis.replies.put("DUMP b", () -> AlteredServer.UNKNOWN);
       backup(redis.address, "").assertFails(1, "the key \"b\"");
-redis.replies.put("DUMP b", () -> { throw new JedisConnectionException("closes the connection"); });
-// No warning about writes stands between the reason and the key.
-backup(redis.address, "").assertFails(1, "no reply from the cache", ") (at or after the key");
+      redis.replies.put(
+          "DUMP b",
+          () -> {
+            throw new JedisConnectionException("closes the connection");
+          });
+      // No warning about writes stands between the reason and the key.
+      backup(redis.address, "").assertFails(1, "no reply from the cache", ") (at or after the key");
     }
   }
 }
