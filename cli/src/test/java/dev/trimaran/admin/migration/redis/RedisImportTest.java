@@ -152,13 +152,12 @@ class RedisImportTest {
 
   @Test
   void tooManyChangedKeysAreReplacedByAPass() {
-    var connector =
-        new SourceConnector(
-            new Source(
-                Service.CACHE,
-                new ServiceConfig(List.of(source.address), Credentials.NONE, Duration.ofMinutes(1)),
-                Optional.empty()));
-    try (var nodes = new SourceNodes(List.of(source.address), connector::connect);
+    var redis =
+        new Source(
+            Service.CACHE,
+            new ServiceConfig(List.of(source.address), Credentials.NONE, Duration.ofMinutes(1)),
+            Optional.empty());
+    try (var nodes = new SourceNodes(List.of(source.address), redis);
         var changes = new ChangedKeys(1000)) {
       nodes.connect();
       changes.subscribe(nodes);

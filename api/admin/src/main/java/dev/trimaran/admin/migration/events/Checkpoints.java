@@ -45,12 +45,9 @@ final class Checkpoints {
     LogPosition end = ProgressMarker.of(found).end();
     if (checkpoint.commit() > end.commit()) {
       // KurrentDB hides some records from $all, so a checkpoint may follow the last readable event.
-      throw TrimaranException.wrongState(
-          "NOT_IMPORTED",
-          "cannot translate " + checkpoint + ": the import has reached only " + end,
-          "run trimaran import without --translate; if that writes no events, translate "
-              + end
-              + " instead");
+      String hint = "run trimaran import without --translate; if that writes no events, translate ";
+      throw notImported(checkpoint, "the import has reached only " + end)
+          .withHint(hint + end + " instead");
     }
     // Find the first batch that ends at or after the checkpoint.
     long low = 0;

@@ -120,10 +120,7 @@ final class StoreClient implements AutoCloseable {
     var all = ReadReq.Options.AllOptions.newBuilder().setStart(EMPTY);
     if (after.isAfter(LogPosition.START)) {
       // KurrentDB accepts only the position of a record, so the read includes the previous event.
-      all.setPosition(
-          ReadReq.Options.Position.newBuilder()
-              .setCommitPosition(after.commit())
-              .setPreparePosition(after.prepare()));
+      all.setPosition(at(after));
     }
     return events(options(false, PAGE_EVENTS).setAll(all)).stream()
         .filter(event -> event.position().isAfter(after))
@@ -132,13 +129,14 @@ final class StoreClient implements AutoCloseable {
 
   /** Reads the first event at or after a position. */
   Optional<LogEvent> eventAt(LogPosition position) {
-    var at =
-        ReadReq.Options.Position.newBuilder()
-            .setCommitPosition(position.commit())
-            .setPreparePosition(position.prepare());
-    return events(options(false, 1).setAll(ReadReq.Options.AllOptions.newBuilder().setPosition(at)))
-        .stream()
-        .findFirst();
+    var all = ReadReq.Options.AllOptions.newBuilder().setPosition(at(position));
+    return events(options(false, 1).setAll(all)).stream().findFirst();
+  }
+
+  private static ReadReq.Options.Position.Builder at(LogPosition position) {
+    return ReadReq.Options.Position.newBuilder()
+        .setCommitPosition(position.commit())
+        .setPreparePosition(position.prepare());
   }
 
   /** Reads up to {@code count} events from the end of the log, newest first. */

@@ -28,7 +28,6 @@ public final class RedisImporter {
   private static final String SOURCE_ADDRESS = "source-address";
 
   private final ImportJob job;
-  private final SourceConnector connector;
   private final ImportState state;
   private List<String> unsupportedCommands = List.of();
   private UUID connectionId = UUID.randomUUID();
@@ -39,7 +38,6 @@ public final class RedisImporter {
     this.job = job;
     List<String> targets = job.target().config().get().addresses();
     state = job.open(job.source().toString(), String.join(",", targets));
-    connector = new SourceConnector(job.source());
   }
 
   public ImportReport run() {
@@ -67,7 +65,7 @@ public final class RedisImporter {
                 state.get(SOURCE_ADDRESS).stream(), job.source().config().addresses().stream())
             .distinct()
             .toList();
-    try (var source = new SourceNodes(addresses, connector::connect)) {
+    try (var source = new SourceNodes(addresses, job.source())) {
       source.connect();
       return new CacheConnection(job.target().config().get(), job.target().database().orElse(0))
           .execute(connection ->

@@ -1,8 +1,12 @@
 package dev.trimaran.admin.migration.redis;
 
+import dev.trimaran.admin.migration.model.Source;
+import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import dev.trimaran.client.transport.ClientConfigs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -14,7 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.util.IOUtils;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** Connections to the source: one server, or the primaries of a Redis Cluster. */
@@ -22,7 +30,7 @@ final class SourceNodes implements AutoCloseable {
 
   private static final int SLOTS = 16_384;
 
-  private final Function<HostAndPort, Server> connector;
+  private final Source source;
   private final Map<HostAndPort, Server> primaries = new LinkedHashMap<>();
   private final List<HostAndPort> seeds;
   private HostAndPort seed;
@@ -30,10 +38,10 @@ final class SourceNodes implements AutoCloseable {
   /** The primary of each slot. Empty unless the source is a Redis Cluster. */
   private List<HostAndPort> slots = List.of();
 
-  SourceNodes(List<String> addresses, Function<HostAndPort, Server> connector) {
+  SourceNodes(List<String> addresses, Source source) {
     seeds = addresses.stream().map(HostAndPort::from).toList();
     seed = seeds.getFirst();
-    this.connector = connector;
+    this.source = source;
   }
 
   void connect() {
@@ -43,7 +51,7 @@ final class SourceNodes implements AutoCloseable {
       slots = readSlots(first);
       close();
       primaries.clear();
-      slots.forEach(address -> primaries.computeIfAbsent(address, connector));
+      slots.forEach(address -> primaries.computeIfAbsent(address, this::connectTo));
     }
     // The import's reads should not affect eviction. Redis 7.0 rejects this command.
     primaries().forEach(primary -> primary.attempt("CLIENT", "NO-TOUCH", "ON"));
@@ -53,13 +61,63 @@ final class SourceNodes implements AutoCloseable {
     for (int i = 0; ; i++) {
       seed = seeds.get(i);
       try {
-        return connector.apply(seed);
+        return connectTo(seed);
       } catch (TrimaranException e) {
         if (!(e instanceof Unreachable) || i == seeds.size() - 1) {
           throw e;
         }
       }
     }
+  }
+
+  private Server connectTo(HostAndPort address) {
+    Server server = new Server("the source at " + address, open(address));
+    try {
+      Compatibility.checkServer(server);
+      return server;
+    } catch (TrimaranException e) {
+      server.close();
+      throw e;
+    }
+  }
+
+  private Connection open(HostAndPort address) {
+    ServiceConfig node = source.config().withAddresses(List.of(address.toString()));
+    // Unlike CacheConnection, this sets no client name, which the source's user may not be allowed
+    // to do.
+    var config =
+        ClientConfigs.jedis(node.credentials())
+            .timeoutMillis((int) node.timeout().toMillis())
+            .build();
+    Connection connection = null;
+    try {
+      connection = new Connection(address, config);
+      connection.ping();
+      return connection;
+    } catch (JedisDataException | JedisConnectionException e) {
+      IOUtils.closeQuietly(connection);
+      throw explain(new Source(source.service(), node, source.database()), e);
+    }
+  }
+
+  private static TrimaranException explain(Source node, RuntimeException failure) {
+    if (failure instanceof JedisConnectionException lost) {
+      // Jedis reports the failure to connect to each address of the host as a suppressed exception.
+      Throwable[] attempts = failure.getSuppressed();
+      return node.explain(
+          new CacheConnection(node.config(), 0).error(lost, node.toString()),
+          attempts.length > 0 ? attempts[0] : failure);
+    }
+    String text = String.valueOf(failure.getMessage());
+    if (text.startsWith("NOAUTH")) {
+      return TrimaranException.denied(
+          "DENIED",
+          "the source at " + node + " requires a password",
+          "set TRIMARAN_SOURCE_PASSWORD; for an ACL user, also add --source-user NAME");
+    }
+    return text.matches("(?s)(WRONGPASS|NOPERM|DENIED|ERR AUTH).*")
+        ? node.denied(text)
+        : Server.unavailable("the source at " + node + " replied: " + text);
   }
 
   private List<HostAndPort> readSlots(Server node) {
@@ -101,7 +159,7 @@ final class SourceNodes implements AutoCloseable {
     Server node = primaries().iterator().next();
     if (slots.isEmpty() && InfoFields.isTrimaran(node.info("server"))) {
       for (HostAndPort address : seeds.stream().filter(other -> !other.equals(seed)).toList()) {
-        try (Server peer = connector.apply(address)) {
+        try (Server peer = connectTo(address)) {
           if (Compatibility.hasClient(node, peer)) {
             ids.add(peer.info("server").getOrDefault("run_id", ""));
           }
@@ -117,7 +175,7 @@ final class SourceNodes implements AutoCloseable {
 
   /** Opens another connection to each primary, and passes it to a consumer that will close it. */
   void connectAgain(Consumer<Server> owner) {
-    primaries.keySet().forEach(address -> owner.accept(connector.apply(address)));
+    primaries.keySet().forEach(address -> owner.accept(connectTo(address)));
   }
 
   /** Groups keys by the primary that stores them. */
@@ -139,20 +197,20 @@ final class SourceNodes implements AutoCloseable {
 
   /** Returns the number of keys in each database that is not empty. */
   Map<Integer, Long> keyCounts() {
-    Map<Integer, Long> counts = new TreeMap<>();
-    for (Server primary : primaries()) {
-      primary.keyCounts().forEach((database, keys) -> counts.merge(database, keys, Long::sum));
-    }
-    return counts;
+    return sum(Server::keyCounts);
   }
 
   /** Returns how often each command has been called on all primaries together. */
   Map<String, Long> commandCalls() {
-    Map<String, Long> calls = new TreeMap<>();
+    return sum(Server::commandCalls);
+  }
+
+  private <K extends Comparable<K>> Map<K, Long> sum(Function<Server, Map<K, Long>> counts) {
+    Map<K, Long> sums = new TreeMap<>();
     for (Server primary : primaries()) {
-      primary.commandCalls().forEach((command, count) -> calls.merge(command, count, Long::sum));
+      counts.apply(primary).forEach((name, count) -> sums.merge(name, count, Long::sum));
     }
-    return calls;
+    return sums;
   }
 
   @Override

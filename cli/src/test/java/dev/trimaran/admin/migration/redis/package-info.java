@@ -1,0 +1,5 @@
+/** Tests of an importer that need a server and the command. */
+@NullMarked
+package dev.trimaran.admin.migration.redis;
+
+import org.jspecify.annotations.NullMarked;
