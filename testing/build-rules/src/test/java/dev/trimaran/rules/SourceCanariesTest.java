@@ -181,4 +181,14 @@ class SourceCanariesTest {
   private static List<String> sizes(String text) {
     return new SizeLimits().violations(SourceFile.of(CORE, text));
   }
+
+  @Test
+  void adminNeitherExitsNorBuildsChannels() {
+    String code = "import io.grpc.ManagedChannelBuilder; class A { void a() { System.exit(1); } }";
+    assertThat(
+            new ForbiddenCode().violations(SourceFile.of("api/admin/src/main/java/A.java", code)))
+        .satisfiesExactly(
+            found -> assertThat(found).contains("connect through api/client"),
+            found -> assertThat(found).contains("acts as a program"));
+  }
 }
