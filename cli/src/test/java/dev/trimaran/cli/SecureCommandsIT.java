@@ -62,18 +62,10 @@ class SecureCommandsIT {
   void allSubcommandsWorkAndExplainRejections() throws IOException {
     cluster.create("up --secure --nodes 3");
     LocalCredentials own = LocalCredentials.in(cluster.directory).orElseThrow();
-    String store =
-        " --endpoints " + new ClusterDirectory(cluster.directory).endpoints(Service.KV).getLast();
-    String cache =
-        " --endpoints "
-            + new ClusterDirectory(cluster.directory).endpoints(Service.CACHE).getLast();
-    String events =
-        " --endpoints "
-            + new ClusterDirectory(cluster.directory).endpoints(Service.EVENTS).getLast();
-    Path projection =
-        Files.writeString(
-            files.resolve("p.sql"),
-            "-- projection p\nCREATE TABLE {t} (n INT);\n\n-- on T\nINSERT INTO {t} VALUES (1);\n");
+    String store = endpointOption(Service.KV);
+    String cache = endpointOption(Service.CACHE);
+    String events = endpointOption(Service.EVENTS);
+    Path projection = writeProjection();
 
     local("kv put k v", "OK");
     local("kv watch k --rev 1 --max-events 1", "PUT");
@@ -195,5 +187,15 @@ class SecureCommandsIT {
     assertThat(after.store().orElseThrow().keys()).isEqualTo(2);
     assertThat(after.eventPosition().orElseThrow())
         .isGreaterThan(before.eventPosition().orElseThrow());
+  }
+
+  private String endpointOption(Service service) {
+    return " --endpoints " + new ClusterDirectory(cluster.directory).endpoints(service).getLast();
+  }
+
+  private Path writeProjection() throws IOException {
+    return Files.writeString(
+        files.resolve("p.sql"),
+        "-- projection p\nCREATE TABLE {t} (n INT);\n\n-- on T\nINSERT INTO {t} VALUES (1);\n");
   }
 }
