@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * A position in {@code $all}. In KurrentDB both numbers are byte offsets, and the events of one
  * transaction share the commit position. In Trimaran both are the event's number, starting at 1.
  */
-record LogPosition(long commit, long prepare) implements Comparable<LogPosition> {
+record LogPosition(long commit, long prepare) {
 
   /** The position before all events, including an event at offset 0. */
   static final LogPosition START = new LogPosition(0, -1);
@@ -42,12 +42,7 @@ record LogPosition(long commit, long prepare) implements Comparable<LogPosition>
   }
 
   boolean isAfter(LogPosition other) {
-    return compareTo(other) > 0;
-  }
-
-  @Override
-  public int compareTo(LogPosition other) {
-    return ORDER.compare(this, other);
+    return ORDER.compare(this, other) > 0;
   }
 
   @Override
