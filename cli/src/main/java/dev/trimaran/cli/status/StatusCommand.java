@@ -14,7 +14,6 @@ import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.client.kv.EndpointStatus;
 import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.client.text.ByteSize;
-import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.util.ArrayList;
@@ -122,7 +121,7 @@ public final class StatusCommand implements Callable<Integer> {
         Optional<String> checks =
             FailedChecks.of(report.getKey(), connection.credentials(), reason);
         String message =
-            TransportErrors.isTlsError(error)
+            error instanceof TrimaranException.Unreachable unreachable && unreachable.isTls()
                 ? error.message()
                 : report.getKey() + ": " + checks.orElse(reason.text());
         String hint =

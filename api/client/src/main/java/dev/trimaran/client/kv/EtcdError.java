@@ -7,7 +7,6 @@ import java.util.List;
 public enum EtcdError {
   AUTH_DISABLED("authentication is not enabled"),
   NO_USER("user name is empty"),
-  WRONG_PASSWORD("invalid user ID or password"),
   NO_SPACE("database space exceeded"),
   TOO_MANY_REQUESTS("too many requests"),
   TOO_MANY_OPERATIONS("too many operations"),

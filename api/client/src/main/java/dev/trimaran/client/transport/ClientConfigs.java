@@ -8,9 +8,6 @@ import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvSecurity;
-import io.grpc.ChannelCredentials;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -57,18 +54,6 @@ public final class ClientConfigs {
   /** Returns the context for the JDK's HTTP clients. The credentials must use TLS. */
   public static SSLContext sslContext(Credentials credentials) {
     return tls(credentials).context();
-  }
-
-  /** Returns the transport of a gRPC channel. The login is not included. */
-  public static ChannelCredentials grpc(Credentials credentials) {
-    if (!credentials.usesTls()) {
-      return InsecureChannelCredentials.create();
-    }
-    Tls tls = tls(credentials);
-    return TlsChannelCredentials.newBuilder()
-        .keyManager(tls.keyManager())
-        .trustManager(tls.trustManager())
-        .build();
   }
 
   /** Returns the start of a configuration for the cache, which uses RESP2. */

@@ -1,7 +1,11 @@
 package dev.trimaran.client.transport;
 
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.client.config.Credentials;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 
 /** Opens the gRPC channels of all connections. */
@@ -14,10 +18,21 @@ public final class GrpcChannels {
   /** Returns the builder of a channel to {@code host:port}. The login is not included. */
   public static ManagedChannelBuilder<?> builder(String address, Credentials credentials) {
     ManagedChannelBuilder<?> builder =
-        NettyChannelBuilder.forTarget("dns:///" + address, ClientConfigs.grpc(credentials))
+        NettyChannelBuilder.forTarget("dns:///" + address, transport(credentials))
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .directExecutor();
     // The passwords of a local cluster must not reach a proxy, whatever the JVM's settings are.
     return address.startsWith("127.") ? builder.proxyDetector(target -> null) : builder;
+  }
+
+  private static ChannelCredentials transport(Credentials credentials) {
+    if (!credentials.usesTls()) {
+      return InsecureChannelCredentials.create();
+    }
+    Tls tls = ClientConfigs.tls(credentials);
+    return TlsChannelCredentials.newBuilder()
+        .keyManager(tls.keyManager())
+        .trustManager(tls.trustManager())
+        .build();
   }
 }

@@ -181,11 +181,6 @@ public final class TransportErrors {
     return ClientConfigs.tls(credentials).explainAsClient(failure).kind() == TlsProblem.Kind.CLOSED;
   }
 
-  /** Returns whether this class created the error. Its message then names the address. */
-  public static boolean isTlsError(TrimaranException error) {
-    return error instanceof Unreachable unreachable && unreachable.isTls();
-  }
-
   private static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .anyMatch(type::isInstance);
