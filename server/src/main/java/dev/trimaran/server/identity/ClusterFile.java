@@ -3,6 +3,7 @@ package dev.trimaran.server.identity;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.raft.node.model.MemberList;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +138,7 @@ public final class ClusterFile {
     int end = bytes.limit() - Integer.BYTES;
     return bytes.limit() >= MIN_BYTES
         && bytes.getLong(0) == MAGIC
-        && bytes.getInt(end) == crc(bytes.slice(0, end));
+        && bytes.getInt(end) == Digests.crc32c(bytes.slice(0, end));
   }
 
   static ByteBuffer encode(NodeIdentity identity) {
@@ -152,7 +152,7 @@ public final class ClusterFile {
             .string(identity.token())
             .bytes(ByteBuffer.wrap(identity.list().encode()))
             .toBuffer();
-    int crc = crc(content.duplicate());
+    int crc = Digests.crc32c(content);
     return ByteBuffer.allocate(content.remaining() + Integer.BYTES).put(content).putInt(crc).flip();
   }
 
@@ -184,11 +184,5 @@ public final class ClusterFile {
     } catch (DecodeException | IllegalArgumentException e) {
       throw new IOException(source + " is malformed: " + e.getMessage(), e);
     }
-  }
-
-  private static int crc(ByteBuffer bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
   }
 }

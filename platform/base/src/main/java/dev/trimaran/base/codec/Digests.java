@@ -1,8 +1,10 @@
 package dev.trimaran.base.codec;
 
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.zip.CRC32C;
 
 /** The hash functions that every JDK provides, without the checked exception of their lookup. */
 public final class Digests {
@@ -28,6 +30,13 @@ public final class Digests {
   /** Returns the SHA-256 hash as 64 lowercase hexadecimal digits. */
   public static String sha256Hex(byte[] bytes) {
     return HexFormat.of().formatHex(sha256().digest(bytes));
+  }
+
+  /** Returns the CRC-32C of the remaining bytes, without changing the buffer's position. */
+  public static int crc32c(ByteBuffer bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.duplicate());
+    return (int) crc.getValue();
   }
 
   private static MessageDigest create(String algorithm) {

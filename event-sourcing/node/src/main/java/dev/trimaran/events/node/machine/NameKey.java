@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.machine;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.base.port.DiskFullException;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,8 +77,6 @@ public final class NameKey {
   }
 
   private static int crc(ByteBuffer bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes.array(), 0, CRC_OFFSET);
-    return (int) crc.getValue();
+    return Digests.crc32c(ByteBuffer.wrap(bytes.array(), 0, CRC_OFFSET));
   }
 }

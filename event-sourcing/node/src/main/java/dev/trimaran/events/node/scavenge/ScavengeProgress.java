@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.scavenge;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.base.port.DiskFullException;
@@ -7,7 +8,6 @@ import dev.trimaran.events.core.model.EventId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +101,7 @@ record ScavengeProgress(EventId scavengeId, long entry, long saved, long nanos, 
   private static ScavengeProgress decode(ByteBuffer bytes) {
     int stored = bytes.getInt(CRC_OFFSET);
     bytes.putInt(CRC_OFFSET, 0).rewind();
-    if (stored != crc(bytes)) {
+    if (stored != Digests.crc32c(bytes)) {
       return NONE;
     }
     return new ScavengeProgress(
@@ -124,12 +124,6 @@ record ScavengeProgress(EventId scavengeId, long entry, long saved, long nanos, 
             .putLong(nanos)
             .putLong(ended ? 1 : 0)
             .flip();
-    return bytes.putInt(CRC_OFFSET, crc(bytes));
-  }
-
-  private static int crc(ByteBuffer bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes.duplicate());
-    return (int) crc.getValue();
+    return bytes.putInt(CRC_OFFSET, Digests.crc32c(bytes));
   }
 }
