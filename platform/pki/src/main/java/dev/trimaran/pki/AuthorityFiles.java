@@ -2,6 +2,7 @@ package dev.trimaran.pki;
 
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.PemFile;
+import dev.trimaran.base.tls.Issuers;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -47,15 +48,6 @@ record AuthorityFiles(Path directory, String name) {
 
   static String serial(X509Certificate certificate) {
     return certificate.getSerialNumber().toString(16);
-  }
-
-  static boolean isIssuer(X509Certificate authority, X509Certificate certificate) {
-    try {
-      certificate.verify(authority.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
   }
 
   List<X509Certificate> trusted() throws IOException {
@@ -137,7 +129,7 @@ record AuthorityFiles(Path directory, String name) {
     Instant now = Instant.now();
     for (X509Certificate authority : trusted()) {
       List<X509Certificate> issued =
-          certificates.stream().filter(each -> isIssuer(authority, each)).toList();
+          certificates.stream().filter(each -> Issuers.hasSigned(authority, each)).toList();
       if (issued.isEmpty()) {
         continue;
       }

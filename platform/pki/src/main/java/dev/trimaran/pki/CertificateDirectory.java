@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
+import dev.trimaran.base.tls.Issuers;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -288,7 +289,7 @@ public final class CertificateDirectory {
       List<X509Certificate> replaced,
       List<X509CRL> lists) {
     Predicate<X509Certificate> vouches =
-        each -> each.equals(certificate) || AuthorityFiles.isIssuer(each, certificate);
+        each -> each.equals(certificate) || Issuers.hasSigned(each, certificate);
     if (lists.stream().anyMatch(list -> list.isRevoked(certificate))) {
       return Status.REVOKED;
     }

@@ -1,6 +1,7 @@
 package dev.trimaran.server.tls;
 
 import dev.trimaran.base.tls.ClientTls.Identity;
+import dev.trimaran.base.tls.Issuers;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
 import dev.trimaran.base.tls.TlsProblem;
@@ -13,7 +14,6 @@ import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.config.TlsConfig;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -168,16 +168,7 @@ final class CertificateLoader {
     return set.tls().authorities().stream()
         .anyMatch(trusted ->
             trusted.getPublicKey().equals(authority.getPublicKey())
-                || isSignedBy(trusted, authority));
-  }
-
-  private static boolean isSignedBy(X509Certificate issuer, X509Certificate certificate) {
-    try {
-      certificate.verify(issuer.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
+                || Issuers.hasSigned(trusted, authority));
   }
 
   private CertificateSet load(

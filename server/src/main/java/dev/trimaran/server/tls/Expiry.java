@@ -1,7 +1,7 @@
 package dev.trimaran.server.tls;
 
+import dev.trimaran.base.tls.Issuers;
 import dev.trimaran.base.tls.Tls;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
@@ -53,29 +53,16 @@ final class Expiry {
     if (isExpired(certificate, now)) {
       return Optional.of(certificate);
     }
-    if (hasIssued(certificate, certificate)) {
+    if (Issuers.hasIssued(certificate, certificate)) {
       return Optional.empty();
     }
     List<X509Certificate> others =
         known.stream().filter(each -> !each.equals(certificate)).toList();
     return others.stream()
-        .filter(issuer -> hasIssued(issuer, certificate))
+        .filter(issuer -> Issuers.hasIssued(issuer, certificate))
         .map(issuer -> onEveryPath(issuer, others, now))
         .reduce((one, other) -> one.isEmpty() ? one : other)
         .orElse(Optional.empty());
-  }
-
-  /** Checks the signature, because a new CA often has the name of the CA that it replaces. */
-  private static boolean hasIssued(X509Certificate issuer, X509Certificate certificate) {
-    if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-      return false;
-    }
-    try {
-      certificate.verify(issuer.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
   }
 
   static boolean isExpired(X509Certificate certificate, Instant now) {

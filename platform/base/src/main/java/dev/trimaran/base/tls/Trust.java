@@ -251,10 +251,10 @@ record Trust(
   /** Appends the issuers of the last certificate, as far as the CAs or the chain contain them. */
   List<X509Certificate> withIssuers(List<X509Certificate> start, List<X509Certificate> chain) {
     List<X509Certificate> path = new ArrayList<>(start);
-    while (!isIssuer(path.getLast(), path.getLast())) {
+    while (!Issuers.hasIssued(path.getLast(), path.getLast())) {
       Optional<X509Certificate> issuer =
           Stream.concat(authorities.stream(), chain.stream())
-              .filter(each -> !path.contains(each) && isIssuer(each, path.getLast()))
+              .filter(each -> !path.contains(each) && Issuers.hasIssued(each, path.getLast()))
               .findFirst();
       if (issuer.isEmpty()) {
         break;
@@ -262,18 +262,6 @@ record Trust(
       path.add(issuer.get());
     }
     return path;
-  }
-
-  private static boolean isIssuer(X509Certificate issuer, X509Certificate certificate) {
-    if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-      return false;
-    }
-    try {
-      certificate.verify(issuer.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
   }
 
   /** Version 1 certificates have no extensions, so they cannot declare that they are CAs. */
