@@ -71,7 +71,7 @@ record UpSummary(
     String nodes = members.size() == 1 ? "1 node" : members.size() + " nodes";
     Optional<LocalCredentials> secure = cluster.credentials();
     String scheme = secure.isPresent() ? "https://" : "";
-    String endpoints = join(layout.raftMembers(), member -> scheme + member.client());
+    String endpoints = layout.joinRaftMembers(member -> scheme + member.client());
     String flag =
         cluster.path().equals(ClusterDirectory.DEFAULT_PATH) ? "" : " " + cluster.dirOption();
     out.printf(
@@ -101,7 +101,7 @@ record UpSummary(
       out.printf("  Redis     %s   (on %s)%n", first.cache(), first.name());
     }
     if (first.eventsPort() != 0) {
-      String events = join(layout.raftMembers(), Member::events);
+      String events = layout.joinRaftMembers(Member::events);
       String tls =
           cluster.eventsAuthority().orElse(null) instanceof Path authority
               ? "true&tlsCaFile=" + authority

@@ -1,6 +1,7 @@
 package dev.trimaran.admin.demo;
 
-import com.google.protobuf.ByteString;
+import static dev.trimaran.client.events.EventClient.identifier;
+
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.events.GroupSettings;
@@ -10,7 +11,6 @@ import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc.Persist
 import dev.trimaran.events.client.persistent.ReadReq;
 import dev.trimaran.events.client.persistent.ReadResp;
 import dev.trimaran.events.client.shared.Empty;
-import dev.trimaran.events.client.shared.StreamIdentifier;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -61,10 +61,10 @@ record AcknowledgingConsumer(
     var options =
         CreateReq.Options.newBuilder()
             .setGroupName(group)
-            .setStreamIdentifier(identifier())
+            .setStreamIdentifier(identifier(stream))
             .setStream(
                 CreateReq.StreamOptions.newBuilder()
-                    .setStreamIdentifier(identifier())
+                    .setStreamIdentifier(identifier(stream))
                     .setStart(Empty.getDefaultInstance()))
             .setSettings(GroupSettings.DEFAULT);
     try {
@@ -98,15 +98,11 @@ record AcknowledgingConsumer(
     return ReadReq.newBuilder()
         .setOptions(
             ReadReq.Options.newBuilder()
-                .setStreamIdentifier(identifier())
+                .setStreamIdentifier(identifier(stream))
                 .setGroupName(group)
                 .setBufferSize(BUFFER_SIZE)
                 .setUuidOption(
                     ReadReq.Options.UUIDOption.newBuilder().setString(Empty.getDefaultInstance())))
         .build();
-  }
-
-  private StreamIdentifier identifier() {
-    return StreamIdentifier.newBuilder().setStreamName(ByteString.copyFromUtf8(stream)).build();
   }
 }

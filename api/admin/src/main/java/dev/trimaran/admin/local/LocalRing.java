@@ -39,11 +39,12 @@ public final class LocalRing {
     return cluster.layout().filter(Layout::hasRing).map(ignored -> new LocalRing(cluster));
   }
 
-  /** Returns the node numbers that are available for added nodes. */
-  private IntStream addedNodeNumbers(Layout layout) {
+  /** Returns the nodes whose numbers are available to {@code ring add}. */
+  private Stream<Member> addableNodes(Layout layout) {
     return IntStream.rangeClosed(layout.nodes() + 1, Layout.MAX_TOTAL_NODES)
         .filter(number -> !layout.raftNodes().contains(number))
-        .filter(number -> !cluster.isRemoved(layout.member(number)));
+        .mapToObj(layout::member)
+        .filter(member -> !cluster.isRemoved(member));
   }
 
   /**
@@ -52,8 +53,7 @@ public final class LocalRing {
    */
   public String freeName(Set<String> inRing) {
     Layout layout = cluster.requireLayout();
-    return addedNodeNumbers(layout)
-        .mapToObj(layout::member)
+    return addableNodes(layout)
         .filter(member -> !layout.members().contains(member) && !inRing.contains(member.name()))
         .findFirst()
         .orElseThrow(() ->
@@ -70,8 +70,7 @@ public final class LocalRing {
    */
   private Optional<Member> added(String name) {
     Layout layout = cluster.requireLayout();
-    return addedNodeNumbers(layout)
-        .mapToObj(layout::member)
+    return addableNodes(layout)
         .filter(member -> member.name().equals(name) && Files.isDirectory(cluster.home(member)))
         .findFirst();
   }

@@ -1,5 +1,6 @@
 package dev.trimaran.client.events;
 
+import com.google.protobuf.ByteString;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.transport.GrpcChannels;
 import dev.trimaran.events.client.backup.BackupGrpc;
@@ -13,6 +14,7 @@ import dev.trimaran.events.client.operations.ScavengeResp;
 import dev.trimaran.events.client.operations.StartScavengeReq;
 import dev.trimaran.events.client.operations.StopScavengeReq;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
+import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.AppendResp;
 import dev.trimaran.events.client.streams.DeleteReq;
@@ -68,6 +70,11 @@ public final class EventClient {
       headers.put(key("authorization"), credentials.basicAuthorization());
     }
     return headers;
+  }
+
+  /** Returns a stream's name in the form that requests use. */
+  public static StreamIdentifier identifier(String stream) {
+    return StreamIdentifier.newBuilder().setStreamName(ByteString.copyFromUtf8(stream)).build();
   }
 
   private static Metadata.Key<String> key(String name) {

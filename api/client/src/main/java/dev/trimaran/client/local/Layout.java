@@ -5,6 +5,8 @@ import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -207,6 +209,11 @@ public record Layout(
   /** Returns the current members of the Raft groups. */
   public List<Member> raftMembers() {
     return raftNodes.stream().map(this::member).toList();
+  }
+
+  /** Formats each member of the Raft groups, and joins the results with commas. */
+  public String joinRaftMembers(Function<Member, String> formatter) {
+    return raftMembers().stream().map(formatter).collect(Collectors.joining(","));
   }
 
   /** Returns the members of the Raft groups, followed by the cache-only nodes. */

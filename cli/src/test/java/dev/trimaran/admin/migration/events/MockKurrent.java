@@ -1,6 +1,7 @@
 package dev.trimaran.admin.migration.events;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.ListResp;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
@@ -103,7 +104,7 @@ final class MockKurrent implements AutoCloseable {
   private LogPosition add(String stream, long revision, String type, String data, long commit) {
     var event =
         RecordedEvent.newBuilder()
-            .setStreamIdentifier(StoreClient.identifier(stream))
+            .setStreamIdentifier(EventClient.identifier(stream))
             .setStreamRevision(revision)
             .setCommitPosition(commit)
             .setPreparePosition(offset)

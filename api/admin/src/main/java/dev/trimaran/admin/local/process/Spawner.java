@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Starts nodes as background processes that keep running after the CLI exits. */
 public final class Spawner {
@@ -106,7 +104,8 @@ public final class Spawner {
       flags.addAll(
           List.of(
               "--cache-seeds",
-              joinRaftMembers(seed -> isWildcard ? LOOPBACK_PREFIX + seed.busPort() : seed.bus())));
+              layout.joinRaftMembers(
+                  seed -> isWildcard ? LOOPBACK_PREFIX + seed.busPort() : seed.bus())));
     } else {
       roles.add("kv");
       flags.addAll(List.of("--listen-client", member.client()));
@@ -173,17 +172,13 @@ public final class Spawner {
       flags.addAll(
           List.of(
               "--dashboard-nodes",
-              joinRaftMembers(each -> each.name() + "=" + layout.dashboard(each))));
+              layout.joinRaftMembers(each -> each.name() + "=" + layout.dashboard(each))));
     }
     if (isChaos) {
       flags.addAll(
           List.of("--chaos", "--chaos-cluster", WritableDirectory.absolute(cluster.path())));
     }
     return flags;
-  }
-
-  private String joinRaftMembers(Function<Member, String> formatter) {
-    return layout.raftMembers().stream().map(formatter).collect(Collectors.joining(","));
   }
 
   public static String launcher() {

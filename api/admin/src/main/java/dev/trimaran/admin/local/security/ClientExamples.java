@@ -12,8 +12,6 @@ import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Shell commands that connect third-party clients to a secure local cluster. A command reads its
@@ -28,7 +26,7 @@ public record ClientExamples(LocalCredentials files, Layout layout) {
     String tls =
         "--cacert %s --cert %s --key %s"
             .formatted(quote(files.authority()), quote(files.certificate()), quote(files.key()));
-    String endpoints = shellQuote(join(member -> "https://" + member.client()));
+    String endpoints = shellQuote(layout.joinRaftMembers(member -> "https://" + member.client()));
     lines.add("etcdctl --endpoints " + endpoints + " " + tls + " get hello");
     if (first.cachePort() != 0) {
       lines.add(
@@ -41,16 +39,12 @@ public record ClientExamples(LocalCredentials files, Layout layout) {
               .formatted(
                   LocalCredentials.EVENTS_USER,
                   read(Password.EVENTS),
-                  join(Member::events),
+                  layout.joinRaftMembers(Member::events),
                   parameter(files.authority()),
                   parameter(files.certificate()),
                   parameter(files.key())));
     }
     return lines;
-  }
-
-  private String join(Function<Member, String> address) {
-    return layout.raftMembers().stream().map(address).collect(Collectors.joining(","));
   }
 
   private String read(Password password) {

@@ -1,5 +1,7 @@
 package dev.trimaran.admin.migration.events;
 
+import static dev.trimaran.client.events.EventClient.identifier;
+
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;
 import java.util.Optional;
@@ -97,7 +99,7 @@ record SourceGroup(SubscriptionInfo info, GroupConfig config) {
     } else {
       options
           .getStreamBuilder()
-          .setStreamIdentifier(StoreClient.identifier(info.getEventSource()))
+          .setStreamIdentifier(identifier(info.getEventSource()))
           .setRevision(start);
     }
     return options.build();

@@ -1,6 +1,7 @@
 package dev.trimaran.admin.migration.events;
 
-import com.google.protobuf.ByteString;
+import static dev.trimaran.client.events.EventClient.identifier;
+
 import dev.trimaran.admin.migration.job.ImportJob;
 import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.client.events.EventConnection;
@@ -13,7 +14,6 @@ import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;
 import dev.trimaran.events.client.shared.Empty;
-import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
@@ -109,10 +109,6 @@ final class StoreClient implements AutoCloseable {
 
   <S extends AbstractStub<S>> S withTimeout(S stub) {
     return stub.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
-  }
-
-  static StreamIdentifier identifier(String stream) {
-    return StreamIdentifier.newBuilder().setStreamName(ByteString.copyFromUtf8(stream)).build();
   }
 
   /** Reads a page of the events after a position. The page is empty only at the end of the log. */
