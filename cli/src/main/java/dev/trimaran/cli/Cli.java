@@ -1,8 +1,8 @@
 package dev.trimaran.cli;
 
 import dev.trimaran.cli.backup.ClusterBackupCommand;
-import dev.trimaran.cli.cache.CacheSubcommands;
-import dev.trimaran.cli.cert.CertSubcommands;
+import dev.trimaran.cli.cache.CacheCommand;
+import dev.trimaran.cli.cert.CertCommand;
 import dev.trimaran.cli.cluster.DownCommand;
 import dev.trimaran.cli.cluster.FaultCommand;
 import dev.trimaran.cli.cluster.LogsCommand;
@@ -11,19 +11,19 @@ import dev.trimaran.cli.cluster.RestoreClusterCommand;
 import dev.trimaran.cli.cluster.UpCommand;
 import dev.trimaran.cli.completion.CompletionCommand;
 import dev.trimaran.cli.demo.DemoCommand;
-import dev.trimaran.cli.kv.KvSubcommands;
-import dev.trimaran.cli.member.MemberSubcommands;
+import dev.trimaran.cli.kv.KvCommand;
+import dev.trimaran.cli.member.MemberCommand;
 import dev.trimaran.cli.migration.ImportCommand;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Subcommand;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
-import dev.trimaran.cli.projection.ProjectionSubcommands;
-import dev.trimaran.cli.ring.RingSubcommands;
+import dev.trimaran.cli.projection.ProjectionCommand;
+import dev.trimaran.cli.ring.RingCommand;
 import dev.trimaran.cli.status.StatusCommand;
-import dev.trimaran.cli.stream.StreamSubcommands;
-import dev.trimaran.cli.stream.SubscriptionSubcommands;
+import dev.trimaran.cli.stream.StreamCommand;
+import dev.trimaran.cli.stream.SubscriptionCommand;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
@@ -60,14 +60,14 @@ final class Cli {
             Subcommand.leaf("backup", () -> new ClusterBackupCommand(console)),
             Subcommand.leaf("restore", () -> new RestoreClusterCommand(console)),
             Subcommand.leaf("import", () -> new ImportCommand(console)),
-            KvSubcommands.of(console),
-            CacheSubcommands.of(console),
-            RingSubcommands.of(console),
-            StreamSubcommands.of(console),
-            SubscriptionSubcommands.of(console),
-            ProjectionSubcommands.of(console),
-            MemberSubcommands.of(console),
-            CertSubcommands.of(console),
+            KvCommand.tree(console),
+            CacheCommand.tree(console),
+            RingCommand.tree(console),
+            StreamCommand.tree(console),
+            SubscriptionCommand.tree(console),
+            ProjectionCommand.tree(console),
+            MemberCommand.tree(console),
+            CertCommand.tree(console),
             Subcommand.leaf(
                 "completion", () -> new CompletionCommand(console, this::withAllSubcommands)),
             Subcommand.leaf("version", () -> new VersionCommand(console)));
@@ -178,6 +178,7 @@ final class Cli {
   private static CommandLine command(
       Supplier<Object> object, List<Subcommand> subcommands, Set<String> words) {
     CommandLine command = new CommandLine(object.get());
+    command.getCommandSpec().mixinStandardHelpOptions(true);
     // An argument that starts with @ is an ordinary key or value, not a file.
     command.setExpandAtFiles(false);
     if (words.contains("-V") || words.contains("--version")) {

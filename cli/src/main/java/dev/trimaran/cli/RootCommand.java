@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
     description =
         "Runs and manages Trimaran: an etcd-compatible key-value store, a Redis-compatible cache"
             + " and a KurrentDB-compatible event store.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",

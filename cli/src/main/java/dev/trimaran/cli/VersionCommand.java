@@ -11,8 +11,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "version",
     description = "Prints the versions of Trimaran and of the Java runtime.",
-    footer = {"", "Example:", "  trimaran version -o json"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran version -o json"})
 final class VersionCommand implements Runnable {
 
   private final Console console;

@@ -39,8 +39,7 @@ import picocli.CommandLine.Option;
       "  trimaran backup --to ./backup --cache --keys-to subjects.keys",
       "  trimaran backup --to ./backup --endpoints db1 --credentials prod.conf",
       "  trimaran backup --verify ./backup"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class ClusterBackupCommand implements Callable<Integer> {
 
   private final Console console;

@@ -56,8 +56,7 @@ abstract sealed class CacheSubcommand implements Runnable {
   @Command(
       name = "get",
       description = "Prints the string value of a key.",
-      footer = {"", "Example:", "  trimaran cache get greeting"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache get greeting"})
   static final class Get extends CacheSubcommand {
 
     @Parameters(paramLabel = "KEY", description = "Key to read.")
@@ -96,8 +95,7 @@ abstract sealed class CacheSubcommand implements Runnable {
   @Command(
       name = "set",
       description = "Sets a key to a string value.",
-      footer = {"", "Example:", "  trimaran cache set greeting hello --ttl 60"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache set greeting hello --ttl 60"})
   static final class Set extends CacheSubcommand {
 
     @Parameters(paramLabel = "KEY", index = "0", description = "Key to write.")
@@ -148,8 +146,7 @@ abstract sealed class CacheSubcommand implements Runnable {
   @Command(
       name = "del",
       description = "Deletes keys and prints how many were deleted.",
-      footer = {"", "Example:", "  trimaran cache del greeting session:42"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache del greeting session:42"})
   static final class Del extends CacheSubcommand {
 
     @Parameters(paramLabel = "KEY", arity = "1..*", description = "Keys to delete.")
@@ -172,8 +169,7 @@ abstract sealed class CacheSubcommand implements Runnable {
         "Prints the remaining time to live of a key, in seconds.",
         "Prints \"none\" if the key does not expire."
       },
-      footer = {"", "Example:", "  trimaran cache ttl greeting"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache ttl greeting"})
   static final class Ttl extends CacheSubcommand {
 
     @Parameters(paramLabel = "KEY", description = "Key to inspect.")
@@ -197,8 +193,7 @@ abstract sealed class CacheSubcommand implements Runnable {
   @Command(
       name = "expire",
       description = "Sets the time to live of an existing key.",
-      footer = {"", "Example:", "  trimaran cache expire greeting 300"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache expire greeting 300"})
   static final class Expire extends CacheSubcommand {
 
     @Parameters(paramLabel = "KEY", index = "0", description = "Key that should expire.")
@@ -233,8 +228,7 @@ abstract sealed class CacheSubcommand implements Runnable {
   @Command(
       name = "info",
       description = "Prints the cache's statistics, as the Redis INFO command does.",
-      footer = {"", "Example:", "  trimaran cache info memory stats"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache info memory stats"})
   static final class Info extends CacheSubcommand {
 
     @Parameters(
@@ -267,8 +261,7 @@ abstract sealed class CacheSubcommand implements Runnable {
   @Command(
       name = "do",
       description = "Sends any Redis command and prints the reply.",
-      footer = {"", "Example:", "  trimaran cache do HSET user:1 name Ada"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache do HSET user:1 name Ada"})
   static final class Do extends CacheSubcommand {
 
     @Parameters(paramLabel = "COMMAND", index = "0", description = "Name of the Redis command.")

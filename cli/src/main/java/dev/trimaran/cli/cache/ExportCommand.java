@@ -30,8 +30,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  trimaran cache export dump.rdb",
       "  trimaran cache export dump.rdb --format valkey --overwrite"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class ExportCommand implements Runnable {
 
   private final Console console;

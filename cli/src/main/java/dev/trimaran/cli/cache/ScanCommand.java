@@ -19,8 +19,7 @@ import redis.clients.jedis.Connection;
 @Command(
     name = "scan",
     description = "Lists keys in sorted order, without blocking the cache.",
-    footer = {"", "Example:", "  trimaran cache scan --match 'user:*' --type hash"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran cache scan --match 'user:*' --type hash"})
 final class ScanCommand implements Runnable {
 
   private final Console console;

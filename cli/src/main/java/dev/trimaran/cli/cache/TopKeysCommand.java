@@ -68,8 +68,7 @@ abstract sealed class TopKeysCommand implements Runnable {
   @Command(
       name = "hotkeys",
       description = "Lists the keys that were requested most often in the last one to two minutes.",
-      footer = {"", "Example:", "  trimaran cache hotkeys --count 5"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache hotkeys --count 5"})
   static final class Hot extends TopKeysCommand {
 
     Hot(Console console) {
@@ -89,8 +88,7 @@ abstract sealed class TopKeysCommand implements Runnable {
   @Command(
       name = "bigkeys",
       description = "Lists the largest keys.",
-      footer = {"", "Example:", "  trimaran cache bigkeys --by elements"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cache bigkeys --by elements"})
   static final class Big extends TopKeysCommand {
 
     @Option(

@@ -21,8 +21,7 @@ import picocli.CommandLine.Option;
           + " connections between nodes, so that no client can act as a node. Each CA gets a key"
           + " and an empty revocation list. An existing CA is never replaced."
     },
-    footer = {"", "Example:", "  trimaran cert init --dir /secure/certs"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran cert init --dir /secure/certs"})
 final class InitCommand extends DirectoryCommand {
 
   @Option(

@@ -61,8 +61,7 @@ abstract class IssueCommand extends DirectoryCommand {
         "Examples:",
         "  trimaran cert node n1 n1.example.com 10.0.0.1",
         "  trimaran cert node pods '*.trimaran.default.svc' --days 90"
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class Node extends IssueCommand {
 
     @Parameters(
@@ -130,8 +129,7 @@ abstract class IssueCommand extends DirectoryCommand {
         "Issues a client certificate.",
         "If the key-value store has authentication enabled, it treats the client as the user NAME."
       },
-      footer = {"", "Example:", "  trimaran cert client alice --days 30"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran cert client alice --days 30"})
   static final class Client extends IssueCommand {
 
     @Parameters(

@@ -23,8 +23,7 @@ import picocli.CommandLine.Parameters;
       "The new certificates have the same names and hosts. The old certificates stay valid until"
           + " they expire or are revoked."
     },
-    footer = {"", "Examples:", "  trimaran cert renew n1 alice", "  trimaran cert renew --all"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Examples:", "  trimaran cert renew n1 alice", "  trimaran cert renew --all"})
 final class RenewCommand extends DirectoryCommand {
 
   @Parameters(paramLabel = "NAME", description = "Nodes and clients to renew.")

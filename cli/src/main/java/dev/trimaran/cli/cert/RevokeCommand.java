@@ -28,8 +28,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  trimaran cert revoke alice",
       "  trimaran cert revoke --serial 4a3cf9f9dcc21a01b4a0efaef7546aae"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class RevokeCommand extends DirectoryCommand {
 
   @Parameters(

@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
       "  trimaran cert rotate-ca",
       "  trimaran cert renew --all",
       "  trimaran cert rotate-ca --finish"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class RotateCommand extends DirectoryCommand {
 
   private static final int DEFAULT_DAYS = 3650;

@@ -34,8 +34,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  trimaran cert show",
       "  trimaran cert show /etc/etcd/server.crt -o yaml"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class ShowCommand extends DirectoryCommand {
 
   private static final Map<String, String> USAGES =

@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "down",
     description = "Stops the nodes of a local cluster and keeps their data.",
-    footer = {"", "Examples:", "  trimaran down", "  trimaran down --timeout 10 --force"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Examples:", "  trimaran down", "  trimaran down --timeout 10 --force"})
 public final class DownCommand implements Callable<Integer> {
 
   private final Console console;

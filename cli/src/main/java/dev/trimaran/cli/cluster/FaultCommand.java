@@ -43,8 +43,7 @@ import picocli.CommandLine.Spec;
       "  trimaran fault kill leader --for 10",
       "  trimaran fault slow n2 --delay 500",
       "  trimaran fault heal"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class FaultCommand implements Callable<Integer> {
 
   private final Console console;

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "logs",
     description = "Prints the log of a node in a local cluster.",
-    footer = {"", "Example:", "  trimaran logs n1 --lines 20 --follow"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran logs n1 --lines 20 --follow"})
 public final class LogsCommand implements Callable<Integer> {
 
   private static final long POLL_MILLIS = 200;

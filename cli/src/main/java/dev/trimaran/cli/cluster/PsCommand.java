@@ -25,8 +25,7 @@ import picocli.CommandLine.Mixin;
       "A node is running, stopped or dead. Dead means that its process exited although it was not"
           + " stopped with trimaran down."
     },
-    footer = {"", "Example:", "  trimaran ps"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran ps"})
 public final class PsCommand implements Runnable {
 
   private final Console console;

@@ -31,8 +31,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  trimaran restore ./backup --dir ./restored --port-base 12379",
       "  trimaran restore etcd-snapshot.db --bump-revision 0"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class RestoreClusterCommand implements Callable<Integer> {
 
   private static final int SUGGESTED_NODES = 3;

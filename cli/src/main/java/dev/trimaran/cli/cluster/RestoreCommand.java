@@ -25,8 +25,7 @@ import picocli.CommandLine.Parameters;
           + " use. After the restore, start the cluster with trimaran up. To restore a server that"
           + " is not part of a local cluster, use trimaran server --restore-events BACKUP."
     },
-    footer = {"", "Example:", "  trimaran stream restore ./backup --dir ./restored"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran stream restore ./backup --dir ./restored"})
 public final class RestoreCommand implements Callable<Integer> {
 
   private final Console console;

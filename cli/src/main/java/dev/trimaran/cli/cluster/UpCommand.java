@@ -45,8 +45,7 @@ import picocli.CommandLine.Parameters;
       "  trimaran up --nodes 5 --cache-vnodes 256 --dir ./five --port-base 12379",
       "  trimaran up -- --election-timeout-ms 500",
       "  trimaran up --reset-flags"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class UpCommand implements Callable<Integer> {
 
   /** The port that disables a system. It is boxed, so that an omitted port stays null. */

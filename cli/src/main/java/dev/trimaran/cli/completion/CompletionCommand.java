@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
       "  source <(trimaran completion bash)",
       "  source <(trimaran completion zsh)",
       "  trimaran completion fish | source"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class CompletionCommand implements Runnable {
 
   /** The supported shells. */

@@ -49,8 +49,7 @@ import picocli.CommandLine.Option;
           + " from the other nodes, h to heal all faults, or o to open the dashboard. Press q or"
           + " Ctrl-C to stop the demo and delete its data."
     },
-    footer = {"", "Example:", "  trimaran demo"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran demo"})
 public final class DemoCommand implements Callable<Integer> {
 
   private static final String KEY_HELP =

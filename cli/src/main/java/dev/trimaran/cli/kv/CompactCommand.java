@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "compact",
     description =
         "Discards old versions of all keys, so that revisions before REV can no longer be read.",
-    footer = {"", "Example:", "  trimaran kv compact 1000"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran kv compact 1000"})
 public final class CompactCommand implements Runnable {
 
   private final Console console;

@@ -12,8 +12,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "del",
     description = "Deletes keys and prints how many were deleted.",
-    footer = {"", "Examples:", "  trimaran kv del hello", "  trimaran kv del config/ --prefix"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Examples:", "  trimaran kv del hello", "  trimaran kv del config/ --prefix"})
 public final class DelCommand implements Runnable {
 
   private final Console console;

@@ -23,8 +23,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  trimaran kv get hello",
       "  trimaran kv get config/ --prefix --keys-only"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class GetCommand implements Runnable {
 
   private final Console console;

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "keep-alive",
     description = "Renews a lease repeatedly until you press Ctrl-C.",
-    footer = {"", "Example:", "  trimaran kv lease keep-alive 694d77aa9e38260f"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran kv lease keep-alive 694d77aa9e38260f"})
 final class KeepAliveCommand implements Callable<Integer> {
 
   private final Console console;

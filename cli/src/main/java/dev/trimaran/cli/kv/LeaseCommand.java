@@ -11,6 +11,5 @@ import picocli.CommandLine.Command;
       "Examples:",
       "  trimaran kv lease grant 60",
       "  trimaran kv put session alive --lease 694d77aa9e38260f"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class LeaseCommand {}

@@ -46,8 +46,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
   @Command(
       name = "grant",
       description = "Creates a lease and prints its ID.",
-      footer = {"", "Example:", "  trimaran kv lease grant 60"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran kv lease grant 60"})
   static final class Grant extends LeaseSubcommand {
 
     @Parameters(
@@ -84,8 +83,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
   @Command(
       name = "revoke",
       description = "Revokes a lease and deletes the keys attached to it.",
-      footer = {"", "Example:", "  trimaran kv lease revoke 694d77aa9e38260f"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran kv lease revoke 694d77aa9e38260f"})
   static final class Revoke extends LeaseSubcommand {
 
     @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
@@ -107,8 +105,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
   @Command(
       name = "timetolive",
       description = "Prints the remaining time to live of a lease.",
-      footer = {"", "Example:", "  trimaran kv lease timetolive 694d77aa9e38260f --keys"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran kv lease timetolive 694d77aa9e38260f --keys"})
   static final class TimeToLive extends LeaseSubcommand {
 
     @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
@@ -168,8 +165,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
   @Command(
       name = "list",
       description = "Lists the IDs of all leases.",
-      footer = {"", "Example:", "  trimaran kv lease list"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran kv lease list"})
   static final class ListAll extends LeaseSubcommand {
 
     ListAll(Console console) {

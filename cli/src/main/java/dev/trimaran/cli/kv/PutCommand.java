@@ -19,8 +19,7 @@ import picocli.CommandLine.Mixin;
       "Examples:",
       "  trimaran kv put hello world",
       "  trimaran kv put config/app < app.json"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class PutCommand implements Runnable {
 
   private final Console console;

@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  trimaran kv txn --if 'mod(\"lock\") = \"0\"' --then 'put lock me'",
       "  trimaran kv txn --interactive"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class TxnCommand implements Runnable {
 
   private final Console console;

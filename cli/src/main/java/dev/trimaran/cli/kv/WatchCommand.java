@@ -31,8 +31,7 @@ import picocli.CommandLine.Option;
       "Prints changes to keys as they happen.",
       "Runs until you press Ctrl-C. With -o json, each change is printed as a separate document."
     },
-    footer = {"", "Example:", "  trimaran kv watch config/ --prefix"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran kv watch config/ --prefix"})
 public final class WatchCommand implements Runnable {
 
   private static final int MAX_QUEUED_RESPONSES = 1024;

@@ -63,8 +63,7 @@ abstract class Addition extends ChangeCommand {
         "Examples:",
         "  trimaran member add n4 10.0.0.4:2380 --endpoints 10.0.0.1:2379",
         "  trimaran member add --learner"
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class Add extends Addition {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = NAME_HELP)
@@ -103,8 +102,7 @@ abstract class Addition extends ChangeCommand {
         "Examples:",
         "  trimaran member replace n2 n4 10.0.0.4:2380 --endpoints 10.0.0.1:2379",
         "  trimaran member replace n2"
-      },
-      mixinStandardHelpOptions = true)
+      })
   static final class Replace extends Addition {
 
     @Parameters(

@@ -1,5 +1,8 @@
 package dev.trimaran.cli.member;
 
+import dev.trimaran.cli.model.Subcommand;
+import dev.trimaran.cli.output.Console;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code trimaran member}, the parent of the membership subcommands. */
@@ -15,6 +18,21 @@ import picocli.CommandLine.Command;
       "Examples:",
       "  trimaran member list",
       "  trimaran member replace n2 n4 10.0.0.4:2380"
-    },
-    mixinStandardHelpOptions = true)
-final class MemberCommand {}
+    })
+public final class MemberCommand {
+
+  private MemberCommand() {}
+
+  public static Subcommand tree(Console console) {
+    return new Subcommand(
+        "member",
+        MemberCommand::new,
+        List.of(
+            Subcommand.leaf("list", () -> new MemberListCommand(console)),
+            Subcommand.leaf("add", () -> new Addition.Add(console)),
+            Subcommand.leaf("replace", () -> new Addition.Replace(console)),
+            Subcommand.leaf("promote", () -> new PromoteCommand(console)),
+            Subcommand.leaf("remove", () -> new RemoveCommand(console)),
+            Subcommand.leaf("update", () -> new UpdateCommand(console))));
+  }
+}

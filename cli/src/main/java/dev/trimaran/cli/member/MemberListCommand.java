@@ -26,8 +26,7 @@ import picocli.CommandLine.Mixin;
       "Lists the members of the cluster, with their states and addresses.",
       "Also shows what each change in progress is waiting for, and how many voters may fail."
     },
-    footer = {"", "Example:", "  trimaran member list -o json"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran member list -o json"})
 final class MemberListCommand implements Runnable {
 
   private final Console console;

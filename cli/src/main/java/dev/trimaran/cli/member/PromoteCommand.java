@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "promote",
     description = {"Makes a learner a voter.", "The learner must be running and have caught up."},
-    footer = {"", "Example:", "  trimaran member promote n4"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran member promote n4"})
 final class PromoteCommand extends ChangeCommand {
 
   @Mixin private final WaitOptions wait = new WaitOptions();

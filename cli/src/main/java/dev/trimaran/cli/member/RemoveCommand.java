@@ -27,8 +27,7 @@ import picocli.CommandLine.Parameters;
       "A running member hands over its leadership and its cache data, and then exits. The removal"
           + " is rejected if the remaining voters would not have a running majority."
     },
-    footer = {"", "Examples:", "  trimaran member remove n2", "  trimaran member remove n2 --lost"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Examples:", "  trimaran member remove n2", "  trimaran member remove n2 --lost"})
 final class RemoveCommand extends ChangeCommand {
 
   static final String LOST_HELP =

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
       "Changes the peer address of a member.",
       "The member keeps its ID and its data. Restart it on the new address afterwards."
     },
-    footer = {"", "Example:", "  trimaran member update n2 10.0.0.12:2380"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran member update n2 10.0.0.12:2380"})
 final class UpdateCommand extends ChangeCommand {
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name or ID of the member.")

@@ -39,8 +39,7 @@ import picocli.CommandLine.Option;
       "  trimaran import redis://old-cache:6379",
       "  trimaran import etcd://old-1:2379,old-2:2379 --follow",
       "  trimaran import 'kurrentdb://old-events:2113?tls=false' --dir ./cluster"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class ImportCommand implements Callable<Integer> {
 
   private final Console console;

@@ -19,8 +19,7 @@ import picocli.CommandLine.Mixin;
       "Shows a projection's tables, position and quarantined streams.",
       "A stream is quarantined (set aside) when the projection fails to process one of its events."
     },
-    footer = {"", "Example:", "  trimaran proj explain balances --db jdbc:sqlite:bank.db"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran proj explain balances --db jdbc:sqlite:bank.db"})
 final class ExplainCommand implements Runnable {
 
   private final Console console;

@@ -1,5 +1,8 @@
 package dev.trimaran.cli.projection;
 
+import dev.trimaran.cli.model.Subcommand;
+import dev.trimaran.cli.output.Console;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code trimaran proj}, the parent of the projection subcommands. */
@@ -9,7 +12,6 @@ import picocli.CommandLine.Command;
       "Manages projections, which build SQL tables (read models) from events.",
       "The read models can be stored in SQLite, H2 or PostgreSQL."
     },
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -24,4 +26,20 @@ import picocli.CommandLine.Command;
       "Example:",
       "  trimaran proj run balances.sql --db jdbc:sqlite:bank.db"
     })
-final class ProjectionCommand {}
+public final class ProjectionCommand {
+
+  private ProjectionCommand() {}
+
+  public static Subcommand tree(Console console) {
+    return new Subcommand(
+        "proj",
+        ProjectionCommand::new,
+        List.of(
+            Subcommand.leaf("list", () -> new ProjectionListCommand(console)),
+            Subcommand.leaf("explain", () -> new ExplainCommand(console)),
+            Subcommand.leaf("run", () -> new RunCommand(console)),
+            Subcommand.leaf("rebuild", () -> new RebuildCommand(console)),
+            Subcommand.leaf("retry", () -> new RetryCommand(console)),
+            Subcommand.leaf("reset", () -> new ResetCommand(console))));
+  }
+}

@@ -15,8 +15,7 @@ import picocli.CommandLine.Mixin;
     name = "list",
     description =
         "Lists the projections in a database and how far each has processed the event log.",
-    footer = {"", "Example:", "  trimaran proj list --db jdbc:sqlite:bank.db"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran proj list --db jdbc:sqlite:bank.db"})
 final class ProjectionListCommand implements Runnable {
 
   private final Console console;

@@ -21,8 +21,7 @@ import picocli.CommandLine.Mixin;
           + " the current tables with the new ones. If the rebuild fails, the current tables are"
           + " unchanged."
     },
-    footer = {"", "Example:", "  trimaran proj rebuild balances.sql --db jdbc:sqlite:bank.db"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran proj rebuild balances.sql --db jdbc:sqlite:bank.db"})
 final class RebuildCommand implements Runnable {
 
   private final Console console;

@@ -18,8 +18,7 @@ import picocli.CommandLine.Mixin;
           + " effects. To refill the tables while they are in use, run trimaran proj rebuild"
           + " instead."
     },
-    footer = {"", "Example:", "  trimaran proj reset balances --db jdbc:sqlite:bank.db"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran proj reset balances --db jdbc:sqlite:bank.db"})
 final class ResetCommand implements Runnable {
 
   private final Console console;

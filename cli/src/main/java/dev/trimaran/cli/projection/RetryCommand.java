@@ -23,8 +23,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Example:",
       "  trimaran proj retry balances.sql account-7 --db jdbc:sqlite:bank.db"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class RetryCommand implements Runnable {
 
   private final Console console;

@@ -29,8 +29,7 @@ import picocli.CommandLine.Option;
       "Runs a projection to keep its read model up to date.",
       "Runs until you press Ctrl-C, unless --once is given."
     },
-    footer = {"", "Example:", "  trimaran proj run balances.sql --db jdbc:sqlite:bank.db"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran proj run balances.sql --db jdbc:sqlite:bank.db"})
 final class RunCommand implements Runnable {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);

@@ -57,8 +57,7 @@ abstract sealed class RingChange implements Callable<Integer> {
         "Waits until the node has received its share of the data. To bring back a node that was"
             + " removed earlier, specify its name as NODE."
       },
-      footer = {"", "Examples:", "  trimaran ring add", "  trimaran ring add n4 --no-wait"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Examples:", "  trimaran ring add", "  trimaran ring add n4 --no-wait"})
   static final class Add extends RingChange {
 
     @Parameters(
@@ -168,8 +167,7 @@ abstract sealed class RingChange implements Callable<Integer> {
             + " voter. A voter is a member of the Raft group that records which nodes store which"
             + " keys. To remove a voter from the cluster, use 'trimaran member remove'."
       },
-      footer = {"", "Example:", "  trimaran ring remove n4"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran ring remove n4"})
   static final class Remove extends RingChange {
 
     @Parameters(paramLabel = "NODE", description = "Name of the node to remove.")

@@ -1,5 +1,8 @@
 package dev.trimaran.cli.ring;
 
+import dev.trimaran.cli.model.Subcommand;
+import dev.trimaran.cli.output.Console;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code trimaran ring}, the parent of the ring subcommands. */
@@ -11,6 +14,20 @@ import picocli.CommandLine.Command;
           + " covers a range of hash slots), and each virtual node is stored on a primary and its"
           + " replicas."
     },
-    footer = {"", "Examples:", "  trimaran ring show", "  trimaran ring lookup user:1"},
-    mixinStandardHelpOptions = true)
-public final class RingCommand {}
+    footer = {"", "Examples:", "  trimaran ring show", "  trimaran ring lookup user:1"})
+public final class RingCommand {
+
+  private RingCommand() {}
+
+  public static Subcommand tree(Console console) {
+    return new Subcommand(
+        "ring",
+        RingCommand::new,
+        List.of(
+            Subcommand.leaf("show", () -> new RingQuery.Show(console)),
+            Subcommand.leaf("lookup", () -> new RingQuery.Lookup(console)),
+            Subcommand.leaf("plan", () -> new RingQuery.Plan(console)),
+            Subcommand.leaf("add", () -> new RingChange.Add(console)),
+            Subcommand.leaf("remove", () -> new RingChange.Remove(console))));
+  }
+}

@@ -35,8 +35,7 @@ abstract sealed class RingQuery implements Runnable {
       name = "show",
       description =
           "Shows the cache nodes and the hash slots (groups of keys) that each node stores.",
-      footer = {"", "Example:", "  trimaran ring show --ranges"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran ring show --ranges"})
   static final class Show extends RingQuery {
 
     @Option(
@@ -59,8 +58,7 @@ abstract sealed class RingQuery implements Runnable {
   @Command(
       name = "lookup",
       description = "Shows the hash slot, primary and replicas of a key.",
-      footer = {"", "Example:", "  trimaran ring lookup user:1"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran ring lookup user:1"})
   static final class Lookup extends RingQuery {
 
     @Parameters(paramLabel = "KEY", description = "Key to locate. The key does not have to exist.")
@@ -92,8 +90,7 @@ abstract sealed class RingQuery implements Runnable {
         "Previews how data would move if nodes were added or removed.",
         "The cluster is not changed."
       },
-      footer = {"", "Example:", "  trimaran ring plan --add n4 --add n5"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran ring plan --add n4 --add n5"})
   static final class Plan extends RingQuery {
 
     @Option(

@@ -40,8 +40,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  trimaran status",
       "  trimaran status --endpoints 127.0.0.1:2379 --watch"
-    },
-    mixinStandardHelpOptions = true)
+    })
 public final class StatusCommand implements Callable<Integer> {
 
   private static final long WATCH_INTERVAL_MILLIS = 1000;

@@ -32,8 +32,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  trimaran stream append order-1 OrderPlaced '{\"total\": 12}'",
       "  trimaran stream append order-1 ItemAdded --lines < items.jsonl"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class AppendCommand implements Runnable {
 
   private final Console console;

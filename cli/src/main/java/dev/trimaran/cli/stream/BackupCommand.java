@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
       "Backs up all events while the cluster keeps running.",
       "If the directory contains an earlier backup, only newer events are copied."
     },
-    footer = {"", "Example:", "  trimaran stream backup --to ./backup"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran stream backup --to ./backup"})
 final class BackupCommand implements Runnable {
 
   private final Console console;

@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
       "Deletes the key with which that person's data is encrypted (crypto-shredding). The data can"
           + " never be read again, either in this cluster or in any backup."
     },
-    footer = {"", "Example:", "  trimaran stream forget customer-42"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran stream forget customer-42"})
 final class ForgetCommand implements Runnable {
 
   private final Console console;

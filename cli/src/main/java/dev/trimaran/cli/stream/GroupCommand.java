@@ -1,5 +1,7 @@
 package dev.trimaran.cli.stream;
 
+import static dev.trimaran.client.events.EventClient.identifier;
+
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
@@ -58,8 +60,7 @@ abstract sealed class GroupCommand implements Runnable {
   @Command(
       name = "delete",
       description = "Deletes a consumer group and disconnects its consumers.",
-      footer = {"", "Example:", "  trimaran sub delete orders billing"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran sub delete orders billing"})
   static final class Delete extends GroupCommand {
 
     Delete(Console console) {
@@ -72,7 +73,7 @@ abstract sealed class GroupCommand implements Runnable {
       if (stream.equals(Requests.ALL)) {
         options.setAll(EMPTY);
       } else {
-        options.setStreamIdentifier(Requests.stream(stream));
+        options.setStreamIdentifier(identifier(stream));
       }
       DeleteReq request = DeleteReq.newBuilder().setOptions(options).build();
       var unused = connection.connect().executeOnLeader(client -> client.groups().delete(request));
@@ -87,8 +88,7 @@ abstract sealed class GroupCommand implements Runnable {
         "Prints the parked messages of a consumer group, oldest first.",
         "A message is parked (set aside) when the consumers have failed to process it."
       },
-      footer = {"", "Example:", "  trimaran sub parked orders billing --max 10"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran sub parked orders billing --max 10"})
   static final class Parked extends GroupCommand {
 
     @Option(
@@ -111,7 +111,7 @@ abstract sealed class GroupCommand implements Runnable {
       if (stream.equals(Requests.ALL)) {
         options.setAll(EMPTY);
       } else {
-        options.setStreamIdentifier(Requests.stream(stream));
+        options.setStreamIdentifier(identifier(stream));
       }
       var unused = client.groups().getInfo(GetInfoReq.newBuilder().setOptions(options).build());
     }
@@ -141,8 +141,7 @@ abstract sealed class GroupCommand implements Runnable {
       description =
           "Redelivers the parked messages of a consumer group, which its consumers failed to"
               + " process earlier.",
-      footer = {"", "Example:", "  trimaran sub replay orders billing"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran sub replay orders billing"})
   static final class Replay extends GroupCommand {
 
     @Option(
@@ -167,7 +166,7 @@ abstract sealed class GroupCommand implements Runnable {
       if (stream.equals(Requests.ALL)) {
         options.setAll(EMPTY);
       } else {
-        options.setStreamIdentifier(Requests.stream(stream));
+        options.setStreamIdentifier(identifier(stream));
       }
       var unused =
           connection

@@ -15,8 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "info",
     description = "Shows a stream's first and last revisions and its metadata.",
-    footer = {"", "Example:", "  trimaran stream info order-1"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran stream info order-1"})
 final class InfoCommand implements Runnable {
 
   private final Console console;

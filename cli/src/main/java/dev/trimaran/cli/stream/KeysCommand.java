@@ -27,8 +27,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  trimaran stream keys --to subjects.keys",
       "  trimaran stream keys --from subjects.keys --dir ./restored"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class KeysCommand implements Runnable {
 
   private final Console console;

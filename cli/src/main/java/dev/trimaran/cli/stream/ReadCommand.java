@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  trimaran stream read order-1",
       "  trimaran stream read '$all' --backwards --max 10"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class ReadCommand implements Runnable {
 
   private final Console console;

@@ -1,9 +1,10 @@
 package dev.trimaran.cli.stream;
 
+import static dev.trimaran.client.events.EventClient.identifier;
+
 import com.google.protobuf.ByteString;
 import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.shared.Empty;
-import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.DeleteReq;
@@ -20,10 +21,6 @@ final class Requests {
   static final String ALL = "$all";
 
   private Requests() {}
-
-  static StreamIdentifier stream(String name) {
-    return StreamIdentifier.newBuilder().setStreamName(ByteString.copyFromUtf8(name)).build();
-  }
 
   /**
    * Builds a request to read a stream or {@code $all}.
@@ -71,7 +68,7 @@ final class Requests {
   }
 
   private static ReadReq.Options.StreamOptions stream(String name, long from, boolean backwards) {
-    var stream = ReadReq.Options.StreamOptions.newBuilder().setStreamIdentifier(stream(name));
+    var stream = ReadReq.Options.StreamOptions.newBuilder().setStreamIdentifier(identifier(name));
     if (from >= 0) {
       stream.setRevision(from);
     } else if (backwards) {
@@ -83,7 +80,7 @@ final class Requests {
   }
 
   static AppendReq options(String stream, ExpectedVersion expected) {
-    var options = AppendReq.Options.newBuilder().setStreamIdentifier(stream(stream));
+    var options = AppendReq.Options.newBuilder().setStreamIdentifier(identifier(stream));
     switch (expected.kind()) {
       case ANY -> options.setAny(EMPTY);
       case NO_STREAM -> options.setNoStream(EMPTY);
@@ -105,7 +102,7 @@ final class Requests {
   }
 
   static DeleteReq delete(String stream, ExpectedVersion expected) {
-    var options = DeleteReq.Options.newBuilder().setStreamIdentifier(stream(stream));
+    var options = DeleteReq.Options.newBuilder().setStreamIdentifier(identifier(stream));
     switch (expected.kind()) {
       case ANY -> options.setAny(EMPTY);
       case NO_STREAM -> options.setNoStream(EMPTY);
@@ -116,7 +113,7 @@ final class Requests {
   }
 
   static TombstoneReq tombstone(String stream, ExpectedVersion expected) {
-    var options = TombstoneReq.Options.newBuilder().setStreamIdentifier(stream(stream));
+    var options = TombstoneReq.Options.newBuilder().setStreamIdentifier(identifier(stream));
     switch (expected.kind()) {
       case ANY -> options.setAny(EMPTY);
       case NO_STREAM -> options.setNoStream(EMPTY);

@@ -26,8 +26,7 @@ import picocli.CommandLine.Option;
           + " age or count. It runs on all nodes, and this command waits for the result."
           + " Interrupting this command does not stop the scavenge."
     },
-    footer = {"", "Examples:", "  trimaran stream scavenge", "  trimaran stream scavenge --stop"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Examples:", "  trimaran stream scavenge", "  trimaran stream scavenge --stop"})
 final class ScavengeCommand implements Runnable {
 
   /**

@@ -54,8 +54,7 @@ abstract sealed class StreamDeleteCommand implements Runnable {
         "Soft-deletes a stream by hiding its events.",
         "You can append to the stream again later. New events continue the old revision numbers."
       },
-      footer = {"", "Example:", "  trimaran stream delete order-1"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran stream delete order-1"})
   static final class Delete extends StreamDeleteCommand {
 
     Delete(Console console) {
@@ -75,8 +74,7 @@ abstract sealed class StreamDeleteCommand implements Runnable {
         "Permanently deletes a stream.",
         "Its events can no longer be read, and its name can never be used again."
       },
-      footer = {"", "Example:", "  trimaran stream tombstone order-1"},
-      mixinStandardHelpOptions = true)
+      footer = {"", "Example:", "  trimaran stream tombstone order-1"})
   static final class Tombstone extends StreamDeleteCommand {
 
     Tombstone(Console console) {

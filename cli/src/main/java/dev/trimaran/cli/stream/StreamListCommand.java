@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "list",
     description = "Lists the names of streams in order of creation.",
-    footer = {"", "Example:", "  trimaran stream list --max 20"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran stream list --max 20"})
 final class StreamListCommand implements Runnable {
 
   private final Console console;

@@ -1,5 +1,8 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.cli.model.Subcommand;
+import dev.trimaran.cli.output.Console;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code trimaran sub}, the parent of the persistent subscription subcommands. */
@@ -15,6 +18,20 @@ import picocli.CommandLine.Command;
       "  trimaran sub create orders billing --from start",
       "  trimaran sub list"
     },
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
-final class SubscriptionCommand {}
+public final class SubscriptionCommand {
+
+  private SubscriptionCommand() {}
+
+  public static Subcommand tree(Console console) {
+    return new Subcommand(
+        "sub",
+        SubscriptionCommand::new,
+        List.of(
+            Subcommand.leaf("list", () -> new SubscriptionListCommand(console)),
+            Subcommand.leaf("create", () -> new SubscriptionCreateCommand(console)),
+            Subcommand.leaf("delete", () -> new GroupCommand.Delete(console)),
+            Subcommand.leaf("parked", () -> new GroupCommand.Parked(console)),
+            Subcommand.leaf("replay", () -> new GroupCommand.Replay(console))));
+  }
+}

@@ -1,5 +1,7 @@
 package dev.trimaran.cli.stream;
 
+import static dev.trimaran.client.events.EventClient.identifier;
+
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.OutputOptions;
@@ -18,8 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "create",
     description = "Creates a consumer group for a stream.",
-    footer = {"", "Example:", "  trimaran sub create orders billing --from start"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran sub create orders billing --from start"})
 final class SubscriptionCreateCommand implements Runnable {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
@@ -101,7 +102,7 @@ final class SubscriptionCreateCommand implements Runnable {
     if (stream.equals(Requests.ALL)) {
       options.setAll(all());
     } else {
-      options.setStreamIdentifier(Requests.stream(stream)).setStream(stream());
+      options.setStreamIdentifier(identifier(stream)).setStream(stream());
     }
     return CreateReq.newBuilder().setOptions(options).build();
   }
@@ -116,7 +117,7 @@ final class SubscriptionCreateCommand implements Runnable {
   }
 
   private CreateReq.StreamOptions stream() {
-    var options = CreateReq.StreamOptions.newBuilder().setStreamIdentifier(Requests.stream(stream));
+    var options = CreateReq.StreamOptions.newBuilder().setStreamIdentifier(identifier(stream));
     switch (from) {
       case "start" -> options.setStart(EMPTY);
       case "end" -> options.setEnd(EMPTY);

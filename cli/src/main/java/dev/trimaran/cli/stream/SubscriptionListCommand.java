@@ -21,8 +21,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     description = "Lists the consumer groups and their progress.",
-    footer = {"", "Example:", "  trimaran sub list"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran sub list"})
 final class SubscriptionListCommand implements Runnable {
 
   private final Console console;

@@ -23,8 +23,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  trimaran stream tail",
       "  trimaran stream tail order-1 --after -1"
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class TailCommand implements Runnable {
 
   private final Console console;

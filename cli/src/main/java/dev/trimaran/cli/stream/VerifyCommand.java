@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description = "Checks that a backup is complete and not corrupt.",
-    footer = {"", "Example:", "  trimaran stream verify ./backup"},
-    mixinStandardHelpOptions = true)
+    footer = {"", "Example:", "  trimaran stream verify ./backup"})
 final class VerifyCommand implements Runnable {
 
   private final Console console;
