@@ -6,6 +6,10 @@ open module dev.trimaran.client {
   requires com.google.protobuf.util;
   requires io.grpc.netty;
 
+  // Jedis is an automatic module, which cannot declare that it needs these.
+  requires org.apache.commons.pool2;
+  requires org.slf4j;
+
   exports dev.trimaran.client.cache;
   exports dev.trimaran.client.config;
   exports dev.trimaran.client.discovery;
