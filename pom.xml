@@ -716,6 +716,12 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <fork>true</fork>
+              <!-- Each javac exits too soon to benefit from the optimizing JIT compiler. -->
+              <compilerArgs>
+                <arg>-parameters</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+              </compilerArgs>
             </configuration>
           </plugin>
         </plugins>
