@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.context;
 
+import org.jspecify.annotations.NullUnmarked;
+
 /**
  * Runs code in an {@link EventContext}. On Java 25 and later, {@code call} also accepts a {@code
  * ScopedValue.CallableOp}.
@@ -8,6 +10,7 @@ public interface ContextScope {
 
   /** Code that returns a result and may throw. */
   @FunctionalInterface
+  @NullUnmarked // As with the JDK's interfaces, the result may be null.
   interface Operation<R, X extends Throwable> {
     R call() throws X;
   }

@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.context;
 
+import org.jspecify.annotations.NullUnmarked;
+
 /**
  * Runs code in an {@link EventContext}. On Java 25 and later, {@code call} also accepts a {@code
  * ScopedValue.CallableOp}.
@@ -11,6 +13,7 @@ public interface ContextScope {
    * call} would be ambiguous.
    */
   @FunctionalInterface
+  @NullUnmarked // As with the JDK's interfaces, the result may be null.
   interface Operation<R, X extends Throwable> extends ScopedValue.CallableOp<R, X> {
     @Override
     R call() throws X;
