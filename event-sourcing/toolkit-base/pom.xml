@@ -72,6 +72,8 @@
               <compileSourceRoots>
                 <root>${project.basedir}/src/main/java25</root>
               </compileSourceRoots>
+              <!-- Otherwise the plugin takes its own output for a changed dependency in every build. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
               <multiReleaseOutput>true</multiReleaseOutput>
             </configuration>
           </execution>
