@@ -12,7 +12,7 @@ public interface ProgressListener {
   /** The total of a phase whose size is not known in advance. */
   long UNKNOWN = -1;
 
-  /** What a phase counts. */
+  /** The unit in which a phase counts its progress. */
   enum Unit {
     BYTES,
     KEYS,

@@ -1,5 +1,5 @@
 /**
- * What the protocols share: gRPC channels, HTTP requests, TLS, and the diagnosis of failed
+ * Code that the protocols share: gRPC channels, HTTP requests, TLS, and the diagnosis of failed
  * connections.
  */
 @NullMarked
