@@ -17,6 +17,7 @@ import dev.trimaran.cli.migration.ImportCommand;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.model.Subcommand;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
 import dev.trimaran.cli.projection.ProjectionCommand;
@@ -51,26 +52,25 @@ final class Cli {
         List.of(
             Subcommand.leaf(
                 "demo", () -> new DemoCommand(console, (on, words) -> new Cli(on).run(words))),
-            Subcommand.leaf("up", () -> new UpCommand(console)),
-            Subcommand.leaf("down", () -> new DownCommand(console)),
-            Subcommand.leaf("ps", () -> new PsCommand(console)),
-            Subcommand.leaf("logs", () -> new LogsCommand(console)),
-            Subcommand.leaf("status", () -> new StatusCommand(console)),
-            Subcommand.leaf("fault", () -> new FaultCommand(console)),
-            Subcommand.leaf("backup", () -> new ClusterBackupCommand(console)),
-            Subcommand.leaf("restore", () -> new RestoreClusterCommand(console)),
-            Subcommand.leaf("import", () -> new ImportCommand(console)),
-            KvCommand.tree(console),
-            CacheCommand.tree(console),
-            RingCommand.tree(console),
-            StreamCommand.tree(console),
-            SubscriptionCommand.tree(console),
-            ProjectionCommand.tree(console),
-            MemberCommand.tree(console),
-            CertCommand.tree(console),
-            Subcommand.leaf(
-                "completion", () -> new CompletionCommand(console, this::withAllSubcommands)),
-            Subcommand.leaf("version", () -> new VersionCommand(console)));
+            Subcommand.leaf("up", () -> new UpCommand()),
+            Subcommand.leaf("down", () -> new DownCommand()),
+            Subcommand.leaf("ps", () -> new PsCommand()),
+            Subcommand.leaf("logs", () -> new LogsCommand()),
+            Subcommand.leaf("status", () -> new StatusCommand()),
+            Subcommand.leaf("fault", () -> new FaultCommand()),
+            Subcommand.leaf("backup", () -> new ClusterBackupCommand()),
+            Subcommand.leaf("restore", () -> new RestoreClusterCommand()),
+            Subcommand.leaf("import", () -> new ImportCommand()),
+            KvCommand.tree(),
+            CacheCommand.tree(),
+            RingCommand.tree(),
+            StreamCommand.tree(),
+            SubscriptionCommand.tree(),
+            ProjectionCommand.tree(),
+            MemberCommand.tree(),
+            CertCommand.tree(),
+            Subcommand.leaf("completion", () -> new CompletionCommand(this::withAllSubcommands)),
+            Subcommand.leaf("version", () -> new VersionCommand()));
   }
 
   /** Runs a command line and returns its exit code. */
@@ -175,9 +175,12 @@ final class Cli {
    * Builds a command with only the subcommands that appear on the command line. If no subcommand
    * appears there, all subcommands are added, so that help and suggestions are complete.
    */
-  private static CommandLine command(
+  private CommandLine command(
       Supplier<Object> object, List<Subcommand> subcommands, Set<String> words) {
     CommandLine command = new CommandLine(object.get());
+    if (command.getCommand() instanceof ConsoleCommand leaf) {
+      leaf.attach(console);
+    }
     command.getCommandSpec().mixinStandardHelpOptions(true);
     // An argument that starts with @ is an ordinary key or value, not a file.
     command.setExpandAtFiles(false);

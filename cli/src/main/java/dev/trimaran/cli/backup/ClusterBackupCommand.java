@@ -3,10 +3,7 @@ package dev.trimaran.cli.backup;
 import dev.trimaran.admin.backup.BackupDirectory;
 import dev.trimaran.admin.format.BackupManifest;
 import dev.trimaran.admin.model.ProgressListener;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.ByteSize;
@@ -17,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,9 +36,7 @@ import picocli.CommandLine.Option;
       "  trimaran backup --to ./backup --endpoints db1 --credentials prod.conf",
       "  trimaran backup --verify ./backup"
     })
-public final class ClusterBackupCommand implements Callable<Integer> {
-
-  private final Console console;
+public final class ClusterBackupCommand extends ConsoleCommand {
 
   @Option(
       names = "--to",
@@ -72,19 +66,13 @@ public final class ClusterBackupCommand implements Callable<Integer> {
   boolean allowFewerKeys;
 
   @Mixin private final Sources sources = new Sources();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   private final Map<String, Object> data = new LinkedHashMap<>();
   private final List<String> lines = new ArrayList<>();
 
-  public ClusterBackupCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    Output printer = output.on(console);
-    try (var progress = new ProgressLine(printer)) {
+  public void run() throws IOException, InterruptedException {
+    try (var progress = new ProgressLine(output())) {
       if (to != null && verify == null) {
         backUp(to, progress);
       } else if (verify != null && to == null && keysTo == null && !allowFewerKeys) {
@@ -95,8 +83,7 @@ public final class ClusterBackupCommand implements Callable<Integer> {
             "take a backup with --to DIRECTORY, or check one with --verify DIRECTORY");
       }
     }
-    printer.result(data, out -> lines.forEach(out::println));
-    return ExitCode.OK.number();
+    output().result(data, out -> lines.forEach(out::println));
   }
 
   private void backUp(Path directory, ProgressListener progress)

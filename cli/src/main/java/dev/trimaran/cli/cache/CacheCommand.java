@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cache;
 
 import dev.trimaran.cli.model.Subcommand;
-import dev.trimaran.cli.output.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -23,21 +22,21 @@ public final class CacheCommand {
 
   private CacheCommand() {}
 
-  public static Subcommand tree(Console console) {
+  public static Subcommand tree() {
     return new Subcommand(
         "cache",
         CacheCommand::new,
         List.of(
-            Subcommand.leaf("get", () -> new CacheSubcommand.Get(console)),
-            Subcommand.leaf("set", () -> new CacheSubcommand.Set(console)),
-            Subcommand.leaf("del", () -> new CacheSubcommand.Del(console)),
-            Subcommand.leaf("ttl", () -> new CacheSubcommand.Ttl(console)),
-            Subcommand.leaf("expire", () -> new CacheSubcommand.Expire(console)),
-            Subcommand.leaf("scan", () -> new ScanCommand(console)),
-            Subcommand.leaf("info", () -> new CacheSubcommand.Info(console)),
-            Subcommand.leaf("hotkeys", () -> new TopKeysCommand.Hot(console)),
-            Subcommand.leaf("bigkeys", () -> new TopKeysCommand.Big(console)),
-            Subcommand.leaf("export", () -> new ExportCommand(console)),
-            Subcommand.leaf("do", () -> new CacheSubcommand.Do(console))));
+            Subcommand.leaf("get", () -> new CacheSubcommand.Get()),
+            Subcommand.leaf("set", () -> new CacheSubcommand.Set()),
+            Subcommand.leaf("del", () -> new CacheSubcommand.Del()),
+            Subcommand.leaf("ttl", () -> new CacheSubcommand.Ttl()),
+            Subcommand.leaf("expire", () -> new CacheSubcommand.Expire()),
+            Subcommand.leaf("scan", () -> new ScanCommand()),
+            Subcommand.leaf("info", () -> new CacheSubcommand.Info()),
+            Subcommand.leaf("hotkeys", () -> new TopKeysCommand.Hot()),
+            Subcommand.leaf("bigkeys", () -> new TopKeysCommand.Big()),
+            Subcommand.leaf("export", () -> new ExportCommand()),
+            Subcommand.leaf("do", () -> new CacheSubcommand.Do())));
   }
 }

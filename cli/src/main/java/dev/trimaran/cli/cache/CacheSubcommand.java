@@ -3,9 +3,7 @@ package dev.trimaran.cli.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.PrintStream;
@@ -24,28 +22,17 @@ import picocli.CommandLine.Parameters;
 import redis.clients.jedis.Protocol;
 
 /** Base class of the cache subcommands that send a single request. */
-abstract sealed class CacheSubcommand implements Runnable {
-
-  private final Console console;
+abstract sealed class CacheSubcommand extends ConsoleCommand {
 
   @Mixin final CacheOptions connection = new CacheOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  CacheSubcommand(Console console) {
-    this.console = console;
-  }
 
   @Nullable Object send(String command, List<String> arguments) {
     return connection.connect().request(command, arguments);
   }
 
-  Output printer() {
-    return output.on(console);
-  }
-
   /** Prints the value as plain text, or as an object with one field in JSON and YAML. */
   void printResult(String field, Object value) {
-    printer().result(Map.of(field, value), out -> printReply(out, value));
+    output().result(Map.of(field, value), out -> printReply(out, value));
   }
 
   static TrimaranException keyNotFound(String key) {
@@ -62,10 +49,6 @@ abstract sealed class CacheSubcommand implements Runnable {
     @Parameters(paramLabel = "KEY", description = "Key to read.")
     String key = "";
 
-    Get(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       byte[] value =
@@ -79,7 +62,7 @@ abstract sealed class CacheSubcommand implements Runnable {
         throw keyNotFound(key);
       }
       String text = new String(value, UTF_8);
-      printer()
+      output()
           .result(
               Arrays.equals(text.getBytes(UTF_8), value)
                   ? Map.of("value", text)
@@ -117,10 +100,6 @@ abstract sealed class CacheSubcommand implements Runnable {
     @Option(names = "--if-present", description = "Set the key only if it already exists.")
     boolean ifPresent;
 
-    Set(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       List<String> arguments = new ArrayList<>(List.of(key, value));
@@ -152,10 +131,6 @@ abstract sealed class CacheSubcommand implements Runnable {
     @Parameters(paramLabel = "KEY", arity = "1..*", description = "Keys to delete.")
     List<String> keys = List.of();
 
-    Del(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       printResult("removed", String.valueOf(send("DEL", keys)));
@@ -174,10 +149,6 @@ abstract sealed class CacheSubcommand implements Runnable {
 
     @Parameters(paramLabel = "KEY", description = "Key to inspect.")
     String key = "";
-
-    Ttl(Console console) {
-      super(console);
-    }
 
     @Override
     public void run() {
@@ -206,10 +177,6 @@ abstract sealed class CacheSubcommand implements Runnable {
         description = "Time to live, in seconds. A value of 0 or less deletes the key.")
     Duration ttl = Duration.ZERO;
 
-    Expire(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       Object reply = send("PEXPIRE", List.of(key, Long.toString(ttl.toMillis())));
@@ -219,7 +186,7 @@ abstract sealed class CacheSubcommand implements Runnable {
       if (ttl.toMillis() > 0) {
         printResult("expires_in_seconds", ttl.toMillis() / 1000.0);
       } else {
-        printer().result(Map.of("expires_in_seconds", 0.0, "deleted", true), "deleted " + key);
+        output().result(Map.of("expires_in_seconds", 0.0, "deleted", true), "deleted " + key);
       }
     }
   }
@@ -239,10 +206,6 @@ abstract sealed class CacheSubcommand implements Runnable {
                 + " default sections).")
     List<String> sections = List.of();
 
-    Info(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       String text = String.valueOf(send("INFO", sections));
@@ -253,7 +216,7 @@ abstract sealed class CacheSubcommand implements Runnable {
             "trimaran cache info everything prints all sections");
       }
       Map<String, String> fields = InfoFields.of(text);
-      printer().result(fields, out -> text.lines().forEach(out::println));
+      output().result(fields, out -> text.lines().forEach(out::println));
     }
   }
 
@@ -274,16 +237,12 @@ abstract sealed class CacheSubcommand implements Runnable {
         description = "Arguments of the Redis command.")
     List<String> arguments = List.of();
 
-    Do(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       Object reply = send(command, arguments);
       Map<String, @Nullable Object> data = new LinkedHashMap<>();
       data.put("reply", reply);
-      printer().result(data, out -> printReply(out, reply));
+      output().result(data, out -> printReply(out, reply));
     }
   }
 

@@ -3,9 +3,7 @@ package dev.trimaran.cli.cache;
 import dev.trimaran.admin.backup.CacheExport;
 import dev.trimaran.admin.backup.RdbFormat;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.ByteSize;
@@ -31,11 +29,9 @@ import picocli.CommandLine.Parameters;
       "  trimaran cache export dump.rdb",
       "  trimaran cache export dump.rdb --format valkey --overwrite"
     })
-final class ExportCommand implements Runnable {
+final class ExportCommand extends ConsoleCommand {
 
-  private final Console console;
   @Mixin private final CacheOptions connection = new CacheOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(paramLabel = "FILE", description = "File to write.")
   Path file = Path.of("");
@@ -51,10 +47,6 @@ final class ExportCommand implements Runnable {
   @Option(names = "--overwrite", description = "Replace the file if it exists.")
   boolean overwrite;
 
-  ExportCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     if (connection.database != null || connection.selectedDatabase().orElse(0) != 0) {
@@ -62,9 +54,8 @@ final class ExportCommand implements Runnable {
           "an export contains all databases",
           "remove --database, or the database number in the endpoint");
     }
-    Output printer = output.on(console);
     CacheExport.Summary export;
-    try (var progress = new ProgressLine(printer)) {
+    try (var progress = new ProgressLine(output())) {
       export =
           new CacheExport(file, format, overwrite).run(connection.connect().config(), progress);
     }
@@ -73,11 +64,15 @@ final class ExportCommand implements Runnable {
     result.put("keys", export.keys());
     result.put("bytes", export.bytes());
     result.put("rdbVersion", export.rdbVersion());
-    printer.result(
-        result,
-        "Exported %s keys to %s (%s). The file requires %s."
-            .formatted(
-                export.keys(), file, ByteSize.text(export.bytes()), readers(export.rdbVersion())));
+    output()
+        .result(
+            result,
+            "Exported %s keys to %s (%s). The file requires %s."
+                .formatted(
+                    export.keys(),
+                    file,
+                    ByteSize.text(export.bytes()),
+                    readers(export.rdbVersion())));
   }
 
   private static String readers(int version) {

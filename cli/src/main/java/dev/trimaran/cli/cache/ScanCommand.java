@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.cache.RedisReply;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
@@ -20,12 +19,9 @@ import redis.clients.jedis.Connection;
     name = "scan",
     description = "Lists keys in sorted order, without blocking the cache.",
     footer = {"", "Example:", "  trimaran cache scan --match 'user:*' --type hash"})
-final class ScanCommand implements Runnable {
-
-  private final Console console;
+final class ScanCommand extends ConsoleCommand {
 
   @Mixin private final CacheOptions connection = new CacheOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--match",
@@ -40,10 +36,6 @@ final class ScanCommand implements Runnable {
       description = "List only keys of this type: string, hash, list, set, zset or stream.")
   @Nullable String type;
 
-  ScanCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     List<String> keys = List.copyOf(connection.connect().execute(this::scan));
@@ -54,7 +46,7 @@ final class ScanCommand implements Runnable {
           "'" + type + "' is not a type of key",
           "use one of these values for --type: string, hash, list, set, zset or stream");
     }
-    output.on(console).result(Map.of("keys", keys), out -> keys.forEach(out::println));
+    output().result(Map.of("keys", keys), out -> keys.forEach(out::println));
   }
 
   private SortedSet<String> scan(Connection open) {

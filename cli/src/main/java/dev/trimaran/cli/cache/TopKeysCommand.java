@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
@@ -14,22 +13,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The subcommands that list the hottest and the largest keys. They work only with Trimaran. */
-abstract sealed class TopKeysCommand implements Runnable {
-
-  private final Console console;
+abstract sealed class TopKeysCommand extends ConsoleCommand {
 
   @Mixin private final CacheOptions connection = new CacheOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--count",
       paramLabel = "N",
       description = "Maximum number of keys to list (default: ${DEFAULT-VALUE}).")
   int count = 10;
-
-  TopKeysCommand(Console console) {
-    this.console = console;
-  }
 
   /** Sends the command and prints a table with one column for each of the given fields. */
   void show(String command, List<String> arguments, List<String> fields) {
@@ -51,7 +43,7 @@ abstract sealed class TopKeysCommand implements Runnable {
     for (Map<String, Object> row : rows) {
       table.row(fields.stream().map(field -> row.getOrDefault(field, "")).toArray());
     }
-    output.on(console).result(Map.of("keys", rows), table::print);
+    output().result(Map.of("keys", rows), table::print);
   }
 
   /** Converts a list of alternating names and values to a map. */
@@ -70,10 +62,6 @@ abstract sealed class TopKeysCommand implements Runnable {
       description = "Lists the keys that were requested most often in the last one to two minutes.",
       footer = {"", "Example:", "  trimaran cache hotkeys --count 5"})
   static final class Hot extends TopKeysCommand {
-
-    Hot(Console console) {
-      super(console);
-    }
 
     @Override
     public void run() {
@@ -96,10 +84,6 @@ abstract sealed class TopKeysCommand implements Runnable {
         paramLabel = "WHAT",
         description = "How to measure the size of a key: bytes or elements (default: bytes).")
     String by = "bytes";
-
-    Big(Console console) {
-      super(console);
-    }
 
     @Override
     public void run() {

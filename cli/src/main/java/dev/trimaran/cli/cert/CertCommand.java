@@ -1,7 +1,6 @@
 package dev.trimaran.cli.cert;
 
 import dev.trimaran.cli.model.Subcommand;
-import dev.trimaran.cli.output.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -25,17 +24,17 @@ public final class CertCommand {
 
   private CertCommand() {}
 
-  public static Subcommand tree(Console console) {
+  public static Subcommand tree() {
     return new Subcommand(
         "cert",
         CertCommand::new,
         List.of(
-            Subcommand.leaf("init", () -> new InitCommand(console)),
-            Subcommand.leaf("node", () -> new IssueCommand.Node(console)),
-            Subcommand.leaf("client", () -> new IssueCommand.Client(console)),
-            Subcommand.leaf("show", () -> new ShowCommand(console)),
-            Subcommand.leaf("renew", () -> new RenewCommand(console)),
-            Subcommand.leaf("revoke", () -> new RevokeCommand(console)),
-            Subcommand.leaf("rotate-ca", () -> new RotateCommand(console))));
+            Subcommand.leaf("init", () -> new InitCommand()),
+            Subcommand.leaf("node", () -> new IssueCommand.Node()),
+            Subcommand.leaf("client", () -> new IssueCommand.Client()),
+            Subcommand.leaf("show", () -> new ShowCommand()),
+            Subcommand.leaf("renew", () -> new RenewCommand()),
+            Subcommand.leaf("revoke", () -> new RevokeCommand()),
+            Subcommand.leaf("rotate-ca", () -> new RotateCommand())));
   }
 }

@@ -1,10 +1,7 @@
 package dev.trimaran.cli.cert;
 
 import dev.trimaran.base.file.PemFile;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
@@ -13,17 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A subcommand that works on a certificate directory. */
-abstract class DirectoryCommand implements Callable<Integer> {
+abstract class DirectoryCommand extends ConsoleCommand {
 
   /** A hundred years. X.509 cannot represent a date after the year 9999. */
   static final int MAX_DAYS = 36_500;
-
-  private final Console console;
 
   @Option(
       names = "--dir",
@@ -34,13 +27,7 @@ abstract class DirectoryCommand implements Callable<Integer> {
               + " use the subdirectory certs of the cluster directory.")
   Path directory = Path.of("certs");
 
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  DirectoryCommand(Console console) {
-    this.console = console;
-  }
-
-  abstract void run(CertificateDirectory certificates, Output printer) throws IOException;
+  abstract void run(CertificateDirectory certificates) throws IOException;
 
   /** Returns whether the CAs must exist before the subcommand runs. */
   boolean needsAuthorities() {
@@ -48,7 +35,7 @@ abstract class DirectoryCommand implements Callable<Integer> {
   }
 
   @Override
-  public final Integer call() {
+  public final void run() {
     CertificateDirectory certificates = new CertificateDirectory(directory);
     if (needsAuthorities() && !certificates.isInitialized()) {
       Path missing =
@@ -61,8 +48,7 @@ abstract class DirectoryCommand implements Callable<Integer> {
           "name the right directory with --dir, or create the CAs with: " + command("init"));
     }
     try {
-      run(certificates, output.on(console));
-      return ExitCode.OK.number();
+      run(certificates);
     } catch (IllegalArgumentException e) {
       throw usage(String.valueOf(e.getMessage()));
     } catch (IOException e) {

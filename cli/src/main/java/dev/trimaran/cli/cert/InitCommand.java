@@ -1,7 +1,5 @@
 package dev.trimaran.cli.cert;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import java.io.IOException;
@@ -31,17 +29,13 @@ final class InitCommand extends DirectoryCommand {
       description = "Validity period of the CAs, in days (default: ${DEFAULT-VALUE}).")
   int days;
 
-  InitCommand(Console console) {
-    super(console);
-  }
-
   @Override
   boolean needsAuthorities() {
     return false;
   }
 
   @Override
-  void run(CertificateDirectory certificates, Output printer) throws IOException {
+  void run(CertificateDirectory certificates) throws IOException {
     try {
       certificates.init(validity(days));
     } catch (FileAlreadyExistsException e) {
@@ -55,14 +49,15 @@ final class InitCommand extends DirectoryCommand {
     data.put("ca", certificates.authority().toString());
     data.put("peerCa", certificates.peerAuthority().toString());
     data.put("expires", expiry.toString());
-    printer.result(
-        data,
-        out -> {
-          out.println("created two CAs, valid until " + expiry);
-          out.println("  for clients: " + certificates.authority());
-          out.println("  for peers:   " + certificates.peerAuthority());
-          out.println("Keep ca.key and peer-ca.key secret. No node or client needs them.");
-          out.println("next: " + command("node NAME HOST..."));
-        });
+    output()
+        .result(
+            data,
+            out -> {
+              out.println("created two CAs, valid until " + expiry);
+              out.println("  for clients: " + certificates.authority());
+              out.println("  for peers:   " + certificates.peerAuthority());
+              out.println("Keep ca.key and peer-ca.key secret. No node or client needs them.");
+              out.println("next: " + command("node NAME HOST..."));
+            });
   }
 }

@@ -2,8 +2,6 @@ package dev.trimaran.cli.cert;
 
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.Credential;
@@ -36,10 +34,6 @@ abstract class IssueCommand extends DirectoryCommand {
           "Replace an existing key and certificate of this name. The old certificate stays valid"
               + " until it expires or is revoked.")
   boolean force;
-
-  IssueCommand(Console console) {
-    super(console);
-  }
 
   final TrimaranException exists(FileAlreadyExistsException cause, String name) {
     return TrimaranException.wrongState(
@@ -80,12 +74,8 @@ abstract class IssueCommand extends DirectoryCommand {
             "Every DNS name and IP address under which clients or other nodes reach the node.")
     List<String> hosts = new ArrayList<>();
 
-    Node(Console console) {
-      super(console);
-    }
-
     @Override
-    void run(CertificateDirectory certificates, Output printer) throws IOException {
+    void run(CertificateDirectory certificates) throws IOException {
       try {
         certificates.issueNode(
             name, hosts.stream().map(String::strip).toList(), validity(days), force);
@@ -111,14 +101,15 @@ abstract class IssueCommand extends DirectoryCommand {
       data.put("hosts", valid);
       data.put("expires", expiry.toString());
       data.put("flags", flags);
-      printer.result(
-          data,
-          out -> {
-            out.println("issued the certificates of node " + name + ", valid until " + expiry);
-            out.println("hosts: " + String.join(", ", valid));
-            out.println("Copy these files to the node, and pass them to trimaran server:");
-            flags.forEach((flag, file) -> out.println("  --" + flag + " " + file));
-          });
+      output()
+          .result(
+              data,
+              out -> {
+                out.println("issued the certificates of node " + name + ", valid until " + expiry);
+                out.println("hosts: " + String.join(", ", valid));
+                out.println("Copy these files to the node, and pass them to trimaran server:");
+                flags.forEach((flag, file) -> out.println("  --" + flag + " " + file));
+              });
     }
   }
 
@@ -137,12 +128,8 @@ abstract class IssueCommand extends DirectoryCommand {
         description = "Name of the client, used for the files and as the common name.")
     String name = "";
 
-    Client(Console console) {
-      super(console);
-    }
-
     @Override
-    void run(CertificateDirectory certificates, Output printer) throws IOException {
+    void run(CertificateDirectory certificates) throws IOException {
       Credential.Paths files;
       try {
         files = certificates.issueClient(name, validity(days), force);
@@ -156,15 +143,16 @@ abstract class IssueCommand extends DirectoryCommand {
       data.put("certificate", files.certificate().toString());
       data.put("key", files.key().toString());
       data.put("ca", certificates.authority().toString());
-      printer.result(
-          data,
-          out -> {
-            out.println("issued the certificate of client " + name + ", valid until " + expiry);
-            out.println("Give these files to the client. The options of trimaran are:");
-            out.println("  --tls-cert " + files.certificate());
-            out.println("  --tls-key " + files.key());
-            out.println("  --tls-ca " + certificates.authority());
-          });
+      output()
+          .result(
+              data,
+              out -> {
+                out.println("issued the certificate of client " + name + ", valid until " + expiry);
+                out.println("Give these files to the client. The options of trimaran are:");
+                out.println("  --tls-cert " + files.certificate());
+                out.println("  --tls-key " + files.key());
+                out.println("  --tls-ca " + certificates.authority());
+              });
     }
   }
 }

@@ -1,7 +1,5 @@
 package dev.trimaran.cli.cert;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import java.io.IOException;
@@ -39,12 +37,8 @@ final class RenewCommand extends DirectoryCommand {
       description = "Validity period, in days (default: ${DEFAULT-VALUE}).")
   int days;
 
-  RenewCommand(Console console) {
-    super(console);
-  }
-
   @Override
-  void run(CertificateDirectory certificates, Output printer) throws IOException {
+  void run(CertificateDirectory certificates) throws IOException {
     if (all != names.isEmpty()) {
       throw usage("give either the names to renew or --all");
     }
@@ -63,14 +57,16 @@ final class RenewCommand extends DirectoryCommand {
       certificates.renew(name, validity);
       expiries.put(name, expiry(certificates.credential(name).certificate()).toString());
     }
-    printer.result(
-        Map.of("renewed", expiries),
-        out -> {
-          expiries.forEach((name, end) -> out.println("renewed " + name + ", valid until " + end));
-          out.println(
-              expiries.isEmpty()
-                  ? "there is no certificate to renew"
-                  : "Copy the new .crt and .key files over the old ones. Nodes need no restart.");
-        });
+    output()
+        .result(
+            Map.of("renewed", expiries),
+            out -> {
+              expiries.forEach(
+                  (name, end) -> out.println("renewed " + name + ", valid until " + end));
+              out.println(
+                  expiries.isEmpty()
+                      ? "there is no certificate to renew"
+                      : "Copy the new .crt and .key files over the old ones. Nodes need no restart.");
+            });
   }
 }

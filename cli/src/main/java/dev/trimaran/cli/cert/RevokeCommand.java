@@ -1,7 +1,5 @@
 package dev.trimaran.cli.cert;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.CertificateDirectory.Status;
@@ -44,12 +42,8 @@ final class RevokeCommand extends DirectoryCommand {
       description = "Revoke only the certificate with this hexadecimal serial number.")
   @Nullable String serial;
 
-  RevokeCommand(Console console) {
-    super(console);
-  }
-
   @Override
-  void run(CertificateDirectory certificates, Output printer) throws IOException {
+  void run(CertificateDirectory certificates) throws IOException {
     List<X509Certificate> revoked;
     if (name != null && serial == null) {
       revoked = certificates.revoke(name);
@@ -68,15 +62,17 @@ final class RevokeCommand extends DirectoryCommand {
     }
     List<Map<String, Object>> data =
         revoked.stream().map(each -> ShowCommand.describe(each, Status.REVOKED)).toList();
-    printer.result(
-        Map.of("revoked", data),
-        out -> {
-          data.forEach(each ->
-              out.println("revoked " + each.get("name") + ", serial number " + each.get("serial")));
-          out.println(
-              "Copy %s and %s to every node that does not read them from here."
-                  .formatted(certificates.revocations(), certificates.peerRevocations()));
-        });
+    output()
+        .result(
+            Map.of("revoked", data),
+            out -> {
+              data.forEach(each ->
+                  out.println(
+                      "revoked " + each.get("name") + ", serial number " + each.get("serial")));
+              out.println(
+                  "Copy %s and %s to every node that does not read them from here."
+                      .formatted(certificates.revocations(), certificates.peerRevocations()));
+            });
   }
 
   /** Accepts the forms that OpenSSL prints. */

@@ -1,7 +1,5 @@
 package dev.trimaran.cli.cert;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.CertificateDirectory.Status;
@@ -44,12 +42,8 @@ final class RotateCommand extends DirectoryCommand {
       description = "Validity period of the new CAs, in days (default: " + DEFAULT_DAYS + ").")
   @Nullable Integer days;
 
-  RotateCommand(Console console) {
-    super(console);
-  }
-
   @Override
-  void run(CertificateDirectory certificates, Output printer) throws IOException {
+  void run(CertificateDirectory certificates) throws IOException {
     if (finish) {
       finish(certificates);
     } else {
@@ -63,16 +57,19 @@ final class RotateCommand extends DirectoryCommand {
                 certificates.peerRevocations())
             .map(Path::toString)
             .toList();
-    printer.result(
-        Map.of("changed", changed),
-        out -> {
-          out.println(finish ? "removed the old CAs" : "added new CAs; the old CAs remain trusted");
-          out.println("Copy these files to every node, and ca.crt to every client:");
-          changed.forEach(file -> out.println("  " + file));
-          if (!finish) {
-            out.println("next, once all of them have loaded the files: " + command("renew --all"));
-          }
-        });
+    output()
+        .result(
+            Map.of("changed", changed),
+            out -> {
+              out.println(
+                  finish ? "removed the old CAs" : "added new CAs; the old CAs remain trusted");
+              out.println("Copy these files to every node, and ca.crt to every client:");
+              changed.forEach(file -> out.println("  " + file));
+              if (!finish) {
+                out.println(
+                    "next, once all of them have loaded the files: " + command("renew --all"));
+              }
+            });
   }
 
   private void start(CertificateDirectory certificates) throws IOException {

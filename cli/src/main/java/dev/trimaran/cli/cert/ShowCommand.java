@@ -2,8 +2,6 @@ package dev.trimaran.cli.cert;
 
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.CertificateDirectory.Entry;
@@ -47,17 +45,13 @@ final class ShowCommand extends DirectoryCommand {
               + " validity period.")
   List<Path> files = new ArrayList<>();
 
-  ShowCommand(Console console) {
-    super(console);
-  }
-
   @Override
   boolean needsAuthorities() {
     return files.isEmpty();
   }
 
   @Override
-  void run(CertificateDirectory certificates, Output printer) throws IOException {
+  void run(CertificateDirectory certificates) throws IOException {
     List<Entry> entries = new ArrayList<>(files.isEmpty() ? certificates.entries() : List.of());
     for (Path file : files) {
       for (X509Certificate certificate : PemFile.certificates(file)) {
@@ -78,7 +72,7 @@ final class ShowCommand extends DirectoryCommand {
           entry.certificate().getNotAfter().toInstant(),
           String.join(",", CertificateNames.hosts(entry.certificate())));
     }
-    printer.result(Map.of("certificates", data), table::print);
+    output().result(Map.of("certificates", data), table::print);
   }
 
   static Map<String, Object> describe(X509Certificate certificate, Status status) {

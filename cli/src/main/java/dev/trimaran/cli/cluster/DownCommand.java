@@ -3,14 +3,11 @@ package dev.trimaran.cli.cluster;
 import dev.trimaran.admin.local.LocalCluster;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,12 +17,9 @@ import picocli.CommandLine.Option;
     name = "down",
     description = "Stops the nodes of a local cluster and keeps their data.",
     footer = {"", "Examples:", "  trimaran down", "  trimaran down --timeout 10 --force"})
-public final class DownCommand implements Callable<Integer> {
-
-  private final Console console;
+public final class DownCommand extends ConsoleCommand {
 
   @Mixin private final DirectoryOption directory = new DirectoryOption();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--timeout",
@@ -38,19 +32,14 @@ public final class DownCommand implements Callable<Integer> {
   @Option(names = "--force", description = "Kill nodes that are still running after the timeout.")
   boolean force;
 
-  public DownCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public void run() throws IOException, InterruptedException {
     List<String> stopped =
         new LocalCluster(directory.path, ProgressListener.NONE).down(timeout, force);
     String line =
         stopped.isEmpty()
             ? "nothing was running in " + directory.path
             : "stopped " + String.join(", ", stopped);
-    output.on(console).result(Map.of("stopped", stopped), line);
-    return ExitCode.OK.number();
+    output().result(Map.of("stopped", stopped), line);
   }
 }

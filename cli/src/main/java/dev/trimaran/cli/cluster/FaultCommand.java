@@ -2,14 +2,11 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.local.fault.Fault;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,12 +41,9 @@ import picocli.CommandLine.Spec;
       "  trimaran fault slow n2 --delay 500",
       "  trimaran fault heal"
     })
-public final class FaultCommand implements Callable<Integer> {
-
-  private final Console console;
+public final class FaultCommand extends ConsoleCommand {
 
   @Mixin private final DirectoryOption directory = new DirectoryOption();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       index = "0",
@@ -96,12 +90,8 @@ public final class FaultCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  public FaultCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public void run() throws IOException, InterruptedException {
     var request = new Fault(fault, node, peerName, seconds, delayMs, lossPercent);
     boolean hasDuration = fault.hasDuration();
     allowOptionOnlyIf(hasDuration, "--for");
@@ -109,7 +99,7 @@ public final class FaultCommand implements Callable<Integer> {
     allowOptionOnlyIf(fault == Fault.Kind.slow, "--delay");
     allowOptionOnlyIf(fault == Fault.Kind.lossy, "--loss");
     String password = System.getenv().getOrDefault("TRIMARAN_DASHBOARD_PASSWORD", "");
-    List<String> names = request.inject(directory.path, password, output.on(console)::error);
+    List<String> names = request.inject(directory.path, password, output()::error);
     String line =
         names.isEmpty()
             ? "nothing to "
@@ -119,12 +109,10 @@ public final class FaultCommand implements Callable<Integer> {
                 + " "
                 + String.join(", ", names)
                 + (hasDuration ? " for " + seconds + " s" : "");
-    output
-        .on(console)
+    output()
         .result(
             Map.of("fault", fault.name(), "nodes", names, "seconds", hasDuration ? seconds : 0),
             line);
-    return ExitCode.OK.number();
   }
 
   private void allowOptionOnlyIf(boolean applies, String option) {

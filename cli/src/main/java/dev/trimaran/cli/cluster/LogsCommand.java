@@ -2,9 +2,7 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -14,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,14 +22,11 @@ import picocli.CommandLine.Parameters;
     name = "logs",
     description = "Prints the log of a node in a local cluster.",
     footer = {"", "Example:", "  trimaran logs n1 --lines 20 --follow"})
-public final class LogsCommand implements Callable<Integer> {
+public final class LogsCommand extends ConsoleCommand {
 
   private static final long POLL_MILLIS = 200;
 
-  private final Console console;
-
   @Mixin private final DirectoryOption directory = new DirectoryOption();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = {"-f", "--follow"},
@@ -52,12 +46,8 @@ public final class LogsCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NODE", description = "Name of the node, such as n1.")
   String node = "";
 
-  public LogsCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public void run() throws IOException, InterruptedException {
     WritableDirectory cluster = directory.open();
     Path log = cluster.log(cluster.memberWithLog(node));
     if (!Files.exists(log)) {
@@ -66,7 +56,7 @@ public final class LogsCommand implements Callable<Integer> {
     }
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       printTail(file);
-      while (follow && !console.out().checkError()) {
+      while (follow && !console().out().checkError()) {
         Thread.sleep(POLL_MILLIS);
         if (file.length() < file.getFilePointer()) {
           file.seek(0);
@@ -74,7 +64,6 @@ public final class LogsCommand implements Callable<Integer> {
         printRest(file);
       }
     }
-    return ExitCode.OK.number();
   }
 
   private void printTail(RandomAccessFile file) throws IOException {
@@ -87,7 +76,7 @@ public final class LogsCommand implements Callable<Integer> {
       }
     }
     tail.forEach(this::print);
-    console.out().flush();
+    console().out().flush();
   }
 
   private void printRest(RandomAccessFile file) throws IOException {
@@ -95,12 +84,12 @@ public final class LogsCommand implements Callable<Integer> {
     while ((line = file.readLine()) != null) {
       print(line);
     }
-    console.out().flush();
+    console().out().flush();
   }
 
   private void print(String latin) {
     // readLine returns one char per byte, so decode the line again as UTF-8.
     String line = new String(latin.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-    output.on(console).result(Map.of("node", node, "line", line), line);
+    output().result(Map.of("node", node, "line", line), line);
   }
 }

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.NodeProcess;
@@ -26,16 +25,9 @@ import picocli.CommandLine.Mixin;
           + " stopped with trimaran down."
     },
     footer = {"", "Example:", "  trimaran ps"})
-public final class PsCommand implements Runnable {
-
-  private final Console console;
+public final class PsCommand extends ConsoleCommand {
 
   @Mixin private final DirectoryOption directory = new DirectoryOption();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  public PsCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
@@ -67,7 +59,7 @@ public final class PsCommand implements Runnable {
           member.eventsPort() == 0 ? "-" : member.events(),
           cluster.log(member));
     }
-    output.on(console).result(Map.of("nodes", nodes), table::print);
+    output().result(Map.of("nodes", nodes), table::print);
   }
 
   private static Optional<Duration> uptime(ProcessHandle handle) {

@@ -2,15 +2,11 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.restore.LocalRestore;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,14 +28,11 @@ import picocli.CommandLine.Parameters;
       "  trimaran restore ./backup --dir ./restored --port-base 12379",
       "  trimaran restore etcd-snapshot.db --bump-revision 0"
     })
-public final class RestoreClusterCommand implements Callable<Integer> {
+public final class RestoreClusterCommand extends ConsoleCommand {
 
   private static final int SUGGESTED_NODES = 3;
 
-  private final Console console;
-
   @Mixin private final RestoreTarget target = new RestoreTarget();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       index = "0",
@@ -76,12 +69,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
               + " client then has full access to its keys.")
   boolean withoutAuth;
 
-  public RestoreClusterCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public void run() throws IOException, InterruptedException {
     ServerFlags.requireFlags(serverFlags, "name one backup, and put server flags after --");
     List<String> flags = new ArrayList<>();
     if (revisionBump != null) {
@@ -93,10 +82,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     if (withoutAuth) {
       flags.add("--restore-without-auth");
     }
-    Output printer = output.on(console);
-    LocalRestore restore = target.open(backup, printer);
+    LocalRestore restore = target.open(backup, output());
     restore.everything(flags, serverFlags);
-    target.report(printer, 1, "n1", " --nodes " + SUGGESTED_NODES);
-    return ExitCode.OK.number();
+    target.report(output(), 1, "n1", " --nodes " + SUGGESTED_NODES);
   }
 }

@@ -2,15 +2,11 @@ package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.admin.local.restore.LocalRestore;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.local.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,12 +22,9 @@ import picocli.CommandLine.Parameters;
           + " is not part of a local cluster, use trimaran server --restore-events BACKUP."
     },
     footer = {"", "Example:", "  trimaran stream restore ./backup --dir ./restored"})
-public final class RestoreCommand implements Callable<Integer> {
-
-  private final Console console;
+public final class RestoreCommand extends ConsoleCommand {
 
   @Mixin private final RestoreTarget target = new RestoreTarget();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       paramLabel = "BACKUP",
@@ -47,22 +40,16 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Number of nodes, from 1 to 9 (default: 3).")
   int nodes = 3;
 
-  public RestoreCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    Output printer = output.on(console);
-    LocalRestore restore = target.open(backup, printer);
+  public void run() throws IOException, InterruptedException {
+    LocalRestore restore = target.open(backup, output());
     if (ClusterBackup.existsIn(backup)) {
       Layout.requireNodeCount(nodes);
       restore.everything(List.of(), List.of());
-      target.report(printer, 1, "n1", " --nodes " + nodes);
+      target.report(output(), 1, "n1", " --nodes " + nodes);
     } else {
       restore.events(nodes);
-      target.report(printer, nodes, nodes + (nodes == 1 ? " node" : " nodes"), "");
+      target.report(output(), nodes, nodes + (nodes == 1 ? " node" : " nodes"), "");
     }
-    return ExitCode.OK.number();
   }
 }

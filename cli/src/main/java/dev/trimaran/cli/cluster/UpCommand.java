@@ -8,11 +8,8 @@ import dev.trimaran.admin.local.SecurityRequest;
 import dev.trimaran.admin.local.UpOptions;
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Confirmation;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.ClusterDirectory;
@@ -20,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,17 +42,14 @@ import picocli.CommandLine.Parameters;
       "  trimaran up -- --election-timeout-ms 500",
       "  trimaran up --reset-flags"
     })
-public final class UpCommand implements Callable<Integer> {
+public final class UpCommand extends ConsoleCommand {
 
   /** The port that disables a system. It is boxed, so that an omitted port stays null. */
   private static final Integer DISABLED = 0;
 
-  private final Console console;
-
   @Mixin private final DirectoryOption directory = new DirectoryOption();
 
   @Mixin private final Confirmation confirmation = new Confirmation();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--nodes",
@@ -172,12 +165,8 @@ public final class UpCommand implements Callable<Integer> {
               + " starts, and replace saved flags of the same name. See trimaran server --help.")
   List<String> serverFlags = List.of();
 
-  public UpCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public void run() throws IOException, InterruptedException {
     ServerFlags.requireFlags(
         serverFlags,
         "use trimaran up --nodes 3 to start three nodes, and put server flags after --");
@@ -203,16 +192,14 @@ public final class UpCommand implements Callable<Integer> {
             new FlagChange(ServerFlags.parse(serverFlags), resetFlags),
             chaos,
             timeout);
-    Output printer = output.on(console);
     long begin = System.nanoTime();
-    try (var progress = new ProgressLine(printer)) {
+    try (var progress = new ProgressLine(output())) {
       LocalCluster.Ready ready =
           new LocalCluster(directory.path, progress)
-              .up(options, loss -> confirmation.require(console, loss));
+              .up(options, loss -> confirmation.require(console(), loss));
       double seconds = (System.nanoTime() - begin) / 1e9;
       ClusterDirectory cluster = directory.open();
-      new UpSummary(cluster, cluster.requireMembers(), ready, seconds).report(printer);
+      new UpSummary(cluster, cluster.requireMembers(), ready, seconds).report(output());
     }
-    return ExitCode.OK.number();
   }
 }

@@ -1,13 +1,11 @@
 package dev.trimaran.cli.completion;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code trimaran completion}. */
@@ -21,7 +19,7 @@ import picocli.CommandLine.Parameters;
       "  source <(trimaran completion zsh)",
       "  trimaran completion fish | source"
     })
-public final class CompletionCommand implements Runnable {
+public final class CompletionCommand extends ConsoleCommand {
 
   /** The supported shells. */
   enum Shell {
@@ -30,18 +28,14 @@ public final class CompletionCommand implements Runnable {
     fish
   }
 
-  private final Console console;
   private final Supplier<CommandLine> wholeCommand;
-
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       paramLabel = "SHELL",
       description = "Shell to generate the script for: bash, zsh or fish.")
   Shell shell = Shell.bash;
 
-  public CompletionCommand(Console console, Supplier<CommandLine> wholeCommand) {
-    this.console = console;
+  public CompletionCommand(Supplier<CommandLine> wholeCommand) {
     this.wholeCommand = wholeCommand;
   }
 
@@ -53,8 +47,6 @@ public final class CompletionCommand implements Runnable {
           case bash, zsh -> AutoComplete.bash("trimaran", command);
           case fish -> FishScript.of(command);
         };
-    output
-        .on(console)
-        .result(Map.of("shell", shell.name(), "script", script), script.stripTrailing());
+    output().result(Map.of("shell", shell.name(), "script", script), script.stripTrailing());
   }
 }

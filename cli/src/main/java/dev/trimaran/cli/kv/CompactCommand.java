@@ -2,8 +2,7 @@ package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdMessage;
 import java.util.Map;
@@ -18,12 +17,9 @@ import picocli.CommandLine.Parameters;
     description =
         "Discards old versions of all keys, so that revisions before REV can no longer be read.",
     footer = {"", "Example:", "  trimaran kv compact 1000"})
-public final class CompactCommand implements Runnable {
-
-  private final Console console;
+public final class CompactCommand extends ConsoleCommand {
 
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       paramLabel = "REV",
@@ -36,10 +32,6 @@ public final class CompactCommand implements Runnable {
       description = "Wait until the discarded history has been removed from memory.")
   boolean physical;
 
-  public CompactCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     EtcdMessage response =
@@ -48,8 +40,7 @@ public final class CompactCommand implements Runnable {
             .execute(
                 EtcdCall.COMPACT,
                 new EtcdMessage().with("revision", revision).with("physical", physical));
-    output
-        .on(console)
+    output()
         .result(
             Map.of("header", Kvs.header(response), "compacted", revision),
             "compacted revision " + revision);

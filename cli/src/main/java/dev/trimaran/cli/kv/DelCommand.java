@@ -1,8 +1,7 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdMessage;
 import picocli.CommandLine.Command;
@@ -13,23 +12,14 @@ import picocli.CommandLine.Mixin;
     name = "del",
     description = "Deletes keys and prints how many were deleted.",
     footer = {"", "Examples:", "  trimaran kv del hello", "  trimaran kv del config/ --prefix"})
-public final class DelCommand implements Runnable {
-
-  private final Console console;
+public final class DelCommand extends ConsoleCommand {
 
   @Mixin private final DelOptions options = new DelOptions();
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  public DelCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
     EtcdMessage response = connection.connect().execute(EtcdCall.DELETE, options.request());
-    output
-        .on(console)
-        .result(KvResponses.deleted(response), out -> KvResponses.printDeleted(out, response));
+    output().result(KvResponses.deleted(response), out -> KvResponses.printDeleted(out, response));
   }
 }

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdMessage;
@@ -24,20 +23,13 @@ import picocli.CommandLine.Option;
       "  trimaran kv get hello",
       "  trimaran kv get config/ --prefix --keys-only"
     })
-public final class GetCommand implements Runnable {
-
-  private final Console console;
+public final class GetCommand extends ConsoleCommand {
 
   @Mixin private final GetOptions options = new GetOptions();
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(names = "--print-value-only", description = "Print only the values.")
   boolean valuesOnly;
-
-  public GetCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
@@ -45,7 +37,7 @@ public final class GetCommand implements Runnable {
     if (options.range.isOneKey() && response.number("count") == 0 && !options.countOnly) {
       throw TrimaranException.wrongState("NOT_FOUND", "there is no key " + options.range.key, "");
     }
-    output.on(console).result(KvResponses.read(response), out -> print(out, response));
+    output().result(KvResponses.read(response), out -> print(out, response));
   }
 
   private void print(PrintStream out, EtcdMessage response) {

@@ -1,10 +1,7 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdClient;
@@ -12,7 +9,6 @@ import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.raft.client.KvException;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,12 +21,9 @@ import picocli.CommandLine.Parameters;
     name = "keep-alive",
     description = "Renews a lease repeatedly until you press Ctrl-C.",
     footer = {"", "Example:", "  trimaran kv lease keep-alive 694d77aa9e38260f"})
-final class KeepAliveCommand implements Callable<Integer> {
-
-  private final Console console;
+final class KeepAliveCommand extends ConsoleCommand {
 
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
   String id = "";
@@ -38,14 +31,9 @@ final class KeepAliveCommand implements Callable<Integer> {
   @Option(names = "--once", description = "Renew the lease once and exit.")
   boolean once;
 
-  KeepAliveCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  public void run() throws InterruptedException {
     long lease = PutOptions.leaseId(id);
-    Output printer = output.on(console);
     EtcdClient client = connection.connect().client();
     EtcdMessage request = new EtcdMessage().with("ID", lease);
     try {
@@ -59,10 +47,10 @@ final class KeepAliveCommand implements Callable<Integer> {
         }
         Map<String, Object> data = LeaseSubcommand.data(lease);
         data.put("ttl_seconds", ttl);
-        printer.result(
-            data, String.format(Locale.ROOT, "lease %s keepalived with TTL(%d)", id, ttl));
-        if (once || console.out().checkError()) {
-          return ExitCode.OK.number();
+        output()
+            .result(data, String.format(Locale.ROOT, "lease %s keepalived with TTL(%d)", id, ttl));
+        if (once || console().out().checkError()) {
+          return;
         }
         Thread.sleep(Math.max(ttl * 1000 / 3, 100));
       }

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.model.Subcommand;
-import dev.trimaran.cli.output.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -17,27 +16,27 @@ public final class KvCommand {
 
   private KvCommand() {}
 
-  public static Subcommand tree(Console console) {
+  public static Subcommand tree() {
     Subcommand lease =
         new Subcommand(
             "lease",
             LeaseCommand::new,
             List.of(
-                Subcommand.leaf("grant", () -> new LeaseSubcommand.Grant(console)),
-                Subcommand.leaf("revoke", () -> new LeaseSubcommand.Revoke(console)),
-                Subcommand.leaf("timetolive", () -> new LeaseSubcommand.TimeToLive(console)),
-                Subcommand.leaf("list", () -> new LeaseSubcommand.ListAll(console)),
-                Subcommand.leaf("keep-alive", () -> new KeepAliveCommand(console))));
+                Subcommand.leaf("grant", () -> new LeaseSubcommand.Grant()),
+                Subcommand.leaf("revoke", () -> new LeaseSubcommand.Revoke()),
+                Subcommand.leaf("timetolive", () -> new LeaseSubcommand.TimeToLive()),
+                Subcommand.leaf("list", () -> new LeaseSubcommand.ListAll()),
+                Subcommand.leaf("keep-alive", () -> new KeepAliveCommand())));
     return new Subcommand(
         "kv",
         KvCommand::new,
         List.of(
-            Subcommand.leaf("get", () -> new GetCommand(console)),
-            Subcommand.leaf("put", () -> new PutCommand(console)),
-            Subcommand.leaf("del", () -> new DelCommand(console)),
-            Subcommand.leaf("watch", () -> new WatchCommand(console)),
-            Subcommand.leaf("txn", () -> new TxnCommand(console)),
-            Subcommand.leaf("compact", () -> new CompactCommand(console)),
+            Subcommand.leaf("get", () -> new GetCommand()),
+            Subcommand.leaf("put", () -> new PutCommand()),
+            Subcommand.leaf("del", () -> new DelCommand()),
+            Subcommand.leaf("watch", () -> new WatchCommand()),
+            Subcommand.leaf("txn", () -> new TxnCommand()),
+            Subcommand.leaf("compact", () -> new CompactCommand()),
             lease));
   }
 }

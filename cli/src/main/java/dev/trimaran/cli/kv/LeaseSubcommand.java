@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdMessage;
@@ -20,16 +19,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The lease subcommands that send a single request. */
-abstract sealed class LeaseSubcommand implements Runnable {
-
-  final Console console;
+abstract sealed class LeaseSubcommand extends ConsoleCommand {
 
   @Mixin final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin final OutputOptions output = new OutputOptions();
-
-  LeaseSubcommand(Console console) {
-    this.console = console;
-  }
 
   static Map<String, Object> data(long id) {
     Map<String, Object> data = new LinkedHashMap<>();
@@ -56,10 +48,6 @@ abstract sealed class LeaseSubcommand implements Runnable {
             "Time to live, in seconds. The lease expires unless it is renewed within this time.")
     long ttl;
 
-    Grant(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       EtcdMessage response =
@@ -67,8 +55,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
       long id = response.number("ID");
       Map<String, Object> data = data(id);
       data.put("ttl_seconds", response.number("TTL"));
-      output
-          .on(console)
+      output()
           .result(
               data,
               String.format(
@@ -89,15 +76,11 @@ abstract sealed class LeaseSubcommand implements Runnable {
     @Parameters(paramLabel = "ID", description = "ID of the lease, in hexadecimal.")
     String id = "";
 
-    Revoke(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       long lease = PutOptions.leaseId(id);
       connection.connect().execute(EtcdCall.LEASE_REVOKE, new EtcdMessage().with("ID", lease));
-      output.on(console).result(data(lease), "lease " + formatId(lease) + " revoked");
+      output().result(data(lease), "lease " + formatId(lease) + " revoked");
     }
   }
 
@@ -113,10 +96,6 @@ abstract sealed class LeaseSubcommand implements Runnable {
 
     @Option(names = "--keys", description = "Also list the keys attached to the lease.")
     boolean keys;
-
-    TimeToLive(Console console) {
-      super(console);
-    }
 
     @Override
     public void run() {
@@ -143,7 +122,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
       if (keys) {
         data.put("keys", attached);
       }
-      output.on(console).result(data, line(lease, response, attached));
+      output().result(data, line(lease, response, attached));
     }
 
     private String line(long lease, EtcdMessage response, List<String> attached) {
@@ -168,10 +147,6 @@ abstract sealed class LeaseSubcommand implements Runnable {
       footer = {"", "Example:", "  trimaran kv lease list"})
   static final class ListAll extends LeaseSubcommand {
 
-    ListAll(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       List<String> ids =
@@ -182,7 +157,7 @@ abstract sealed class LeaseSubcommand implements Runnable {
               .stream()
               .map(lease -> formatId(lease.number("ID")))
               .toList();
-      output.on(console).result(Map.of("leases", ids), out -> ids.forEach(out::println));
+      output().result(Map.of("leases", ids), out -> ids.forEach(out::println));
     }
   }
 }

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdMessage;
 import java.io.IOException;
@@ -20,30 +19,21 @@ import picocli.CommandLine.Mixin;
       "  trimaran kv put hello world",
       "  trimaran kv put config/app < app.json"
     })
-public final class PutCommand implements Runnable {
-
-  private final Console console;
+public final class PutCommand extends ConsoleCommand {
 
   @Mixin private final PutOptions options = new PutOptions();
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  public PutCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
     EtcdMessage response =
         connection.connect().execute(EtcdCall.PUT, options.request(this::standardInput));
-    output
-        .on(console)
-        .result(KvResponses.put(response), out -> KvResponses.printPut(out, response));
+    output().result(KvResponses.put(response), out -> KvResponses.printPut(out, response));
   }
 
   private byte[] standardInput() {
     try {
-      return console.in().readAllBytes();
+      return console().in().readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

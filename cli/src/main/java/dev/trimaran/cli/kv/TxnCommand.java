@@ -2,8 +2,7 @@ package dev.trimaran.cli.kv;
 
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdMessage;
@@ -31,12 +30,9 @@ import picocli.CommandLine.Option;
       "  trimaran kv txn --if 'mod(\"lock\") = \"0\"' --then 'put lock me'",
       "  trimaran kv txn --interactive"
     })
-public final class TxnCommand implements Runnable {
-
-  private final Console console;
+public final class TxnCommand extends ConsoleCommand {
 
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--if",
@@ -66,10 +62,6 @@ public final class TxnCommand implements Runnable {
       description = "Prompt for each section when reading from standard input.")
   boolean interactive;
 
-  public TxnCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     if (compares.isEmpty() && success.isEmpty() && failure.isEmpty()) {
@@ -87,13 +79,11 @@ public final class TxnCommand implements Runnable {
             .with("success", success.stream().map(TxnText::operation).toList())
             .with("failure", failure.stream().map(TxnText::operation).toList());
     EtcdMessage response = connection.connect().execute(EtcdCall.TXN, request);
-    output
-        .on(console)
-        .result(KvResponses.txn(response), out -> KvResponses.printTxn(out, response));
+    output().result(KvResponses.txn(response), out -> KvResponses.printTxn(out, response));
   }
 
   private void readStandardInput() {
-    TextInput reader = new TextInput(console.in(), "standard input");
+    TextInput reader = new TextInput(console().in(), "standard input");
     try {
       readSection(reader, "compares:", compares);
       readSection(reader, "success requests (get, put, del):", success);
@@ -105,7 +95,7 @@ public final class TxnCommand implements Runnable {
 
   private void readSection(TextInput reader, String title, List<String> into) throws IOException {
     if (interactive) {
-      console.err().println(title);
+      console().err().println(title);
     }
     String line;
     while ((line = reader.readLine()) != null && !line.isBlank()) {

@@ -3,9 +3,7 @@ package dev.trimaran.cli.kv;
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
@@ -32,15 +30,12 @@ import picocli.CommandLine.Option;
       "Runs until you press Ctrl-C. With -o json, each change is printed as a separate document."
     },
     footer = {"", "Example:", "  trimaran kv watch config/ --prefix"})
-public final class WatchCommand implements Runnable {
+public final class WatchCommand extends ConsoleCommand {
 
   private static final int MAX_QUEUED_RESPONSES = 1024;
 
-  private final Console console;
-
   @Mixin private final KeyRange range = new KeyRange();
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--rev",
@@ -58,10 +53,6 @@ public final class WatchCommand implements Runnable {
       paramLabel = "N",
       description = "Exit after this many events (default: no limit).")
   long maxEvents = Long.MAX_VALUE;
-
-  public WatchCommand(Console console) {
-    this.console = console;
-  }
 
   /** An item passed from the network thread to the printing thread. */
   private sealed interface QueueItem {
@@ -89,15 +80,14 @@ public final class WatchCommand implements Runnable {
   }
 
   private void print(BlockingQueue<QueueItem> queue) throws InterruptedException {
-    Output printer = output.on(console);
     long remaining = maxEvents;
-    while (remaining > 0 && !console.out().checkError()) {
+    while (remaining > 0 && !console().out().checkError()) {
       switch (queue.take()) {
         case QueueItem.End(KvException reason) -> throw connection.connect().error(reason);
         case QueueItem.Response(WatchResponse response) -> {
           for (Event event : response.getEventsList()) {
             if (remaining-- > 0) {
-              printer.result(data(event), out -> print(out, event));
+              output().result(data(event), out -> print(out, event));
             }
           }
         }

@@ -2,7 +2,6 @@ package dev.trimaran.cli.member;
 
 import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.admin.member.ChangeMonitor;
-import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
@@ -45,10 +44,6 @@ abstract class Addition extends ChangeCommand {
   @Option(names = "--wait", description = "Wait even if the new node is not running yet.")
   boolean alwaysWait;
 
-  Addition(Console console) {
-    super(console);
-  }
-
   /** {@code trimaran member add}. */
   @Command(
       name = "add",
@@ -76,10 +71,6 @@ abstract class Addition extends ChangeCommand {
         names = "--learner",
         description = "Keep the member a learner, which does not vote, until it is promoted.")
     boolean learner;
-
-    Add(Console console) {
-      super(console);
-    }
 
     @Override
     Outcome change(MemberClient client, Optional<LocalMembers> local)
@@ -119,10 +110,6 @@ abstract class Addition extends ChangeCommand {
 
     @Option(names = "--lost", description = RemoveCommand.LOST_HELP)
     boolean lost;
-
-    Replace(Console console) {
-      super(console);
-    }
 
     @Override
     Outcome change(MemberClient client, Optional<LocalMembers> local)
@@ -164,7 +151,7 @@ abstract class Addition extends ChangeCommand {
                   usage("without a local cluster, the new member needs a name and a peer address"))
               .add(client, request);
       ClusterMember added = node.change().getMember();
-      progress("started " + added.getName());
+      output().info("started " + added.getName());
       return wait.noWait
           ? new Outcome("added " + added.getName(), added, false, List.of(FOLLOW), Map.of())
           : follow(monitor, node.change(), local, node::requireAlive);
@@ -175,7 +162,7 @@ abstract class Addition extends ChangeCommand {
     String start =
         "start " + added.getName() + " with the settings of the other members: " + command;
     if (alwaysWait) {
-      progress(start);
+      output().info(start);
     }
     if (alwaysWait || !wait.noWait && monitor.awaitContact(added.getId(), CONTACT_TIMEOUT)) {
       return follow(monitor, change, local, () -> {});

@@ -2,9 +2,7 @@ package dev.trimaran.cli.member;
 
 import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.admin.member.ChangeMonitor;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
@@ -17,22 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
 /** The options and the output that all membership changes share. */
-abstract class ChangeCommand implements Callable<Integer> {
+abstract class ChangeCommand extends ConsoleCommand {
 
   static final String FOLLOW = "follow the progress with trimaran member list";
 
-  private final Console console;
-
   @Mixin final MemberOptions options = new MemberOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  ChangeCommand(Console console) {
-    this.console = console;
-  }
 
   /**
    * The result of a change.
@@ -54,7 +44,7 @@ abstract class ChangeCommand implements Callable<Integer> {
       throws IOException, InterruptedException;
 
   @Override
-  public final Integer call() throws IOException, InterruptedException {
+  public final void run() throws IOException, InterruptedException {
     try (MemberClient client = options.open()) {
       Outcome outcome = change(client, options.local());
       Map<String, Object> data = new LinkedHashMap<>();
@@ -62,8 +52,7 @@ abstract class ChangeCommand implements Callable<Integer> {
       data.put("complete", outcome.isComplete());
       data.putAll(outcome.details());
       data.put("next", outcome.next());
-      output
-          .on(console)
+      output()
           .result(
               data,
               out -> {
@@ -71,16 +60,10 @@ abstract class ChangeCommand implements Callable<Integer> {
                 outcome.next().forEach(step -> out.println("  next: " + step));
               });
     }
-    return ExitCode.OK.number();
-  }
-
-  /** Prints a line to standard error, unless the output is JSON or YAML. */
-  final void progress(String line) {
-    output.on(console).info(line);
   }
 
   final ChangeMonitor monitor(MemberClient client, WaitOptions wait) {
-    return new ChangeMonitor(client, new ProgressLine(output.on(console)), wait.limit());
+    return new ChangeMonitor(client, new ProgressLine(output()), wait.limit());
   }
 
   /** Finds a member by the name or the ID that the user typed. */

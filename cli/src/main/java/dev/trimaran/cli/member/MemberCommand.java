@@ -1,7 +1,6 @@
 package dev.trimaran.cli.member;
 
 import dev.trimaran.cli.model.Subcommand;
-import dev.trimaran.cli.output.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -23,16 +22,16 @@ public final class MemberCommand {
 
   private MemberCommand() {}
 
-  public static Subcommand tree(Console console) {
+  public static Subcommand tree() {
     return new Subcommand(
         "member",
         MemberCommand::new,
         List.of(
-            Subcommand.leaf("list", () -> new MemberListCommand(console)),
-            Subcommand.leaf("add", () -> new Addition.Add(console)),
-            Subcommand.leaf("replace", () -> new Addition.Replace(console)),
-            Subcommand.leaf("promote", () -> new PromoteCommand(console)),
-            Subcommand.leaf("remove", () -> new RemoveCommand(console)),
-            Subcommand.leaf("update", () -> new UpdateCommand(console))));
+            Subcommand.leaf("list", () -> new MemberListCommand()),
+            Subcommand.leaf("add", () -> new Addition.Add()),
+            Subcommand.leaf("replace", () -> new Addition.Replace()),
+            Subcommand.leaf("promote", () -> new PromoteCommand()),
+            Subcommand.leaf("remove", () -> new RemoveCommand()),
+            Subcommand.leaf("update", () -> new UpdateCommand())));
   }
 }

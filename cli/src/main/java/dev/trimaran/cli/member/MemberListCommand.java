@@ -1,7 +1,6 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
@@ -27,16 +26,9 @@ import picocli.CommandLine.Mixin;
       "Also shows what each change in progress is waiting for, and how many voters may fail."
     },
     footer = {"", "Example:", "  trimaran member list -o json"})
-final class MemberListCommand implements Runnable {
-
-  private final Console console;
+final class MemberListCommand extends ConsoleCommand {
 
   @Mixin private final MemberOptions options = new MemberOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  MemberListCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
@@ -62,8 +54,7 @@ final class MemberListCommand implements Runnable {
     data.put("members", entries);
     data.put("voters", Listings.voters(listing).size());
     data.put("tolerated_failures", Listings.toleratedFailures(listing));
-    output
-        .on(console)
+    output()
         .result(
             data,
             out -> {
@@ -85,8 +76,7 @@ final class MemberListCommand implements Runnable {
                     .setState(member.flag("isLearner") ? MemberState.LEARNER : MemberState.VOTER)
                     .build())
             .toList();
-    output
-        .on(console)
+    output()
         .result(
             Map.of("members", members.stream().map(Listings::data).toList()),
             table(members)::print);

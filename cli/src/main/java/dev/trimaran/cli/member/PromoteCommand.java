@@ -2,7 +2,6 @@ package dev.trimaran.cli.member;
 
 import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.admin.member.ChangeMonitor;
-import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.ClusterMember;
@@ -27,10 +26,6 @@ final class PromoteCommand extends ChangeCommand {
 
   @Parameters(paramLabel = "NAME", description = "Name or ID of the learner.")
   String name = "";
-
-  PromoteCommand(Console console) {
-    super(console);
-  }
 
   @Override
   Outcome change(MemberClient client, Optional<LocalMembers> local) throws InterruptedException {

@@ -2,7 +2,6 @@ package dev.trimaran.cli.member;
 
 import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.admin.member.ChangeMonitor;
-import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.ClusterMember;
@@ -41,10 +40,6 @@ final class RemoveCommand extends ChangeCommand {
 
   @Option(names = "--lost", description = LOST_HELP)
   boolean lost;
-
-  RemoveCommand(Console console) {
-    super(console);
-  }
 
   @Override
   Outcome change(MemberClient client, Optional<LocalMembers> local)

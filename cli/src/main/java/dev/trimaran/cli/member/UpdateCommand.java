@@ -1,7 +1,6 @@
 package dev.trimaran.cli.member;
 
 import dev.trimaran.admin.local.LocalMembers;
-import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.ClusterMember;
@@ -30,10 +29,6 @@ final class UpdateCommand extends ChangeCommand {
       paramLabel = "ADDRESS",
       description = "Address at which the other members reach the member's peer port.")
   String address = "";
-
-  UpdateCommand(Console console) {
-    super(console);
-  }
 
   @Override
   Outcome change(MemberClient client, Optional<LocalMembers> local) {

@@ -5,10 +5,7 @@ import dev.trimaran.admin.migration.model.Cutover;
 import dev.trimaran.admin.migration.model.ImportOptions;
 import dev.trimaran.admin.migration.model.ImportReport;
 import dev.trimaran.admin.migration.model.Source;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,9 +36,7 @@ import picocli.CommandLine.Option;
       "  trimaran import etcd://old-1:2379,old-2:2379 --follow",
       "  trimaran import 'kurrentdb://old-events:2113?tls=false' --dir ./cluster"
     })
-public final class ImportCommand implements Callable<Integer> {
-
-  private final Console console;
+public final class ImportCommand extends ConsoleCommand {
 
   @Option(
       names = "--follow",
@@ -81,29 +75,22 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Mixin final SourceOptions sourceOptions = new SourceOptions();
   @Mixin final TargetOptions targetOptions = new TargetOptions();
-  @Mixin final OutputOptions outputOptions = new OutputOptions();
-
-  public ImportCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
-  public Integer call() throws IOException {
+  public void run() throws IOException {
     String password = System.getenv().getOrDefault(Source.PASSWORD_VARIABLE, "");
     Source source = sourceOptions.parse(password, targetOptions.timeout);
-    Output output = outputOptions.on(console);
     ImportReport report;
-    try (var progress = new ProgressLine(output)) {
+    try (var progress = new ProgressLine(output())) {
       Optional<Cutover> cutover =
-          follow ? Optional.of(new CutoverPrompt(console, progress)) : Optional.empty();
+          follow ? Optional.of(new CutoverPrompt(console(), progress)) : Optional.empty();
       var options =
           new ImportOptions(overwrite, skipUnsupported, Optional.ofNullable(state), cutover);
       var job = new Import(source, targetOptions.select(source.service()), options, progress);
       report = translate == null ? job.run() : job.translate(translate);
     }
-    output.result(data(report), out -> print(out, report));
+    output().result(data(report), out -> print(out, report));
     report.requireNoDifferences();
-    return ExitCode.OK.number();
   }
 
   static Map<String, Object> data(ImportReport report) {

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
  */
 public record Subcommand(String name, Supplier<Object> command, List<Subcommand> subcommands) {
 
+  /** Pass a lambda, because a constructor reference would load the class at every start. */
   public static Subcommand leaf(String name, Supplier<Object> command) {
     return new Subcommand(name, command, List.of());
   }

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.events.toolkit.projection.ProjectionState;
 import dev.trimaran.events.toolkit.projection.Quarantined;
@@ -20,21 +19,14 @@ import picocli.CommandLine.Mixin;
       "A stream is quarantined (set aside) when the projection fails to process one of its events."
     },
     footer = {"", "Example:", "  trimaran proj explain balances --db jdbc:sqlite:bank.db"})
-final class ExplainCommand implements Runnable {
-
-  private final Console console;
+final class ExplainCommand extends ConsoleCommand {
 
   @Mixin private final NamedProjection projection = new NamedProjection();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  ExplainCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
     ProjectionState state = projection.state();
-    output.on(console).result(data(state), out -> print(out, state));
+    output().result(data(state), out -> print(out, state));
   }
 
   static Map<String, Object> data(ProjectionState state) {

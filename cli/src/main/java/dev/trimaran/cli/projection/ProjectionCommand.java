@@ -1,7 +1,6 @@
 package dev.trimaran.cli.projection;
 
 import dev.trimaran.cli.model.Subcommand;
-import dev.trimaran.cli.output.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -30,16 +29,16 @@ public final class ProjectionCommand {
 
   private ProjectionCommand() {}
 
-  public static Subcommand tree(Console console) {
+  public static Subcommand tree() {
     return new Subcommand(
         "proj",
         ProjectionCommand::new,
         List.of(
-            Subcommand.leaf("list", () -> new ProjectionListCommand(console)),
-            Subcommand.leaf("explain", () -> new ExplainCommand(console)),
-            Subcommand.leaf("run", () -> new RunCommand(console)),
-            Subcommand.leaf("rebuild", () -> new RebuildCommand(console)),
-            Subcommand.leaf("retry", () -> new RetryCommand(console)),
-            Subcommand.leaf("reset", () -> new ResetCommand(console))));
+            Subcommand.leaf("list", () -> new ProjectionListCommand()),
+            Subcommand.leaf("explain", () -> new ExplainCommand()),
+            Subcommand.leaf("run", () -> new RunCommand()),
+            Subcommand.leaf("rebuild", () -> new RebuildCommand()),
+            Subcommand.leaf("retry", () -> new RetryCommand()),
+            Subcommand.leaf("reset", () -> new ResetCommand())));
   }
 }

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.events.toolkit.projection.ProjectionState;
 import java.io.PrintStream;
@@ -16,22 +15,14 @@ import picocli.CommandLine.Mixin;
     description =
         "Lists the projections in a database and how far each has processed the event log.",
     footer = {"", "Example:", "  trimaran proj list --db jdbc:sqlite:bank.db"})
-final class ProjectionListCommand implements Runnable {
-
-  private final Console console;
+final class ProjectionListCommand extends ConsoleCommand {
 
   @Mixin private final DatabaseOptions database = new DatabaseOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  ProjectionListCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
     List<ProjectionState> states = database.states();
-    output
-        .on(console)
+    output()
         .result(
             Map.of("projections", states.stream().map(ExplainCommand::data).toList()),
             out -> print(out, states));

@@ -1,9 +1,7 @@
 package dev.trimaran.cli.projection;
 
 import dev.trimaran.admin.model.ProgressListener.Unit;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -22,27 +20,19 @@ import picocli.CommandLine.Mixin;
           + " unchanged."
     },
     footer = {"", "Example:", "  trimaran proj rebuild balances.sql --db jdbc:sqlite:bank.db"})
-final class RebuildCommand implements Runnable {
-
-  private final Console console;
+final class RebuildCommand extends ConsoleCommand {
 
   @Mixin private final ProjectorOptions projector = new ProjectorOptions();
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final WorkersOption workers = new WorkersOption();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  RebuildCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
     Projection projection = projector.projection();
     projector.database.state(projection.name()); // Fails if the projection does not exist.
-    Output printer = output.on(console);
     DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.connect().log();
-          var progress = new ProgressLine(printer)) {
+          var progress = new ProgressLine(output())) {
         projector
             .projector(log)
             .rebuild(
@@ -53,9 +43,10 @@ final class RebuildCommand implements Runnable {
       }
     });
     var state = projector.database.state(projection.name());
-    printer.result(
-        ExplainCommand.data(state),
-        String.format(
-            Locale.ROOT, "%s was rebuilt up to position %d", state.name(), state.position()));
+    output()
+        .result(
+            ExplainCommand.data(state),
+            String.format(
+                Locale.ROOT, "%s was rebuilt up to position %d", state.name(), state.position()));
   }
 }

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.projection;
 
 import dev.trimaran.cli.output.Confirmation;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.toolkit.projection.ProjectionState;
 import dev.trimaran.events.toolkit.projection.Projector;
 import java.util.Map;
@@ -19,17 +18,10 @@ import picocli.CommandLine.Mixin;
           + " instead."
     },
     footer = {"", "Example:", "  trimaran proj reset balances --db jdbc:sqlite:bank.db"})
-final class ResetCommand implements Runnable {
-
-  private final Console console;
+final class ResetCommand extends ConsoleCommand {
 
   @Mixin private final NamedProjection projection = new NamedProjection();
-  @Mixin private final OutputOptions output = new OutputOptions();
   @Mixin private final Confirmation confirmation = new Confirmation();
-
-  ResetCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
@@ -37,12 +29,12 @@ final class ResetCommand implements Runnable {
     String name = projection.name;
     ProjectionState state = projection.state(); // Report a missing projection before prompting.
     confirmation.require(
-        console,
+        console(),
         "The tables %s of %s will be deleted. Running the projection again will repeat its side effects."
             .formatted(state.tables(), name));
     if (!DatabaseOptions.translateErrors(() -> Projector.reset(database.source(), name))) {
       throw database.notFound(name);
     }
-    output.on(console).result(Map.of("projection", name, "removed", true), "OK");
+    output().result(Map.of("projection", name, "removed", true), "OK");
   }
 }

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -24,23 +23,16 @@ import picocli.CommandLine.Parameters;
       "Example:",
       "  trimaran proj retry balances.sql account-7 --db jdbc:sqlite:bank.db"
     })
-final class RetryCommand implements Runnable {
-
-  private final Console console;
+final class RetryCommand extends ConsoleCommand {
 
   @Mixin private final ProjectorOptions projector = new ProjectorOptions();
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(index = "1", paramLabel = "STREAM", description = "Name of the quarantined stream.")
   String stream = "";
 
   @Option(names = "--skip", description = "Skip the event that failed.")
   boolean skip;
-
-  RetryCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
@@ -64,6 +56,6 @@ final class RetryCommand implements Runnable {
         return true;
       }
     });
-    output.on(console).result(Map.of("stream", stream, "quarantined", false), "OK");
+    output().result(Map.of("stream", stream, "quarantined", false), "OK");
   }
 }

@@ -1,9 +1,7 @@
 package dev.trimaran.cli.projection;
 
 import dev.trimaran.admin.model.ProgressListener.Unit;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -30,23 +28,16 @@ import picocli.CommandLine.Option;
       "Runs until you press Ctrl-C, unless --once is given."
     },
     footer = {"", "Example:", "  trimaran proj run balances.sql --db jdbc:sqlite:bank.db"})
-final class RunCommand implements Runnable {
+final class RunCommand extends ConsoleCommand {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-
-  private final Console console;
 
   @Mixin private final ProjectorOptions projector = new ProjectorOptions();
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final WorkersOption workers = new WorkersOption();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(names = "--once", description = "Process the events that exist now, and then exit.")
   boolean once;
-
-  RunCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
@@ -73,10 +64,9 @@ final class RunCommand implements Runnable {
    *     permanently
    */
   void follow(EventLog log, RunningProjection running, String name) throws InterruptedException {
-    Output printer = output.on(console);
     long last = log.read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
     String lastReported = "";
-    try (var progress = new ProgressLine(printer)) {
+    try (var progress = new ProgressLine(output())) {
       while (!running.await(last, POLL_INTERVAL)) {
         if (running.position() >= 0) {
           progress.count("catching up", running.position(), last + 1, Unit.EVENTS);
@@ -86,16 +76,16 @@ final class RunCommand implements Runnable {
           throw new ProjectionException(
               name + " cannot continue: " + failure.get().getMessage(), failure.get());
         }
-        lastReported = reportFailure(failure, lastReported, printer);
+        lastReported = reportFailure(failure, lastReported);
       }
     }
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("projection", name);
     data.put("position", running.position());
-    printer.result(data, name + " has processed all events before position " + running.position());
+    output().result(data, name + " has processed all events before position " + running.position());
     while (!once) {
       var unused = running.await(Long.MAX_VALUE - 1, POLL_INTERVAL);
-      lastReported = reportFailure(running.failure(), lastReported, printer);
+      lastReported = reportFailure(running.failure(), lastReported);
     }
   }
 
@@ -103,15 +93,15 @@ final class RunCommand implements Runnable {
    * Prints the current failure unless it was the last failure printed. Returns the failure's
    * message, or an empty string if there is no failure.
    */
-  private static String reportFailure(
-      Optional<Throwable> failure, String lastReported, Output printer) {
+  private String reportFailure(Optional<Throwable> failure, String lastReported) {
     String message = failure.map(Throwable::getMessage).orElse("");
     if (!message.equals(lastReported)) {
       boolean isQuarantined = failure.filter(QuarantineException.class::isInstance).isPresent();
-      printer.note(
-          "trimaran: "
-              + DatabaseOptions.withoutPassword(message)
-              + (isQuarantined ? "" : "; trying again"));
+      output()
+          .note(
+              "trimaran: "
+                  + DatabaseOptions.withoutPassword(message)
+                  + (isQuarantined ? "" : "; trying again"));
     }
     return message;
   }

@@ -2,10 +2,7 @@ package dev.trimaran.cli.ring;
 
 import dev.trimaran.admin.local.LocalRing;
 import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
@@ -13,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,25 +17,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands that add a node to the cache cluster (the ring) or remove a node from it. */
-abstract sealed class RingChange implements Callable<Integer> {
-
-  private final Console console;
+abstract sealed class RingChange extends ConsoleCommand {
 
   @Mixin final CacheOptions connection = new CacheOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--no-wait",
       description = "Return immediately and let the data move in the background.")
   boolean noWait;
-
-  RingChange(Console console) {
-    this.console = console;
-  }
-
-  Output printer() {
-    return output.on(console);
-  }
 
   /**
    * Returns the cache cluster in the local cluster directory. Returns empty if the user specified
@@ -69,12 +54,8 @@ abstract sealed class RingChange implements Callable<Integer> {
                 + " after -- are passed as server flags to the node that is started.")
     List<String> words = List.of();
 
-    Add(Console console) {
-      super(console);
-    }
-
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public void run() throws IOException, InterruptedException {
       boolean isNamed = !words.isEmpty() && !words.getFirst().startsWith("-");
       RingState before = RingState.fetch(connection);
       String name = isNamed ? words.getFirst() : freeName(before);
@@ -93,16 +74,15 @@ abstract sealed class RingChange implements Callable<Integer> {
           || existing.filter(node -> node.text("state").equals("leaving")).isPresent()) {
         RingReply.fetch(connection.connect(), List.of("ADD", name));
       }
-      DataMoveMonitor move = new DataMoveMonitor(connection, printer(), before, name);
+      DataMoveMonitor move = new DataMoveMonitor(connection, output(), before, name);
       if (starter.isPresent()) {
-        printer().progress("starting " + name + " ...");
+        output().progress("starting " + name + " ...");
         move.awaitJoin(
             starter.get().start(name, flags), existing.map(node -> node.number("run")).orElse(0L));
       } else if (local().isPresent()) {
         local().get().setLeaving(name, false);
       }
       report(name, noWait ? move.last() : move.awaitShare(), isMember);
-      return ExitCode.OK.number();
     }
 
     private String freeName(RingState ring) {
@@ -147,7 +127,7 @@ abstract sealed class RingChange implements Callable<Integer> {
       data.put("waited", !noWait);
       data.put("node", node.data());
       data.put("already_member", wasMember);
-      printer()
+      output()
           .result(
               data,
               (wasMember ? name + " is already in the ring" : "added " + name)
@@ -179,12 +159,8 @@ abstract sealed class RingChange implements Callable<Integer> {
             "Declare that the node will never return. Any data that only this node stored is lost.")
     boolean lost;
 
-    Remove(Console console) {
-      super(console);
-    }
-
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public void run() throws IOException, InterruptedException {
       RingState before = RingState.fetch(connection);
       boolean isVoter = before.node(name).filter(node -> node.number("voter") == 1).isPresent();
       RingReply.fetch(
@@ -194,7 +170,7 @@ abstract sealed class RingChange implements Callable<Integer> {
         local.get().setLeaving(name, true);
       }
       if (!noWait) {
-        new DataMoveMonitor(connection, printer(), before, name)
+        new DataMoveMonitor(connection, output(), before, name)
             .awaitEmpty(() -> !lost && local.filter(ring -> ring.isRunning(name)).isPresent());
       }
       Map<String, Object> data = new LinkedHashMap<>();
@@ -213,7 +189,7 @@ abstract sealed class RingChange implements Callable<Integer> {
           (lost ? "start it again" : "keep its process running")
               + ", or remove it from the cluster with trimaran member remove "
               + name;
-      printer()
+      output()
           .result(
               data,
               isVoter
@@ -223,7 +199,6 @@ abstract sealed class RingChange implements Callable<Integer> {
                       + " is a voter in the Raft group of the ownership table: "
                       + advice
                   : done);
-      return ExitCode.OK.number();
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.ring;
 
 import dev.trimaran.cli.model.Subcommand;
-import dev.trimaran.cli.output.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -19,15 +18,15 @@ public final class RingCommand {
 
   private RingCommand() {}
 
-  public static Subcommand tree(Console console) {
+  public static Subcommand tree() {
     return new Subcommand(
         "ring",
         RingCommand::new,
         List.of(
-            Subcommand.leaf("show", () -> new RingQuery.Show(console)),
-            Subcommand.leaf("lookup", () -> new RingQuery.Lookup(console)),
-            Subcommand.leaf("plan", () -> new RingQuery.Plan(console)),
-            Subcommand.leaf("add", () -> new RingChange.Add(console)),
-            Subcommand.leaf("remove", () -> new RingChange.Remove(console))));
+            Subcommand.leaf("show", () -> new RingQuery.Show()),
+            Subcommand.leaf("lookup", () -> new RingQuery.Lookup()),
+            Subcommand.leaf("plan", () -> new RingQuery.Plan()),
+            Subcommand.leaf("add", () -> new RingChange.Add()),
+            Subcommand.leaf("remove", () -> new RingChange.Remove())));
   }
 }

@@ -1,9 +1,7 @@
 package dev.trimaran.cli.ring;
 
 import dev.trimaran.cli.cache.CacheOptions;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.cache.RingReply;
 import java.io.PrintStream;
@@ -15,20 +13,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code trimaran ring} subcommands that do not change the cluster. */
-abstract sealed class RingQuery implements Runnable {
-
-  private final Console console;
+abstract sealed class RingQuery extends ConsoleCommand {
 
   @Mixin final CacheOptions connection = new CacheOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  RingQuery(Console console) {
-    this.console = console;
-  }
-
-  Output printer() {
-    return output.on(console);
-  }
 
   /** {@code trimaran ring show}. */
   @Command(
@@ -43,14 +30,10 @@ abstract sealed class RingQuery implements Runnable {
         description = "List every slot range instead of drawing a compact map.")
     boolean ranges;
 
-    Show(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       RingState ring = RingState.fetch(connection);
-      printer().result(ring.data(), out -> new RingPrinter(ring).print(out, ranges));
+      output().result(ring.data(), out -> new RingPrinter(ring).print(out, ranges));
     }
   }
 
@@ -64,10 +47,6 @@ abstract sealed class RingQuery implements Runnable {
     @Parameters(paramLabel = "KEY", description = "Key to locate. The key does not have to exist.")
     String key = "";
 
-    Lookup(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       RingReply location = RingReply.fetch(connection.connect(), List.of("LOOKUP", key));
@@ -79,7 +58,7 @@ abstract sealed class RingQuery implements Runnable {
                   RingPrinter.orDash(location.text("primary")),
                   RingPrinter.orDash(String.join(",", RingState.replicas(location))),
                   location.number("epoch"));
-      printer().result(location.data(), table::print);
+      output().result(location.data(), table::print);
     }
   }
 
@@ -105,17 +84,13 @@ abstract sealed class RingQuery implements Runnable {
         description = "Name of a node to remove in the preview. This option can be repeated.")
     List<String> removed = List.of();
 
-    Plan(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       List<String> words = new ArrayList<>(List.of("PLAN"));
       removed.forEach(name -> words.addAll(List.of("REMOVE", name)));
       added.forEach(name -> words.addAll(List.of("ADD", name)));
       RingReply plan = RingReply.fetch(connection.connect(), words);
-      printer().result(plan.data(), out -> print(out, plan));
+      output().result(plan.data(), out -> print(out, plan));
     }
 
     private static void print(PrintStream out, RingReply plan) {

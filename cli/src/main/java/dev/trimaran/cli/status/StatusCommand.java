@@ -3,9 +3,7 @@ package dev.trimaran.cli.status;
 import dev.trimaran.cli.connection.ClusterOptions;
 import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.model.ExitCode;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
@@ -21,8 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -41,36 +39,36 @@ import picocli.CommandLine.Option;
       "  trimaran status",
       "  trimaran status --endpoints 127.0.0.1:2379 --watch"
     })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends ConsoleCommand implements IExitCodeGenerator {
 
   private static final long WATCH_INTERVAL_MILLIS = 1000;
 
-  private final Console console;
-
   @Mixin private final ClusterOptions connection = new ClusterOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(names = "--watch", description = "Print the status every second until you press Ctrl-C.")
   boolean watch;
 
-  public StatusCommand(Console console) {
-    this.console = console;
-  }
+  private ExitCode exit = ExitCode.OK;
 
   @Override
-  public Integer call() throws InterruptedException {
+  public void run() throws InterruptedException {
     boolean hasEvents = !connection.selection().localAddresses(Service.EVENTS).isEmpty();
     connection.select(
         true, hasEvents, !connection.selection().localAddresses(Service.CACHE).isEmpty());
     Selection cache = connection.cache(null).local();
     Credentials events =
         hasEvents ? connection.events(null).local().config().credentials() : Credentials.NONE;
-    ExitCode exit = report(cache, events);
-    while (watch && !console.out().checkError()) {
+    exit = report(cache, events);
+    while (watch && !console().out().checkError()) {
       Thread.sleep(WATCH_INTERVAL_MILLIS);
-      console.out().println();
+      console().out().println();
       report(cache, events);
     }
+  }
+
+  /** Returns the exit code of the first report, which has already printed its errors. */
+  @Override
+  public int getExitCode() {
     return exit.number();
   }
 
@@ -86,7 +84,6 @@ public final class StatusCommand implements Callable<Integer> {
             connection.selection().localAddresses(Service.EVENTS),
             eventCredentials,
             connection.timeout());
-    Output printer = output.on(console);
     Map<String, Object> data = data(reports, cache);
     if (!events.isEmpty()) {
       data.put("events", events.data());
@@ -94,24 +91,25 @@ public final class StatusCommand implements Callable<Integer> {
     if (!others.members().isEmpty()) {
       data.put("other_members", others.data());
     }
-    printer.result(
-        data,
-        out -> {
-          table(reports).print(out);
-          cache.print(out);
-          if (!events.isEmpty()) {
-            events.print(out);
-          }
-        });
-    if (!others.members().isEmpty() && output.isText()) {
-      printer.note(others.line());
+    output()
+        .result(
+            data,
+            out -> {
+              table(reports).print(out);
+              cache.print(out);
+              if (!events.isEmpty()) {
+                events.print(out);
+              }
+            });
+    if (!others.members().isEmpty()) {
+      output().info(others.line());
     }
-    events.failures().values().forEach(printer::error);
-    cache.errors().forEach(printer::error);
-    return printFailures(reports, printer);
+    events.failures().values().forEach(output()::error);
+    cache.errors().forEach(output()::error);
+    return printFailures(reports);
   }
 
-  private ExitCode printFailures(Map<String, EndpointStatus> reports, Output printer) {
+  private ExitCode printFailures(Map<String, EndpointStatus> reports) {
     boolean hasResponse = false;
     boolean isDenied = false;
     for (Map.Entry<String, EndpointStatus> report : reports.entrySet()) {
@@ -127,7 +125,7 @@ public final class StatusCommand implements Callable<Integer> {
             checks.isPresent()
                 ? "check that a majority of the members is running, and see the node's log"
                 : error.hint();
-        printer.error(error.reword(message, hint));
+        output().error(error.reword(message, hint));
         isDenied |= error instanceof Denied;
       } else {
         hasResponse = true;
@@ -151,8 +149,7 @@ public final class StatusCommand implements Callable<Integer> {
     try {
       others = OtherMembers.of(reports, connection.credentials(), connection.timeout());
     } catch (KvException e) {
-      output
-          .on(console)
+      output()
           .error(
               TrimaranException.failed(
                   "NO_MEMBER_LIST",

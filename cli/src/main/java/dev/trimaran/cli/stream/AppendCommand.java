@@ -2,8 +2,7 @@ package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.AppendResp;
@@ -33,12 +32,9 @@ import picocli.CommandLine.Parameters;
       "  trimaran stream append order-1 OrderPlaced '{\"total\": 12}'",
       "  trimaran stream append order-1 ItemAdded --lines < items.jsonl"
     })
-final class AppendCommand implements Runnable {
-
-  private final Console console;
+final class AppendCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       index = "0",
@@ -80,10 +76,6 @@ final class AppendCommand implements Runnable {
   @Option(names = "--lines", description = "Append one event for each line of standard input.")
   boolean lines;
 
-  AppendCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     if (lines && (data != null || id != null)) {
@@ -112,7 +104,7 @@ final class AppendCommand implements Runnable {
     result.put("stream", stream);
     result.put("revision", success.hasNoStream() ? -1 : success.getCurrentRevision());
     result.put("position", success.getPosition().getCommitPosition());
-    output.on(console).result(result, success.getCurrentRevision() + "@" + stream);
+    output().result(result, success.getCurrentRevision() + "@" + stream);
   }
 
   private TrimaranException conflict(AppendResp.WrongExpectedVersion wrong) {
@@ -132,8 +124,8 @@ final class AppendCommand implements Runnable {
     }
     try {
       return lines
-          ? EventData.eachLine(console.in(), binary)
-          : List.of(EventData.readAll(console.in(), binary));
+          ? EventData.eachLine(console().in(), binary)
+          : List.of(EventData.readAll(console().in(), binary));
     } catch (IOException e) {
       throw TrimaranException.invalid(
           "BAD_TEXT",

@@ -1,9 +1,7 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.admin.backup.EventBackups;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -21,12 +19,9 @@ import picocli.CommandLine.Option;
       "If the directory contains an earlier backup, only newer events are copied."
     },
     footer = {"", "Example:", "  trimaran stream backup --to ./backup"})
-final class BackupCommand implements Runnable {
-
-  private final Console console;
+final class BackupCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--to",
@@ -35,15 +30,10 @@ final class BackupCommand implements Runnable {
       description = "Directory to write the backup to.")
   Path directory = Path.of("");
 
-  BackupCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
-    Output printer = output.on(console);
     EventBackups.Summary backup;
-    try (var progress = new ProgressLine(printer)) {
+    try (var progress = new ProgressLine(output())) {
       backup = new EventBackups(connection.connect().config()).update(directory, progress);
     }
     Map<String, Object> data = new LinkedHashMap<>();
@@ -52,14 +42,15 @@ final class BackupCommand implements Runnable {
     data.put("lastIndex", backup.lastIndex());
     data.put("bytes", backup.bytes());
     data.put("addedBytes", backup.addedBytes());
-    printer.result(
-        data,
-        String.format(
-            Locale.ROOT,
-            "%s has all events up to position %d (%d bytes, %d of them new)",
-            directory,
-            backup.position(),
-            backup.bytes(),
-            backup.addedBytes()));
+    output()
+        .result(
+            data,
+            String.format(
+                Locale.ROOT,
+                "%s has all events up to position %d (%d bytes, %d of them new)",
+                directory,
+                backup.position(),
+                backup.bytes(),
+                backup.addedBytes()));
   }
 }

@@ -1,8 +1,7 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.output.Confirmation;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -18,12 +17,9 @@ import picocli.CommandLine.Parameters;
           + " never be read again, either in this cluster or in any backup."
     },
     footer = {"", "Example:", "  trimaran stream forget customer-42"})
-final class ForgetCommand implements Runnable {
-
-  private final Console console;
+final class ForgetCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
   @Mixin private final Confirmation confirmation = new Confirmation();
 
   @Parameters(
@@ -33,13 +29,9 @@ final class ForgetCommand implements Runnable {
               + " metadata of that person's events.")
   String subject = "";
 
-  ForgetCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
-    confirmation.require(console, "All data of '" + subject + "' will be erased permanently.");
+    confirmation.require(console(), "All data of '" + subject + "' will be erased permanently.");
     boolean forgotten = connection.connect().executeWrite(client -> client.forget(subject));
     if (!forgotten) {
       throw TrimaranException.wrongState(
@@ -49,6 +41,6 @@ final class ForgetCommand implements Runnable {
               + "' has no encryption key: it never had data or has already been erased",
           "");
     }
-    output.on(console).result(Map.of("subject", subject, "forgotten", true), "OK");
+    output().result(Map.of("subject", subject, "forgotten", true), "OK");
   }
 }

@@ -3,9 +3,7 @@ package dev.trimaran.cli.stream;
 import static dev.trimaran.client.events.EventClient.identifier;
 
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.persistent.DeleteReq;
@@ -22,14 +20,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Base class of the subcommands that operate on one consumer group. */
-abstract sealed class GroupCommand implements Runnable {
+abstract sealed class GroupCommand extends ConsoleCommand {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
 
-  private final Console console;
-
   @Mixin final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       index = "0",
@@ -39,14 +34,6 @@ abstract sealed class GroupCommand implements Runnable {
 
   @Parameters(index = "1", paramLabel = "GROUP", description = "Name of the consumer group.")
   String group = "";
-
-  GroupCommand(Console console) {
-    this.console = console;
-  }
-
-  Output printer() {
-    return output.on(console);
-  }
 
   /**
    * Returns the name of the stream that holds links to the group's parked messages, oldest first. A
@@ -63,10 +50,6 @@ abstract sealed class GroupCommand implements Runnable {
       footer = {"", "Example:", "  trimaran sub delete orders billing"})
   static final class Delete extends GroupCommand {
 
-    Delete(Console console) {
-      super(console);
-    }
-
     @Override
     public void run() {
       var options = DeleteReq.Options.newBuilder().setGroupName(group);
@@ -77,7 +60,7 @@ abstract sealed class GroupCommand implements Runnable {
       }
       DeleteReq request = DeleteReq.newBuilder().setOptions(options).build();
       var unused = connection.connect().executeOnLeader(client -> client.groups().delete(request));
-      printer().result(Map.of("stream", stream, "group", group, "deleted", true), "OK");
+      output().result(Map.of("stream", stream, "group", group, "deleted", true), "OK");
     }
   }
 
@@ -97,10 +80,6 @@ abstract sealed class GroupCommand implements Runnable {
         paramLabel = "N",
         description = "Maximum number of messages to print (default: all).")
     @Nullable Long max;
-
-    Parked(Console console) {
-      super(console);
-    }
 
     /**
      * Fails if the group does not exist. Without this check, a missing group would look like a
@@ -127,7 +106,7 @@ abstract sealed class GroupCommand implements Runnable {
               ReadResp response = responses.next();
               if (response.hasEvent()) {
                 var event = Events.recordedEvent(response);
-                printer().result(Events.data(event), out -> Events.print(out, event));
+                output().result(Events.data(event), out -> Events.print(out, event));
               }
             }
             return true;
@@ -150,10 +129,6 @@ abstract sealed class GroupCommand implements Runnable {
         paramLabel = "N",
         description = "Maximum number of messages to redeliver, oldest first (default: all).")
     @Nullable Long max;
-
-    Replay(Console console) {
-      super(console);
-    }
 
     @Override
     public void run() {
@@ -181,7 +156,7 @@ abstract sealed class GroupCommand implements Runnable {
                     .groups()
                     .replayParked(ReplayParkedReq.newBuilder().setOptions(options).build());
               });
-      printer().result(Map.of("stream", stream, "group", group, "replayed", true), "OK");
+      output().result(Map.of("stream", stream, "group", group, "replayed", true), "OK");
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.Iterator;
@@ -16,26 +15,17 @@ import picocli.CommandLine.Parameters;
     name = "info",
     description = "Shows a stream's first and last revisions and its metadata.",
     footer = {"", "Example:", "  trimaran stream info order-1"})
-final class InfoCommand implements Runnable {
-
-  private final Console console;
+final class InfoCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(paramLabel = "STREAM", description = "Name of the stream.")
   String stream = "";
 
-  InfoCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     Map<String, Object> info = connection.connect().execute(this::info);
-    output
-        .on(console)
-        .result(info, out -> info.forEach((name, value) -> out.println(name + "  " + value)));
+    output().result(info, out -> info.forEach((name, value) -> out.println(name + "  " + value)));
   }
 
   private Map<String, Object> info(EventClient client) {

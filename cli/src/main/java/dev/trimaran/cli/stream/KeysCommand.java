@@ -1,8 +1,7 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.admin.backup.EventBackups;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.subjects.ImportResp;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -28,12 +27,9 @@ import picocli.CommandLine.Option;
       "  trimaran stream keys --to subjects.keys",
       "  trimaran stream keys --from subjects.keys --dir ./restored"
     })
-final class KeysCommand implements Runnable {
-
-  private final Console console;
+final class KeysCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @ArgGroup(exclusive = true, multiplicity = "1")
   KeyTransfer transfer = new KeyTransfer();
@@ -56,10 +52,6 @@ final class KeysCommand implements Runnable {
     @Nullable Path from;
   }
 
-  KeysCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     if (transfer.to != null) {
@@ -71,8 +63,7 @@ final class KeysCommand implements Runnable {
 
   private void write(Path path) {
     long subjects = new EventBackups(connection.connect().config()).exportKeys(path, force);
-    output
-        .on(console)
+    output()
         .result(
             Map.of("file", path.toString(), "subjects", subjects),
             path + " has the keys of " + subjects + " subjects; delete any earlier exports");
@@ -80,8 +71,7 @@ final class KeysCommand implements Runnable {
 
   private void read(Path path) {
     ImportResp answer = new EventBackups(connection.connect().config()).importKeys(path);
-    output
-        .on(console)
+    output()
         .result(
             Map.of("taken", answer.getTaken(), "leftOut", answer.getLeftOut()),
             String.format(

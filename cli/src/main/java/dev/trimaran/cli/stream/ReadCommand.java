@@ -1,9 +1,7 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +23,9 @@ import picocli.CommandLine.Parameters;
       "  trimaran stream read order-1",
       "  trimaran stream read '$all' --backwards --max 10"
     })
-final class ReadCommand implements Runnable {
-
-  private final Console console;
+final class ReadCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       paramLabel = "STREAM",
@@ -64,31 +59,26 @@ final class ReadCommand implements Runnable {
   /** Whether a backward read has printed the first event of the stream. */
   private boolean isAtStart;
 
-  ReadCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
-    Output printer = output.on(console);
     connection
         .connect()
         .execute(client -> {
           Iterator<ReadResp> responses = Requests.read(client, stream, from, backwards, max);
-          while (!isAtStart && responses.hasNext() && !console.out().checkError()) {
-            print(printer, responses.next());
+          while (!isAtStart && responses.hasNext() && !console().out().checkError()) {
+            print(responses.next());
           }
           return true;
         });
   }
 
-  private void print(Output printer, ReadResp response) {
+  private void print(ReadResp response) {
     if (response.hasStreamNotFound()) {
       throw Events.streamNotFound(stream);
     }
     if (response.hasEvent()) {
       var event = Events.recordedEvent(response);
-      printer.result(Events.data(event), out -> Events.print(out, event));
+      output().result(Events.data(event), out -> Events.print(out, event));
       advance(Events.revisionOrPosition(stream, response.getEvent()));
     }
   }

@@ -1,8 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
@@ -27,7 +25,7 @@ import picocli.CommandLine.Option;
           + " Interrupting this command does not stop the scavenge."
     },
     footer = {"", "Examples:", "  trimaran stream scavenge", "  trimaran stream scavenge --stop"})
-final class ScavengeCommand implements Runnable {
+final class ScavengeCommand extends ConsoleCommand {
 
   /**
    * How many progress reports for a different scavenge to ignore. After that many, the command
@@ -35,10 +33,7 @@ final class ScavengeCommand implements Runnable {
    */
   private static final int MAX_OTHER_REPORTS = 40;
 
-  private final Console console;
-
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(names = "--no-wait", description = "Start the scavenge and return immediately.")
   boolean noWait;
@@ -51,20 +46,15 @@ final class ScavengeCommand implements Runnable {
       description = "Stop the scavenge with this ID, or the running scavenge if no ID is given.")
   @Nullable String stop;
 
-  ScavengeCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
-    Output printer = output.on(console);
     if (stop != null) {
       String id = stop;
       String stopped =
           connection
               .connect()
               .execute(client -> client.stopScavenge(id.isEmpty() ? now(client) : id));
-      printer.result(Map.of("id", stopped, "result", "stopped"), "stopped " + stopped);
+      output().result(Map.of("id", stopped, "result", "stopped"), "stopped " + stopped);
       return;
     }
     ScavengeResp response = connection.connect().execute(EventClient::startScavenge);
@@ -72,16 +62,15 @@ final class ScavengeCommand implements Runnable {
     boolean started = response.getScavengeResult() == ScavengeResp.ScavengeResult.Started;
     String outcome = started ? "started" : "in progress";
     if (noWait) {
-      printer.result(Map.of("id", id, "result", outcome), outcome + ": " + id);
+      output().result(Map.of("id", id, "result", outcome), outcome + ": " + id);
       return;
     }
     Map<String, NodeScavenge> results =
         connection
             .connect()
             .executeOnEach(
-                (endpoint, client) -> await(endpoint, client, id, printer),
-                NodeScavenge.unreachable(id));
-    report(printer, id, results);
+                (endpoint, client) -> await(endpoint, client, id), NodeScavenge.unreachable(id));
+    report(id, results);
   }
 
   private static String now(EventClient client) {
@@ -92,10 +81,9 @@ final class ScavengeCommand implements Runnable {
     return id;
   }
 
-  private static NodeScavenge await(
-      String endpoint, EventClient client, String id, Output printer) {
+  private NodeScavenge await(String endpoint, EventClient client, String id) {
     Iterator<StatsResp> reports = client.stats();
-    var progress = new ProgressLine(printer);
+    var progress = new ProgressLine(output());
     int others = 0;
     while (true) {
       Map<String, String> stats = reports.next().getStatsMap();
@@ -120,14 +108,15 @@ final class ScavengeCommand implements Runnable {
     }
   }
 
-  private static void report(Output printer, String id, Map<String, NodeScavenge> results) {
+  private void report(String id, Map<String, NodeScavenge> results) {
     List<Map<String, Object>> nodes =
         results.entrySet().stream().map(each -> each.getValue().data(each.getKey())).toList();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("id", id);
     data.put("nodes", nodes);
-    printer.result(
-        data, out -> results.forEach((endpoint, node) -> out.println(node.summary(endpoint))));
+    output()
+        .result(
+            data, out -> results.forEach((endpoint, node) -> out.println(node.summary(endpoint))));
     for (NodeScavenge node : results.values()) {
       if (!node.isSettled(id)) {
         throw TrimaranException.failed(

@@ -2,7 +2,6 @@ package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.cluster.RestoreCommand;
 import dev.trimaran.cli.model.Subcommand;
-import dev.trimaran.cli.output.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -21,23 +20,23 @@ public final class StreamCommand {
 
   private StreamCommand() {}
 
-  public static Subcommand tree(Console console) {
+  public static Subcommand tree() {
     return new Subcommand(
         "stream",
         StreamCommand::new,
         List.of(
-            Subcommand.leaf("append", () -> new AppendCommand(console)),
-            Subcommand.leaf("read", () -> new ReadCommand(console)),
-            Subcommand.leaf("tail", () -> new TailCommand(console)),
-            Subcommand.leaf("list", () -> new StreamListCommand(console)),
-            Subcommand.leaf("info", () -> new InfoCommand(console)),
-            Subcommand.leaf("delete", () -> new StreamDeleteCommand.Delete(console)),
-            Subcommand.leaf("tombstone", () -> new StreamDeleteCommand.Tombstone(console)),
-            Subcommand.leaf("forget", () -> new ForgetCommand(console)),
-            Subcommand.leaf("keys", () -> new KeysCommand(console)),
-            Subcommand.leaf("scavenge", () -> new ScavengeCommand(console)),
-            Subcommand.leaf("backup", () -> new BackupCommand(console)),
-            Subcommand.leaf("verify", () -> new VerifyCommand(console)),
-            Subcommand.leaf("restore", () -> new RestoreCommand(console))));
+            Subcommand.leaf("append", () -> new AppendCommand()),
+            Subcommand.leaf("read", () -> new ReadCommand()),
+            Subcommand.leaf("tail", () -> new TailCommand()),
+            Subcommand.leaf("list", () -> new StreamListCommand()),
+            Subcommand.leaf("info", () -> new InfoCommand()),
+            Subcommand.leaf("delete", () -> new StreamDeleteCommand.Delete()),
+            Subcommand.leaf("tombstone", () -> new StreamDeleteCommand.Tombstone()),
+            Subcommand.leaf("forget", () -> new ForgetCommand()),
+            Subcommand.leaf("keys", () -> new KeysCommand()),
+            Subcommand.leaf("scavenge", () -> new ScavengeCommand()),
+            Subcommand.leaf("backup", () -> new BackupCommand()),
+            Subcommand.leaf("verify", () -> new VerifyCommand()),
+            Subcommand.leaf("restore", () -> new RestoreCommand())));
   }
 }

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.events.EventClient;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -10,12 +9,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands that delete a stream. */
-abstract sealed class StreamDeleteCommand implements Runnable {
-
-  private final Console console;
+abstract sealed class StreamDeleteCommand extends ConsoleCommand {
 
   @Mixin final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(paramLabel = "STREAM", description = "Name of the stream to delete.")
   String stream = "";
@@ -29,10 +25,6 @@ abstract sealed class StreamDeleteCommand implements Runnable {
               + " not exist), exists, or the revision number of its last event (default: exists).")
   String expect = "exists";
 
-  StreamDeleteCommand(Console console) {
-    this.console = console;
-  }
-
   abstract void delete(EventClient client, ExpectedVersion expected);
 
   @Override
@@ -44,7 +36,7 @@ abstract sealed class StreamDeleteCommand implements Runnable {
           delete(client, expected);
           return true;
         });
-    output.on(console).result(Map.of("stream", stream, "ended", true), "OK");
+    output().result(Map.of("stream", stream, "ended", true), "OK");
   }
 
   /** {@code trimaran stream delete}. */
@@ -56,10 +48,6 @@ abstract sealed class StreamDeleteCommand implements Runnable {
       },
       footer = {"", "Example:", "  trimaran stream delete order-1"})
   static final class Delete extends StreamDeleteCommand {
-
-    Delete(Console console) {
-      super(console);
-    }
 
     @Override
     void delete(EventClient client, ExpectedVersion expected) {
@@ -76,10 +64,6 @@ abstract sealed class StreamDeleteCommand implements Runnable {
       },
       footer = {"", "Example:", "  trimaran stream tombstone order-1"})
   static final class Tombstone extends StreamDeleteCommand {
-
-    Tombstone(Console console) {
-      super(console);
-    }
 
     @Override
     void delete(EventClient client, ExpectedVersion expected) {

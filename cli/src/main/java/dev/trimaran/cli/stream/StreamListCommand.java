@@ -1,8 +1,7 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.streams.ReadResp;
 import io.grpc.Status;
@@ -20,12 +19,9 @@ import picocli.CommandLine.Option;
     name = "list",
     description = "Lists the names of streams in order of creation.",
     footer = {"", "Example:", "  trimaran stream list --max 20"})
-final class StreamListCommand implements Runnable {
-
-  private final Console console;
+final class StreamListCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--max",
@@ -37,14 +33,10 @@ final class StreamListCommand implements Runnable {
   @Option(names = "--system", description = "Include system streams, whose names start with $.")
   boolean system;
 
-  StreamListCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     List<String> names = connection.connect().execute(this::names);
-    output.on(console).result(Map.of("streams", names), out -> names.forEach(out::println));
+    output().result(Map.of("streams", names), out -> names.forEach(out::println));
   }
 
   private List<String> names(EventClient client) {

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.model.Subcommand;
-import dev.trimaran.cli.output.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -23,15 +22,15 @@ public final class SubscriptionCommand {
 
   private SubscriptionCommand() {}
 
-  public static Subcommand tree(Console console) {
+  public static Subcommand tree() {
     return new Subcommand(
         "sub",
         SubscriptionCommand::new,
         List.of(
-            Subcommand.leaf("list", () -> new SubscriptionListCommand(console)),
-            Subcommand.leaf("create", () -> new SubscriptionCreateCommand(console)),
-            Subcommand.leaf("delete", () -> new GroupCommand.Delete(console)),
-            Subcommand.leaf("parked", () -> new GroupCommand.Parked(console)),
-            Subcommand.leaf("replay", () -> new GroupCommand.Replay(console))));
+            Subcommand.leaf("list", () -> new SubscriptionListCommand()),
+            Subcommand.leaf("create", () -> new SubscriptionCreateCommand()),
+            Subcommand.leaf("delete", () -> new GroupCommand.Delete()),
+            Subcommand.leaf("parked", () -> new GroupCommand.Parked()),
+            Subcommand.leaf("replay", () -> new GroupCommand.Replay())));
   }
 }

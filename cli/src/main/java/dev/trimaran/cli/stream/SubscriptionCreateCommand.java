@@ -3,8 +3,7 @@ package dev.trimaran.cli.stream;
 import static dev.trimaran.client.events.EventClient.identifier;
 
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.events.GroupSettings;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.persistent.CreateReq;
@@ -21,14 +20,11 @@ import picocli.CommandLine.Parameters;
     name = "create",
     description = "Creates a consumer group for a stream.",
     footer = {"", "Example:", "  trimaran sub create orders billing --from start"})
-final class SubscriptionCreateCommand implements Runnable {
+final class SubscriptionCreateCommand extends ConsoleCommand {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
 
-  private final Console console;
-
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       index = "0",
@@ -82,10 +78,6 @@ final class SubscriptionCreateCommand implements Runnable {
               + " the linked events instead of the links.")
   boolean resolveLinks;
 
-  SubscriptionCreateCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
     if (retries < 0) {
@@ -94,7 +86,7 @@ final class SubscriptionCreateCommand implements Runnable {
     }
     CreateReq request = request();
     var unused = connection.connect().executeOnLeader(client -> client.groups().create(request));
-    output.on(console).result(Map.of("stream", stream, "group", group, "created", true), "OK");
+    output().result(Map.of("stream", stream, "group", group, "created", true), "OK");
   }
 
   private CreateReq request() {

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.failover.CallFailure;
@@ -22,23 +21,15 @@ import picocli.CommandLine.Mixin;
     name = "list",
     description = "Lists the consumer groups and their progress.",
     footer = {"", "Example:", "  trimaran sub list"})
-final class SubscriptionListCommand implements Runnable {
-
-  private final Console console;
+final class SubscriptionListCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
-
-  SubscriptionListCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
     List<SubscriptionInfo> groups =
         connection.connect().executeOnLeader(SubscriptionListCommand::list);
-    output
-        .on(console)
+    output()
         .result(
             Map.of("groups", groups.stream().map(SubscriptionListCommand::data).toList()),
             out -> print(out, groups));

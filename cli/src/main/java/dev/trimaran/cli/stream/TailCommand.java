@@ -1,9 +1,7 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.Iterator;
 import picocli.CommandLine.Command;
@@ -24,12 +22,9 @@ import picocli.CommandLine.Parameters;
       "  trimaran stream tail",
       "  trimaran stream tail order-1 --after -1"
     })
-final class TailCommand implements Runnable {
-
-  private final Console console;
+final class TailCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
-  @Mixin private final OutputOptions output = new OutputOptions();
 
   @Parameters(
       paramLabel = "STREAM",
@@ -52,13 +47,8 @@ final class TailCommand implements Runnable {
       description = "Exit after this many events (default: no limit).")
   long maxEvents = Long.MAX_VALUE;
 
-  TailCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public void run() {
-    Output printer = output.on(console);
     // The fields {@code after} and {@code maxEvents} are updated for each event. If the node fails,
     // the read then continues on another node without repeating or skipping events.
     connection
@@ -70,13 +60,13 @@ final class TailCommand implements Runnable {
           }
           Iterator<ReadResp> responses =
               client.readWithoutTimeout(Requests.read(stream, after, false, -1));
-          while (maxEvents > 0 && responses.hasNext() && !console.out().checkError()) {
+          while (maxEvents > 0 && responses.hasNext() && !console().out().checkError()) {
             ReadResp response = responses.next();
             if (response.hasEvent()) {
               maxEvents--;
               after = Events.revisionOrPosition(stream, response.getEvent());
               var event = Events.recordedEvent(response);
-              printer.result(Events.data(event), out -> Events.print(out, event));
+              output().result(Events.data(event), out -> Events.print(out, event));
             }
           }
           return true;

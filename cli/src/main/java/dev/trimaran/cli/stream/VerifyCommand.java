@@ -1,15 +1,13 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.admin.backup.EventBackups;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.cli.output.OutputOptions;
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.archive.Backup;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code trimaran stream verify}. */
@@ -17,18 +15,10 @@ import picocli.CommandLine.Parameters;
     name = "verify",
     description = "Checks that a backup is complete and not corrupt.",
     footer = {"", "Example:", "  trimaran stream verify ./backup"})
-final class VerifyCommand implements Runnable {
-
-  private final Console console;
-
-  @Mixin private final OutputOptions output = new OutputOptions();
+final class VerifyCommand extends ConsoleCommand {
 
   @Parameters(paramLabel = "BACKUP", description = "Directory written by trimaran stream backup.")
   Path path = Path.of("");
-
-  VerifyCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
   public void run() {
@@ -39,8 +29,7 @@ final class VerifyCommand implements Runnable {
     data.put("lastIndex", backup.lastIndex());
     data.put("parts", backup.parts());
     data.put("bytes", backup.bytes());
-    output
-        .on(console)
+    output()
         .result(
             data,
             String.format(

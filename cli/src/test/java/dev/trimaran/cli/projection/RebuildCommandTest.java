@@ -24,7 +24,8 @@ class RebuildCommandTest {
     Path file = directory.resolve("seen.sql");
     Files.writeString(file, "-- projection seen\n-- on Opened\nSELECT 1;\n");
     var out = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
-    var command = new RebuildCommand(new Console(InputStream.nullInputStream(), out, out, false));
+    var command = new RebuildCommand();
+    command.attach(new Console(InputStream.nullInputStream(), out, out, false));
     Path empty = Files.createFile(directory.resolve("seen.db")); // SQLite's empty database
     String database = "jdbc:sqlite:" + empty;
     new CommandLine(command)

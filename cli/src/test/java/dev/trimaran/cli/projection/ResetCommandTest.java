@@ -41,7 +41,8 @@ class ResetCommandTest {
   private void reset(String typed, String... arguments) {
     var in = new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8));
     var out = new PrintStream(told, true, StandardCharsets.UTF_8);
-    var command = new ResetCommand(new Console(in, out, out, false));
+    var command = new ResetCommand();
+    command.attach(new Console(in, out, out, false));
     new CommandLine(command).parseArgs(arguments);
     command.run();
   }

@@ -57,7 +57,8 @@ class RunCommandTest {
 
   private void runOnce(String model, String url) throws InterruptedException {
     var out = new PrintStream(told, true, StandardCharsets.UTF_8);
-    var command = new RunCommand(new Console(InputStream.nullInputStream(), out, out, false));
+    var command = new RunCommand();
+    command.attach(new Console(InputStream.nullInputStream(), out, out, false));
     command.once = true;
     var database = new JdbcDatabase(url);
     try (var running =
