@@ -141,16 +141,16 @@ final class CacheDownload {
    * Reads each value and its expiry time in one transaction. Otherwise a concurrent write could
    * leave an old value in the backup with the TTL of a new one, or with no TTL at all.
    */
-  private void copyKeys(Connection connection, int database, List<?> names, RdbWriter out)
+  private void copyKeys(Connection connection, int database, List<byte[]> names, RdbWriter out)
       throws IOException {
-    for (Object name : names) {
+    for (byte[] name : names) {
       connection.sendCommand(Command.MULTI);
-      connection.sendCommand(Command.DUMP, (byte[]) name);
-      connection.sendCommand(Command.PEXPIRETIME, (byte[]) name);
+      connection.sendCommand(Command.DUMP, name);
+      connection.sendCommand(Command.PEXPIRETIME, name);
       connection.sendCommand(Command.EXEC);
     }
-    for (Object name : names) {
-      awaited = (byte[]) name;
+    for (byte[] name : names) {
+      awaited = name;
       for (int acknowledgments = 0; acknowledgments < 3; acknowledgments++) {
         connection.getOne();
       }
@@ -162,7 +162,7 @@ final class CacheDownload {
       }
       // DUMP returns null for a key that has been deleted since the scan.
       if (results.get(0) instanceof byte[] payload) {
-        out.addKey(database, (byte[]) name, (Long) results.get(1), payload);
+        out.addKey(database, name, (Long) results.get(1), payload);
         keys++;
       }
     }

@@ -96,10 +96,7 @@ public final class CacheExport {
         DurableFiles.syncDirectory(directory());
       }
       return keys;
-    } catch (TrimaranException e) {
-      if (!(e instanceof OutcomeUnknown)) {
-        throw e;
-      }
+    } catch (OutcomeUnknown e) {
       throw TrimaranException.unreachable(
           "the cache stopped responding during the export"
               + download.position()

@@ -110,8 +110,8 @@ public final class EventBackups {
         });
       } catch (UncheckedIOException e) {
         throw Objects.requireNonNull(e.getCause());
-      } catch (TrimaranException e) {
-        if (!(e instanceof Unreachable) || writer.lastIndex() == before) {
+      } catch (Unreachable e) {
+        if (writer.lastIndex() == before) {
           throw e;
         }
       }

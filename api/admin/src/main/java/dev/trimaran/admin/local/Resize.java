@@ -75,8 +75,8 @@ final class Resize {
         return Map.of();
       }
       return grow(client, size - members.size());
-    } catch (TrimaranException e) {
-      if (!(e instanceof Denied) || cluster.credentials().isPresent()) {
+    } catch (Denied e) {
+      if (cluster.credentials().isPresent()) {
         throw e;
       }
       throw e.withHint(

@@ -37,7 +37,6 @@ public final class Spawner {
 
   /** Starts the process of {@code member}, with the output redirected to the member's log file. */
   public Process start(Member member) throws IOException {
-    DurableFiles.createPublicDirectories(cluster.home(member));
     Process process = run(member, new ArrayList<>(newSessionPrefix()));
     cluster.process(member).record(process.toHandle());
     return process;
@@ -55,11 +54,11 @@ public final class Spawner {
    * server flags select the task.
    */
   public Process startTask(Member member) throws IOException {
-    DurableFiles.createPublicDirectories(cluster.home(member));
     return run(member, new ArrayList<>());
   }
 
   private Process run(Member member, List<String> command) throws IOException {
+    DurableFiles.createPublicDirectories(cluster.home(member));
     command.add(launcher());
     command.add("server");
     command.addAll(flags(member));

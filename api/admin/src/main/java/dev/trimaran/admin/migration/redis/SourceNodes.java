@@ -62,8 +62,8 @@ final class SourceNodes implements AutoCloseable {
       seed = seeds.get(i);
       try {
         return connectTo(seed);
-      } catch (TrimaranException e) {
-        if (!(e instanceof Unreachable) || i == seeds.size() - 1) {
+      } catch (Unreachable e) {
+        if (i == seeds.size() - 1) {
           throw e;
         }
       }
