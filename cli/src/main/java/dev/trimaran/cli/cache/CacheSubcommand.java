@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,12 +60,9 @@ abstract sealed class CacheSubcommand extends ConsoleCommand {
       if (value == null) {
         throw keyNotFound(key);
       }
-      String text = new String(value, UTF_8);
       output()
           .result(
-              Arrays.equals(text.getBytes(UTF_8), value)
-                  ? Map.of("value", text)
-                  : Map.of("value_base64", Base64.getEncoder().encodeToString(value)),
+              Output.field("value", value),
               out -> {
                 out.writeBytes(value);
                 out.println();

@@ -1,5 +1,7 @@
 package dev.trimaran.cli.cert;
 
+import static dev.trimaran.client.local.ClusterDirectory.shellQuote;
+
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.Failures;
@@ -59,8 +61,7 @@ abstract class DirectoryCommand extends ConsoleCommand {
   /** Returns a command line for the same directory. */
   final String command(String words) {
     String path = directory.toString();
-    String quoted = path.matches("[\\w./@+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
-    return "trimaran cert " + words + (path.equals("certs") ? "" : " --dir " + quoted);
+    return "trimaran cert " + words + (path.equals("certs") ? "" : " --dir " + shellQuote(path));
   }
 
   static Duration validity(int days) {

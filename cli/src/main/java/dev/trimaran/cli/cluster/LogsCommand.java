@@ -76,7 +76,6 @@ public final class LogsCommand extends ConsoleCommand {
       }
     }
     tail.forEach(this::print);
-    console().out().flush();
   }
 
   private void printRest(RandomAccessFile file) throws IOException {
@@ -84,7 +83,6 @@ public final class LogsCommand extends ConsoleCommand {
     while ((line = file.readLine()) != null) {
       print(line);
     }
-    console().out().flush();
   }
 
   private void print(String latin) {

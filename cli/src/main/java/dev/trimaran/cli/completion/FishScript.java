@@ -3,7 +3,6 @@ package dev.trimaran.cli.completion;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Generates the fish completion script from the same command model as the help text. */
@@ -35,11 +34,14 @@ final class FishScript {
         .forEach((name, sub) ->
             line(
                 "complete -c trimaran -n '%s' -a %s -d %s"
-                    .formatted(activeCondition, name, quoted(sub.getCommandSpec()))));
+                    .formatted(
+                        activeCondition,
+                        name,
+                        quoted(sub.getCommandSpec().usageMessage().description()))));
     for (OptionSpec option : command.getCommandSpec().options()) {
       line(
           "complete -c trimaran -n '%s'%s -d %s"
-              .formatted(activeCondition, names(option), quoted(option)));
+              .formatted(activeCondition, names(option), quoted(option.description())));
     }
     command
         .getSubcommands()
@@ -56,14 +58,6 @@ final class FishScript {
       names.append(name.startsWith("--") ? " -l " + name.substring(2) : " -s " + name.substring(1));
     }
     return option.arity().max() > 0 ? names + " -r" : names.toString();
-  }
-
-  private static String quoted(CommandSpec spec) {
-    return quoted(spec.usageMessage().description());
-  }
-
-  private static String quoted(OptionSpec option) {
-    return quoted(option.description());
   }
 
   private static String quoted(String[] description) {

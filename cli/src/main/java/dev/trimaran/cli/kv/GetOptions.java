@@ -2,6 +2,7 @@ package dev.trimaran.cli.kv;
 
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.kv.EtcdMessage;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,14 +29,8 @@ final class GetOptions {
 
   /** The sort order. */
   enum Order {
-    ascend("ASCEND"),
-    descend("DESCEND");
-
-    private final String protocolName;
-
-    Order(String protocolName) {
-      this.protocolName = protocolName;
-    }
+    ascend,
+    descend
   }
 
   @Mixin KeyRange range = new KeyRange();
@@ -90,12 +85,10 @@ final class GetOptions {
             .with("count_only", countOnly)
             .with("serializable", serializable);
     if (sortBy != null) {
-      request
-          .with("sort_target", sortBy.protocolName)
-          .with("sort_order", Order.ascend.protocolName);
+      request.with("sort_target", sortBy.protocolName).with("sort_order", "ASCEND");
     }
     if (order != null) {
-      request.with("sort_order", order.protocolName);
+      request.with("sort_order", order.name().toUpperCase(Locale.ROOT));
     }
     return request;
   }

@@ -1,12 +1,8 @@
 package dev.trimaran.cli.kv;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.kv.EtcdMessage;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +29,8 @@ final class Kvs {
    */
   static Map<String, Object> data(EtcdMessage kv) {
     Map<String, Object> data = new LinkedHashMap<>();
-    put(data, "key", kv.bytes("key"));
-    put(data, "value", kv.bytes("value"));
+    data.putAll(Output.field("key", kv.bytes("key")));
+    data.putAll(Output.field("value", kv.bytes("value")));
     data.put("create_revision", kv.number("create_revision"));
     data.put("mod_revision", kv.number("mod_revision"));
     data.put("version", kv.number("version"));
@@ -48,22 +44,14 @@ final class Kvs {
     return kvs.stream().map(Kvs::data).toList();
   }
 
-  private static void put(Map<String, Object> data, String name, byte[] bytes) {
-    try {
-      data.put(name, UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-    } catch (CharacterCodingException _) {
-      data.put(name + "_base64", Base64.getEncoder().encodeToString(bytes));
-    }
-  }
-
   /** Prints the raw bytes of the key on one line and of the value on the next. */
   static void print(PrintStream out, EtcdMessage kv) {
     printLine(out, kv.bytes("key"));
     printLine(out, kv.bytes("value"));
   }
 
-  static void printLine(PrintStream out, byte[] printLine) {
-    out.write(printLine, 0, printLine.length);
+  static void printLine(PrintStream out, byte[] line) {
+    out.writeBytes(line);
     out.println();
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdMessage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,7 +47,7 @@ final class PutOptions {
    *
    * @param standardInput supplies the value if the command line has none
    */
-  EtcdMessage request(ValueSource standardInput) {
+  EtcdMessage request(Supplier<byte[]> standardInput) {
     byte[] bytes;
     if (ignoreValue) {
       if (value != null) {
@@ -59,7 +60,7 @@ final class PutOptions {
     } else if (value != null) {
       bytes = value.getBytes(UTF_8);
     } else {
-      bytes = standardInput.read();
+      bytes = standardInput.get();
     }
     return new EtcdMessage()
         .with("key", key.getBytes(UTF_8))
@@ -68,12 +69,6 @@ final class PutOptions {
         .with("prev_kv", previous)
         .with("ignore_value", ignoreValue)
         .with("ignore_lease", ignoreLease);
-  }
-
-  /** Supplies the value when the command line has none. */
-  @FunctionalInterface
-  interface ValueSource {
-    byte[] read();
   }
 
   /** Parses a hexadecimal lease ID, as printed by etcdctl. */

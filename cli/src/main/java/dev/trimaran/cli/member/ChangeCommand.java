@@ -10,7 +10,6 @@ import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,14 +92,13 @@ abstract class ChangeCommand extends ConsoleCommand {
 
   /** Returns the advice for a removal that is still in progress. */
   static List<String> duringRemoval(ClusterMember leaving, Optional<LocalMembers> local) {
-    List<String> next = new ArrayList<>(List.of(FOLLOW));
-    next.add(
+    return List.of(
+        FOLLOW,
         "when "
             + Listings.label(leaving)
             + " has left the list, delete "
             + dataDirectory(leaving, local)
             + ", which holds the cluster's data and encryption keys");
-    return next;
   }
 
   private static String dataDirectory(ClusterMember member, Optional<LocalMembers> local) {

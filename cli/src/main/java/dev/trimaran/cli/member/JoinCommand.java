@@ -1,5 +1,7 @@
 package dev.trimaran.cli.member;
 
+import static dev.trimaran.client.local.ClusterDirectory.shellQuote;
+
 import dev.trimaran.client.member.Listings;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
@@ -19,10 +21,10 @@ final class JoinCommand {
             .collect(Collectors.joining(","));
     return "trimaran server --name %s --listen-peer %s --advertise-peer %s --join %s --roles %s%s"
         .formatted(
-            quoted(added.getName()),
-            quoted(addresses.getFirst()),
-            quoted(String.join(",", addresses)),
-            quoted(peers),
+            shellQuote(added.getName()),
+            shellQuote(addresses.getFirst()),
+            shellQuote(String.join(",", addresses)),
+            shellQuote(peers),
             String.join(",", listing.getRolesList()),
             securityFlags(added.getPeerUrls(0)));
   }
@@ -35,9 +37,5 @@ final class JoinCommand {
     boolean isLoopback =
         Listings.address(peerUrl).matches("(localhost|127\\.[\\d.]+|\\[::1]):\\d+");
     return isLoopback ? "" : " --insecure-bind";
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w.,:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

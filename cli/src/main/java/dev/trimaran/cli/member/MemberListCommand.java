@@ -1,5 +1,7 @@
 package dev.trimaran.cli.member;
 
+import static dev.trimaran.cli.output.Table.orDash;
+
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.failure.TrimaranException;
@@ -98,9 +100,5 @@ final class MemberListCommand extends ConsoleCommand {
           member.getWaitsFor());
     }
     return table;
-  }
-
-  private static String orDash(String cell) {
-    return cell.isEmpty() ? "-" : cell;
   }
 }

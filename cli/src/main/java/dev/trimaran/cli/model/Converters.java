@@ -3,6 +3,7 @@ package dev.trimaran.cli.model;
 import dev.trimaran.base.file.DurationText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import picocli.CommandLine.ITypeConverter;
@@ -73,15 +74,18 @@ public final class Converters {
   public static final class Count implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-      try {
-        long count = Long.parseLong(text);
-        if (count >= 0) {
-          return count;
-        }
-      } catch (NumberFormatException _) {
-        // The exception below reports both invalid and negative numbers.
-      }
-      throw new TypeConversionException("'" + text + "' is not a whole number of 0 or more");
+      return count(text)
+          .orElseThrow(() ->
+              new TypeConversionException("'" + text + "' is not a whole number of 0 or more"));
+    }
+  }
+
+  /** Parses a nonnegative integer, or returns empty for any other text. */
+  public static Optional<Long> count(String text) {
+    try {
+      return Optional.of(Long.parseLong(text)).filter(count -> count >= 0);
+    } catch (NumberFormatException _) {
+      return Optional.empty();
     }
   }
 

@@ -1,8 +1,12 @@
 package dev.trimaran.cli.output;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.Json;
 import java.io.PrintStream;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -36,6 +40,16 @@ public final class Output {
   /** Writes one result whose text form is a single line. */
   public void result(Object data, String line) {
     result(data, out -> out.println(line));
+  }
+
+  /**
+   * Returns bytes as a field of a result: as text, or as {@code NAME_base64} if they are not UTF-8.
+   */
+  public static Map<String, Object> field(String name, byte[] bytes) {
+    String text = new String(bytes, UTF_8);
+    return Arrays.equals(text.getBytes(UTF_8), bytes)
+        ? Map.of(name, text)
+        : Map.of(name + "_base64", Base64.getEncoder().encodeToString(bytes));
   }
 
   /** Prints a progress message, but only for text output in a terminal. */

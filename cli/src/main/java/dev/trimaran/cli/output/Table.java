@@ -2,6 +2,7 @@ package dev.trimaran.cli.output;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** A text table with left-aligned columns separated by two spaces. */
@@ -15,12 +16,13 @@ public final class Table {
   }
 
   public Table row(Object... cells) {
-    List<String> row = new ArrayList<>();
-    for (Object cell : cells) {
-      row.add(String.valueOf(cell));
-    }
-    rows.add(row);
+    rows.add(Arrays.stream(cells).map(String::valueOf).toList());
     return this;
+  }
+
+  /** Replaces an empty cell with a dash, so that scripts can split the row at spaces. */
+  public static String orDash(String cell) {
+    return cell.isEmpty() ? "-" : cell;
   }
 
   public void print(PrintStream out) {

@@ -1,5 +1,7 @@
 package dev.trimaran.cli.ring;
 
+import static dev.trimaran.cli.output.Table.orDash;
+
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.text.ByteSize;
@@ -161,9 +163,5 @@ final class RingPrinter {
       symbols.put(names.get(i), areUnique ? ends.get(i) : LETTERS.substring(i, i + 1));
     }
     return symbols;
-  }
-
-  static String orDash(String text) {
-    return text.isEmpty() ? "-" : text;
   }
 }

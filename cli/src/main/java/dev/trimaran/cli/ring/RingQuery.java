@@ -1,5 +1,7 @@
 package dev.trimaran.cli.ring;
 
+import static dev.trimaran.cli.output.Table.orDash;
+
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
@@ -55,8 +57,8 @@ abstract sealed class RingQuery extends ConsoleCommand {
               .row(
                   location.number("slot"),
                   location.number("vnode"),
-                  RingPrinter.orDash(location.text("primary")),
-                  RingPrinter.orDash(String.join(",", RingState.replicas(location))),
+                  orDash(location.text("primary")),
+                  orDash(String.join(",", RingState.replicas(location))),
                   location.number("epoch"));
       output().result(location.data(), table::print);
     }

@@ -1,12 +1,12 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.Json;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.io.PrintStream;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -67,13 +67,8 @@ final class Events {
   }
 
   private static void put(Map<String, Object> data, String name, ByteString bytes) {
-    if (bytes.isEmpty()) {
-      return;
-    }
-    if (bytes.isValidUtf8()) {
-      data.put(name, bytes.toStringUtf8());
-    } else {
-      data.put(name + "_base64", Base64.getEncoder().encodeToString(bytes.toByteArray()));
+    if (!bytes.isEmpty()) {
+      data.putAll(Output.field(name, bytes.toByteArray()));
     }
   }
 
@@ -82,8 +77,14 @@ final class Events {
     return Instant.ofEpochMilli(ticks / TICKS_PER_MILLISECOND).toString();
   }
 
+  /** Prints the event in a response as one result. */
+  static void print(Output output, ReadResp response) {
+    var event = recordedEvent(response);
+    output.result(data(event), out -> print(out, event));
+  }
+
   /** Prints {@code revision@stream type data}. For binary data, only the size is printed. */
-  static void print(PrintStream out, ReadResp.ReadEvent.RecordedEvent event) {
+  private static void print(PrintStream out, ReadResp.ReadEvent.RecordedEvent event) {
     ByteString bytes = event.getData();
     String text = bytes.isValidUtf8() ? bytes.toStringUtf8() : bytes.size() + " bytes";
     out.println(

@@ -1,5 +1,6 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.failure.TrimaranException;
 
 /**
@@ -22,20 +23,14 @@ record ExpectedVersion(Kind kind, long revision) {
       case "any" -> new ExpectedVersion(Kind.ANY, 0);
       case "no-stream" -> new ExpectedVersion(Kind.NO_STREAM, 0);
       case "exists" -> new ExpectedVersion(Kind.EXISTS, 0);
-      default -> number(text);
+      default ->
+          new ExpectedVersion(
+              Kind.EXACTLY, Converters.count(text).orElseThrow(() -> invalid(text)));
     };
   }
 
-  private static ExpectedVersion number(String text) {
-    try {
-      long revision = Long.parseLong(text);
-      if (revision >= 0) {
-        return new ExpectedVersion(Kind.EXACTLY, revision);
-      }
-    } catch (NumberFormatException _) {
-      // The error below reports both invalid and negative numbers.
-    }
-    throw TrimaranException.usage(
+  private static TrimaranException invalid(String text) {
+    return TrimaranException.usage(
         "--expect must be any, no-stream, exists or a revision of 0 or more, not '" + text + "'",
         "use --expect any to append without a check");
   }

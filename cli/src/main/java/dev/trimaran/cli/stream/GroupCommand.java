@@ -105,8 +105,7 @@ abstract sealed class GroupCommand extends ConsoleCommand {
             while (responses.hasNext()) {
               ReadResp response = responses.next();
               if (response.hasEvent()) {
-                var event = Events.recordedEvent(response);
-                output().result(Events.data(event), out -> Events.print(out, event));
+                Events.print(output(), response);
               }
             }
             return true;
@@ -166,10 +165,7 @@ abstract sealed class GroupCommand extends ConsoleCommand {
     private long first(EventClient client) {
       ReadResp.ReadEvent read =
           Events.first(client.read(Requests.read(parkedStream(), -1, false, 1)));
-      if (read == null) {
-        return 0;
-      }
-      return (read.hasLink() ? read.getLink() : read.getEvent()).getStreamRevision();
+      return read == null ? 0 : Events.revisionOrPosition(parkedStream(), read);
     }
   }
 }

@@ -77,8 +77,7 @@ final class ReadCommand extends ConsoleCommand {
       throw Events.streamNotFound(stream);
     }
     if (response.hasEvent()) {
-      var event = Events.recordedEvent(response);
-      output().result(Events.data(event), out -> Events.print(out, event));
+      Events.print(output(), response);
       advance(Events.revisionOrPosition(stream, response.getEvent()));
     }
   }

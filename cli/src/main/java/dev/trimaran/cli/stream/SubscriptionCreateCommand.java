@@ -133,16 +133,10 @@ final class SubscriptionCreateCommand extends ConsoleCommand {
   }
 
   private long number() {
-    try {
-      long number = Long.parseLong(from);
-      if (number >= 0) {
-        return number;
-      }
-    } catch (NumberFormatException _) {
-      // The error below reports both invalid and negative numbers.
-    }
-    throw TrimaranException.usage(
-        "--from must be start, end or a number of 0 or more, not '" + from + "'",
-        "use --from start to deliver all existing events");
+    return Converters.count(from)
+        .orElseThrow(() ->
+            TrimaranException.usage(
+                "--from must be start, end or a number of 0 or more, not '" + from + "'",
+                "use --from start to deliver all existing events"));
   }
 }

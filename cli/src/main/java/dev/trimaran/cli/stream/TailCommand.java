@@ -65,8 +65,7 @@ final class TailCommand extends ConsoleCommand {
             if (response.hasEvent()) {
               maxEvents--;
               after = Events.revisionOrPosition(stream, response.getEvent());
-              var event = Events.recordedEvent(response);
-              output().result(Events.data(event), out -> Events.print(out, event));
+              Events.print(output(), response);
             }
           }
           return true;
