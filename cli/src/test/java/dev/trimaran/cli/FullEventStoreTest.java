@@ -46,7 +46,8 @@ class FullEventStoreTest {
             .start();
     try {
       String endpoints = "127.0.0.1:" + node.getPort() + ",127.0.0.1:" + FreePorts.pick();
-      Invocation append = Invocation.of("stream append s T {} --endpoints " + endpoints);
+      Invocation append =
+          Invocation.of("stream append s T {} --timeout 30 --endpoints " + endpoints);
       assertThat(append.exit()).isEqualTo(1);
       assertThat(append.failure())
           .contains("the disk is nearly full")

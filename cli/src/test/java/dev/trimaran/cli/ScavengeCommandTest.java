@@ -70,7 +70,8 @@ class ScavengeCommandTest {
   private int scavenge(String endpoints, String format) {
     var printed = new PrintStream(out, true, UTF_8);
     var console = new Console(InputStream.nullInputStream(), printed, printed, false);
-    return new Cli(console).run("stream", "scavenge", "--endpoints", endpoints, "-o", format);
+    return new Cli(console)
+        .run("stream", "scavenge", "--endpoints", endpoints, "--timeout", "30", "-o", format);
   }
 
   @Test

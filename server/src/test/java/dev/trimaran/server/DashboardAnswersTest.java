@@ -102,7 +102,10 @@ class DashboardAnswersTest {
             KvClient.connect(
                 List.of("127.0.0.1:" + requireNonNull(node.store()).clientPorts().getFirst()));
         var cache =
-            new Jedis("127.0.0.1", requireNonNull(node.cache()).addresses().getFirst().getPort())) {
+            new Jedis(
+                "127.0.0.1",
+                requireNonNull(node.cache()).addresses().getFirst().getPort(),
+                30_000)) {
       node.ready().join();
       kv.put(PutRequest.newBuilder().setKey(ByteString.fromHex("61ff01")).build()).join();
       kv.put(PutRequest.newBuilder().setKey(ByteString.fromHex("ff")).build()).join();

@@ -49,7 +49,10 @@ class DashboardLoadTest {
             KvClient.connect(
                 List.of("127.0.0.1:" + requireNonNull(node.store()).clientPorts().getFirst()));
         var cache =
-            new Jedis("127.0.0.1", requireNonNull(node.cache()).addresses().getFirst().getPort())) {
+            new Jedis(
+                "127.0.0.1",
+                requireNonNull(node.cache()).addresses().getFirst().getPort(),
+                30_000)) {
       node.ready().join();
       for (int i = 0; i < 3; i++) {
         kv.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")).build()).join();

@@ -158,7 +158,8 @@ class DataBrowserTest {
 
   private Jedis redis(int database) {
     var redis =
-        new Jedis("127.0.0.1", requireNonNull(node.cache()).addresses().getFirst().getPort());
+        new Jedis(
+            "127.0.0.1", requireNonNull(node.cache()).addresses().getFirst().getPort(), 30_000);
     redis.select(database);
     return redis;
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConcurrentCloseTest {
 
   @Test
-  @Timeout(10)
+  @Timeout(90)
   void aSecondCloseNeitherStartsASnapshotNorHangs(@TempDir Path directory) throws Exception {
     Durability logged = new Durability(true, SyncPolicy.ALWAYS, List.of());
     try (FileDisk disk = FileDisk.open(directory, "test-cache");

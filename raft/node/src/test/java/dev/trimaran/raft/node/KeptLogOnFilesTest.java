@@ -155,7 +155,7 @@ class KeptLogOnFilesTest {
         assertThat(reader.get()).isPositive();
       }
       assertThat(commands(node.log())).isEqualTo(5000);
-      assertThat(node.metrics().snapshotsTaken()).isPositive();
+      Await.asserted(() -> assertThat(node.metrics().snapshotsTaken()).isPositive());
     }
     try (Running again = start(id, Set.of(id), Map.of())) {
       Await.until("the log is replayed", () -> again.machine().count() == 5000);

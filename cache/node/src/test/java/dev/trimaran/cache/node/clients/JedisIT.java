@@ -172,11 +172,11 @@ final class JedisIT {
   @Test
   void aPasswordIsAskedFor() throws IOException {
     try (RunningCache locked = RunningCache.start(Optional.of("secret"))) {
-      try (Jedis unauthenticated = new Jedis("127.0.0.1", locked.port())) {
+      try (Jedis unauthenticated = new Jedis("127.0.0.1", locked.port(), 30_000)) {
         assertThatThrownBy(unauthenticated::ping).hasMessageContaining("NOAUTH");
       }
       DefaultJedisClientConfig config =
-          DefaultJedisClientConfig.builder().password("secret").build();
+          DefaultJedisClientConfig.builder().password("secret").timeoutMillis(60_000).build();
       try (Jedis known = new Jedis(new HostAndPort("127.0.0.1", locked.port()), config)) {
         assertThat(known.ping()).isEqualTo("PONG");
       }

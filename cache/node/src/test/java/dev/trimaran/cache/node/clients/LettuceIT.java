@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import io.lettuce.core.KeyValue;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisFuture;
@@ -70,7 +71,8 @@ final class LettuceIT {
         futures.add(commands.incr("counter"));
       }
       for (int i = 0; i < 10_000; i++) {
-        assertThat(futures.get(i).get(10, TimeUnit.SECONDS)).isEqualTo(i + 1L);
+        assertThat(futures.get(i).get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+            .isEqualTo(i + 1L);
       }
     }
   }

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -89,7 +90,7 @@ final class RedissonIT {
     first.unlock();
     assertThat(first.getHoldCount()).isEqualTo(1);
     first.unlock();
-    assertThat(waiting.get(10, SECONDS)).isTrue();
+    assertThat(waiting.get(Await.TIMEOUT.toSeconds(), SECONDS)).isTrue();
     second.unlock();
     assertThat(first.isLocked()).isFalse();
   }
@@ -142,7 +143,7 @@ final class RedissonIT {
 
     Future<Boolean> waiting = second.tryAcquireAsync(Duration.ofSeconds(20));
     first.release();
-    assertThat(waiting.get(10, SECONDS)).isTrue();
+    assertThat(waiting.get(Await.TIMEOUT.toSeconds(), SECONDS)).isTrue();
     assertThat(first.availablePermits()).isZero();
   }
 

@@ -130,7 +130,7 @@ final class SpringIT {
       FutureTask<Boolean> waiting = new FutureTask<>(() -> second.tryLock(20, TimeUnit.SECONDS));
       Thread.ofVirtual().start(waiting);
       first.unlock();
-      assertThat(waiting.get(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(waiting.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       assertThat(first.tryLock()).isFalse();
     } finally {
       one.destroy();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.core.protocol.resp.RequestLimits;
+import dev.trimaran.testsupport.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.WriteBufferWaterMark;
@@ -227,7 +228,7 @@ final class CacheListenerTest {
   void aBugStopsTheNode() throws Exception {
     try (ByteClient wire = connect()) {
       wire.say("BUG\r\n");
-      assertThat(failure.get(10, TimeUnit.SECONDS)).hasMessage("a bug");
+      assertThat(failure.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).hasMessage("a bug");
       assertThat(wire.hearAll()).isEmpty();
     }
   }

@@ -10,6 +10,7 @@ import dev.trimaran.events.client.persistent.ReadResp;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;
 import dev.trimaran.events.client.persistent.TruncateParkedReq;
 import dev.trimaran.events.client.persistent.UpdateReq;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -99,6 +100,11 @@ final class GroupsServiceTest extends GroupsCase {
     consumer.ack(second);
     consumer.nack(third, ReadReq.Nack.Action.Park);
     groups.until("s", i -> i.getParkedMessageCount() == 1 && i.getTotalInFlightMessages() == 0);
+    // Until the asynchronous truncation is durable, a new leader finds the replayed messages again.
+    var reader = groups.node.node().reader();
+    Await.until(
+        "the replayed messages are removed",
+        () -> reader.metadata("$persistentsubscription-s::g-parked").truncateBefore() == 3);
     groups.node.leads = false;
     consumer.answers.failure();
     groups.node.leads = true;
@@ -249,7 +255,7 @@ final class GroupsServiceTest extends GroupsCase {
     groups.connect("$ce-order", 10).answers.failure();
     groups.node.readRight = stream -> true;
     assertThat(groups.connect("$ce-order", 10).next().hasEvent()).isTrue();
-    assertThat(groups.info("$ce-order").getConnectionsCount()).isEqualTo(1);
+    Await.asserted(() -> assertThat(groups.info("$ce-order").getConnectionsCount()).isEqualTo(1));
   }
 
   @Test

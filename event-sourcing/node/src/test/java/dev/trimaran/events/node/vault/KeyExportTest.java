@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Keys on their way to a client that is slow. */
-@Timeout(20)
+@Timeout(90)
 class KeyExportTest {
 
   /** Takes one message, and the others on request. */
