@@ -4,7 +4,7 @@ import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.chaos.process.resp.ErrorReply;
 import dev.trimaran.chaos.process.resp.RespClient;
-import dev.trimaran.chaos.process.workload.OutageMeter;
+import dev.trimaran.chaos.process.run.OutageMeter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

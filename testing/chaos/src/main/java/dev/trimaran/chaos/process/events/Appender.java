@@ -1,7 +1,7 @@
 package dev.trimaran.chaos.process.events;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.chaos.process.workload.OutageMeter;
+import dev.trimaran.chaos.process.run.OutageMeter;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.UUID;

@@ -2,7 +2,7 @@ package dev.trimaran.chaos.process.events;
 
 import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
-import dev.trimaran.chaos.process.workload.OutageMeter;
+import dev.trimaran.chaos.process.run.OutageMeter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package dev.trimaran.chaos.process.events;
 
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.run.Findings;
+import dev.trimaran.chaos.process.run.OutageMeter;
 import dev.trimaran.chaos.process.run.ReportLines;
 import dev.trimaran.chaos.process.run.Workload;
-import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

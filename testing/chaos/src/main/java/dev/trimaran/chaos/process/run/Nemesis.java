@@ -6,7 +6,6 @@ import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.FaultKind;
 import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
-import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

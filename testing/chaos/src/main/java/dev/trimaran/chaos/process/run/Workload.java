@@ -1,7 +1,6 @@
 package dev.trimaran.chaos.process.run;
 
 import dev.trimaran.chaos.process.cluster.Node;
-import dev.trimaran.chaos.process.workload.OutageMeter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,7 +10,6 @@ import dev.trimaran.chaos.process.run.RunResult;
 import dev.trimaran.chaos.process.run.RunSettings;
 import dev.trimaran.chaos.process.run.Runner;
 import dev.trimaran.chaos.process.run.Schedule;
-import dev.trimaran.chaos.process.workload.Load;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
-import dev.trimaran.chaos.process.workload.OutageMeter;
+import dev.trimaran.chaos.process.run.OutageMeter;
 import dev.trimaran.io.loopback.FreePorts;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,10 @@
-package dev.trimaran.chaos.process.workload;
+package dev.trimaran.chaos.process.scenario;
 
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.History;
 import dev.trimaran.chaos.history.HistoryRecorder;
 import dev.trimaran.chaos.process.cluster.Connector;
+import dev.trimaran.chaos.process.run.OutageMeter;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;

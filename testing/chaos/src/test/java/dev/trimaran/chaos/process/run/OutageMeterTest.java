@@ -1,4 +1,4 @@
-package dev.trimaran.chaos.process.workload;
+package dev.trimaran.chaos.process.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

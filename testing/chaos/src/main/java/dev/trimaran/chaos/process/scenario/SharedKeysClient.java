@@ -1,4 +1,4 @@
-package dev.trimaran.chaos.process.workload;
+package dev.trimaran.chaos.process.scenario;
 
 import dev.trimaran.chaos.history.Answer;
 import dev.trimaran.chaos.history.Command;

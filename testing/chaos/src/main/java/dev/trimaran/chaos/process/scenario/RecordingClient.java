@@ -1,8 +1,9 @@
-package dev.trimaran.chaos.process.workload;
+package dev.trimaran.chaos.process.scenario;
 
 import dev.trimaran.chaos.history.Answer;
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.HistoryRecorder;
+import dev.trimaran.chaos.process.run.OutageMeter;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import java.util.concurrent.CompletableFuture;

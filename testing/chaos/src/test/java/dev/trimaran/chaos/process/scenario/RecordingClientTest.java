@@ -1,4 +1,4 @@
-package dev.trimaran.chaos.process.workload;
+package dev.trimaran.chaos.process.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.HistoryRecorder;
 import dev.trimaran.chaos.history.Operation;
 import dev.trimaran.chaos.history.Outcome;
+import dev.trimaran.chaos.process.run.OutageMeter;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
