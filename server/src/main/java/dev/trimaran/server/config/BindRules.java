@@ -80,10 +80,10 @@ final class BindRules {
 
   private void requireLoopback(Setting setting, HostPort address, String lack, String remedy) {
     if (!address.isLoopback()) {
-      throw new ConfigException(
-          ("%s is %s, which other machines can reach %s; %s, listen on 127.0.0.1, or pass"
-                  + " --insecure-bind if the network is trusted")
-              .formatted(settings.sourceName(setting), address, lack, remedy));
+      throw settings.error(
+          "%s is %s, which other machines can reach %s; %s, listen on 127.0.0.1, or pass"
+              + " --insecure-bind if the network is trusted",
+          setting, address, lack, remedy);
     }
   }
 }

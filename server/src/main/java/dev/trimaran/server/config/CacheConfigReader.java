@@ -58,9 +58,7 @@ final class CacheConfigReader {
             password,
             keyspaceEvents(),
             parser.oneOf(Setting.CACHE_DEBUG_COMMAND, Set.of("no", "local", "yes")),
-            parser
-                .oneOf(Setting.CACHE_IMPORT_SKIP_UNSUPPORTED, Set.of("true", "false"))
-                .equals("true")),
+            parser.isTrue(Setting.CACHE_IMPORT_SKIP_UNSUPPORTED)),
         ring);
   }
 
@@ -79,9 +77,9 @@ final class CacheConfigReader {
   private String keyspaceEvents() {
     String letters = settings.text(Setting.CACHE_KEYSPACE_EVENTS);
     if (!letters.matches("[KEAg$lshzxetdmn]*")) {
-      throw new ConfigException(
-          "%s is '%s'; use only the letters KEAg$lshzxetdmn, such as Ex for expired keys"
-              .formatted(settings.sourceName(Setting.CACHE_KEYSPACE_EVENTS), letters));
+      throw settings.error(
+          "%s is '%s'; use only the letters KEAg$lshzxetdmn, such as Ex for expired keys",
+          Setting.CACHE_KEYSPACE_EVENTS, letters);
     }
     return letters;
   }
@@ -100,10 +98,8 @@ final class CacheConfigReader {
     try {
       return SavePoint.parse(settings.text(Setting.CACHE_SAVE));
     } catch (IllegalArgumentException e) {
-      throw new ConfigException(
-          "%s is '%s'; expected pairs of seconds and changes, such as 3600 1 300 100"
-              .formatted(
-                  settings.sourceName(Setting.CACHE_SAVE), settings.text(Setting.CACHE_SAVE)));
+      throw settings.invalid(
+          Setting.CACHE_SAVE, "expected pairs of seconds and changes, such as 3600 1 300 100");
     }
   }
 

@@ -75,9 +75,8 @@ public final class ConfigReader {
   private ServerConfig read() {
     String name = settings.text(Setting.NAME);
     if (name.isEmpty() || name.contains("=") || name.contains(",")) {
-      throw new ConfigException(
-          "%s is '%s'; a name must not be empty or contain '=' or ','"
-              .formatted(settings.sourceName(Setting.NAME), name));
+      throw settings.error(
+          "%s is '%s'; a name must not be empty or contain '=' or ','", Setting.NAME, name);
     }
     HostPort peerListen = parser.singleAddress(Setting.PEER_LISTEN);
     List<MemberSpec> members = members(name, peerListen);
@@ -190,21 +189,19 @@ public final class ConfigReader {
   private Set<Role> rolesInRing(boolean isVoter) {
     Set<Role> roles = isVoter || settings.isGiven(Setting.ROLES) ? roles() : Set.of(Role.CACHE);
     if (!isVoter && !roles.equals(Set.of(Role.CACHE))) {
-      throw new ConfigException(
-          ("%s is '%s', but a node that joins through %s can run only the cache;"
-                  + " use --roles cache, or make the node a member: list it in %s of a new cluster,"
-                  + " or run 'trimaran member add' and start it with --join instead of seeds")
-              .formatted(
-                  settings.sourceName(Setting.ROLES),
-                  settings.text(Setting.ROLES),
-                  settings.sourceName(Setting.CACHE_SEEDS),
-                  settings.sourceName(Setting.CLUSTER_INITIAL)));
+      throw settings.error(
+          "%s is '%s', but a node that joins through %s can run only the cache;"
+              + " use --roles cache, or make the node a member: list it in %s of a new cluster,"
+              + " or run 'trimaran member add' and start it with --join instead of seeds",
+          Setting.ROLES,
+          settings.text(Setting.ROLES),
+          Setting.CACHE_SEEDS,
+          Setting.CLUSTER_INITIAL);
     }
     if (!roles.contains(Role.CACHE)) {
-      throw new ConfigException(
-          "%s is set, but this node does not run the cache; add cache to %s"
-              .formatted(
-                  settings.sourceName(Setting.CACHE_VNODES), settings.sourceName(Setting.ROLES)));
+      throw settings.error(
+          "%s is set, but this node does not run the cache; add cache to %s",
+          Setting.CACHE_VNODES, Setting.ROLES);
     }
     return roles;
   }
@@ -217,9 +214,8 @@ public final class ConfigReader {
         case "cache" -> roles.add(Role.CACHE);
         case "events" -> roles.add(Role.EVENTS);
         default ->
-            throw new ConfigException(
-                "%s is '%s'; expected a comma-separated list of kv, events and cache"
-                    .formatted(settings.sourceName(Setting.ROLES), settings.text(Setting.ROLES)));
+            throw settings.invalid(
+                Setting.ROLES, "expected a comma-separated list of kv, events and cache");
       }
     }
     return roles;
@@ -234,9 +230,9 @@ public final class ConfigReader {
     for (String part : text.split(",")) {
       int equals = part.indexOf('=');
       if (equals <= 0) {
-        throw new ConfigException(
-            "%s contains '%s'; expected name=host:port for each member"
-                .formatted(settings.sourceName(Setting.CLUSTER_INITIAL), part));
+        throw settings.error(
+            "%s contains '%s'; expected name=host:port for each member",
+            Setting.CLUSTER_INITIAL, part);
       }
       members
           .computeIfAbsent(part.substring(0, equals).strip(), unused -> new ArrayList<>())
@@ -254,32 +250,29 @@ public final class ConfigReader {
             .filter(m -> m.name().equals(name))
             .findFirst()
             .orElseThrow(() ->
-                new ConfigException(
-                    ("%s does not list this node, '%s'; add %s=host:port, or set %s to one of %s."
-                            + " A new member of a running cluster needs --join instead")
-                        .formatted(
-                            cluster,
-                            name,
-                            name,
-                            settings.sourceName(Setting.NAME),
-                            specs.stream().map(MemberSpec::name).toList())));
+                settings.error(
+                    "%s does not list this node, '%s'; add %s=host:port, or set %s to one of %s."
+                        + " A new member of a running cluster needs --join instead",
+                    cluster,
+                    name,
+                    name,
+                    Setting.NAME,
+                    specs.stream().map(MemberSpec::name).toList()));
     List<HostPort> all = specs.stream().flatMap(m -> m.peers().stream()).toList();
     if (Set.copyOf(all).size() != all.size()) {
       throw new ConfigException("%s gives two members the same address".formatted(cluster));
     }
     if (!advertised.isEmpty() && !Set.copyOf(advertised).equals(Set.copyOf(self.peers()))) {
-      throw new ConfigException(
-          "%s lists %s for this node, but %s is %s; use the same addresses in both"
-              .formatted(
-                  cluster, self.peers(), settings.sourceName(Setting.PEER_ADVERTISE), advertised));
+      throw settings.error(
+          "%s lists %s for this node, but %s is %s; use the same addresses in both",
+          cluster, self.peers(), Setting.PEER_ADVERTISE, advertised);
     }
   }
 
   private String token() {
     String token = settings.text(Setting.CLUSTER_TOKEN);
     if (token.isEmpty()) {
-      throw new ConfigException(
-          "%s is empty".formatted(settings.sourceName(Setting.CLUSTER_TOKEN)));
+      throw settings.error("%s is empty", Setting.CLUSTER_TOKEN);
     }
     return token;
   }
@@ -296,16 +289,14 @@ public final class ConfigReader {
     List<HostPort> given = parser.addresses(Setting.CLIENT_LISTEN);
     List<HostPort> listen = mergeSchemes(given, tls.isPresent());
     if (listen.isEmpty()) {
-      throw new ConfigException(
-          "%s is empty".formatted(settings.sourceName(Setting.CLIENT_LISTEN)));
+      throw settings.error("%s is empty", Setting.CLIENT_LISTEN);
     }
     List<HostPort> advertise = parser.addresses(Setting.CLIENT_ADVERTISE);
     List<HostPort> metrics =
         mergeSchemes(parser.addresses(Setting.METRICS_LISTEN), tls.isPresent());
     if (metrics.size() > 1) {
-      throw new ConfigException(
-          "%s lists several addresses; only one is supported"
-              .formatted(settings.sourceName(Setting.METRICS_LISTEN)));
+      throw settings.error(
+          "%s lists several addresses; only one is supported", Setting.METRICS_LISTEN);
     }
     return new ServerConfig.Client(
         listen,
@@ -364,9 +355,8 @@ public final class ConfigReader {
   private Optional<String> etcdVersion() {
     String text = settings.text(Setting.CLIENT_ETCD_VERSION);
     if (!text.isEmpty() && !text.matches("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}")) {
-      throw new ConfigException(
-          "%s is '%s'; expected three numbers, such as 3.4.23"
-              .formatted(settings.sourceName(Setting.CLIENT_ETCD_VERSION), text));
+      throw settings.error(
+          "%s is '%s'; expected three numbers, such as 3.4.23", Setting.CLIENT_ETCD_VERSION, text);
     }
     return Optional.of(text).filter(version -> !version.isEmpty());
   }

@@ -3,7 +3,6 @@ package dev.trimaran.server.config;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.vault.MasterKeys;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -90,27 +89,20 @@ final class EventsConfigReader {
   private int bytes(Setting setting, int max) {
     long bytes = parser.bytes(setting);
     if (bytes < 1 || bytes > max) {
-      throw new ConfigException(
-          String.format(
-              Locale.ROOT,
-              "%s is '%s'; it must be between 1 and %d bytes",
-              settings.sourceName(setting),
-              settings.text(setting),
-              max));
+      throw settings.invalid(setting, "it must be between 1 and " + max + " bytes");
     }
     return (int) bytes;
   }
 
   private void checkBind(HostPort address, boolean encrypted, boolean authentication) {
     if (!parser.allowsInsecureBind() && !(encrypted && authentication) && !address.isLoopback()) {
-      throw new ConfigException(
-          "%s is %s, which other machines can reach %s; %s"
-              .formatted(
-                  settings.sourceName(Setting.EVENTS_LISTEN),
-                  address,
-                  encrypted ? "without a password" : "without TLS",
-                  "set --events-tls-cert and --events-tls-key and enable authentication, listen on"
-                      + " 127.0.0.1, or pass --insecure-bind if the network is trusted"));
+      throw settings.error(
+          "%s is %s, which other machines can reach %s; %s",
+          Setting.EVENTS_LISTEN,
+          address,
+          encrypted ? "without a password" : "without TLS",
+          "set --events-tls-cert and --events-tls-key and enable authentication, listen on"
+              + " 127.0.0.1, or pass --insecure-bind if the network is trusted");
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.trimaran.server.config;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 
 /** Reads the settings for the dashboard, tracing and fault injection. */
 final class InspectionConfigReader {
@@ -22,19 +21,15 @@ final class InspectionConfigReader {
   ServerConfig.Inspection read(Optional<TlsConfig> tls) {
     long traceBytes = parser.bytes(Setting.TRACE_BYTES);
     if (traceBytes != 0 && (traceBytes < MIN_TRACE_BYTES || traceBytes > MAX_TRACE_BYTES)) {
-      throw new ConfigException(
-          "%s is '%s'; it must be between 128kb and 1gb, or 0 to disable tracing"
-              .formatted(
-                  settings.sourceName(Setting.TRACE_BYTES), settings.text(Setting.TRACE_BYTES)));
+      throw settings.invalid(
+          Setting.TRACE_BYTES, "it must be between 128kb and 1gb, or 0 to disable tracing");
     }
     Optional<ServerConfig.Dashboard> dashboard = dashboard(tls);
-    boolean chaos = isOn(Setting.CHAOS);
+    boolean chaos = parser.isTrue(Setting.CHAOS);
     if (chaos && dashboard.isEmpty()) {
-      throw new ConfigException(
-          "%s receives its commands on the dashboard's port; set %s as well"
-              .formatted(
-                  settings.sourceName(Setting.CHAOS),
-                  settings.sourceName(Setting.DASHBOARD_LISTEN)));
+      throw settings.error(
+          "%s receives its commands on the dashboard's port; set %s as well",
+          Setting.CHAOS, Setting.DASHBOARD_LISTEN);
     }
     return new ServerConfig.Inspection(
         dashboard,
@@ -42,10 +37,6 @@ final class InspectionConfigReader {
         parser.path(Setting.TRACE_FILE),
         chaos,
         parser.path(Setting.CHAOS_CLUSTER));
-  }
-
-  private boolean isOn(Setting setting) {
-    return parser.oneOf(setting, Set.of("true", "false")).equals("true");
   }
 
   private Optional<ServerConfig.Dashboard> dashboard(Optional<TlsConfig> tls) {
@@ -58,13 +49,12 @@ final class InspectionConfigReader {
     boolean requiresCertificate =
         tls.filter(each -> each.isEnforcedOn(listen) && each.authenticates()).isPresent();
     if (password.isEmpty() && !requiresCertificate && !listen.isLoopback()) {
-      throw new ConfigException(
-          "%s is %s, which other machines can reach; listen on 127.0.0.1, or set %s,%s"
-              .formatted(
-                  settings.sourceName(Setting.DASHBOARD_LISTEN),
-                  listen,
-                  settings.sourceName(Setting.DASHBOARD_PASSWORD_FILE),
-                  " or require client certificates with --tls-ca"));
+      throw settings.error(
+          "%s is %s, which other machines can reach; listen on 127.0.0.1, or set %s,%s",
+          Setting.DASHBOARD_LISTEN,
+          listen,
+          Setting.DASHBOARD_PASSWORD_FILE,
+          " or require client certificates with --tls-ca");
     }
     return Optional.of(
         new ServerConfig.Dashboard(listen, nodes(), password.map(ServerConfig.Secret::new)));

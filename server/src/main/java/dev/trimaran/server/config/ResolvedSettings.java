@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The unparsed value of every setting. In order of precedence, a value comes from a flag, the
@@ -177,6 +178,19 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
       case SettingSource.Environment ignored -> value(setting).sourceName();
       case SettingSource.File file -> setting.key() + " in " + file.path();
     };
+  }
+
+  /** Formats an error. An argument that is a setting appears as its {@link #sourceName}. */
+  ConfigException error(String format, Object... arguments) {
+    Stream<Object> named =
+        Stream.of(arguments)
+            .map(each -> each instanceof Setting setting ? sourceName(setting) : each);
+    return new ConfigException(format.formatted(named.toArray()));
+  }
+
+  /** Returns an error that quotes a setting's value. Do not use it for secrets. */
+  ConfigException invalid(Setting setting, String remedy) {
+    return error("%s is '%s'; %s", setting, text(setting), remedy);
   }
 
   /** Returns one line per setting, with its key, value and source. */

@@ -78,9 +78,9 @@ final class RingAddresses {
 
   private HostPort defaultBus() {
     if (clusterListen.port() + BUS_PORT_OFFSET > MAX_PORT) {
-      throw new ConfigException(
-          "%s is %s, so the default bus port (10000 higher) would exceed 65535; set --cache-bus-listen"
-              .formatted(settings.sourceName(Setting.CACHE_CLUSTER_LISTEN), clusterListen));
+      throw settings.error(
+          "%s is %s, so the default bus port (10000 higher) would exceed 65535; set --cache-bus-listen",
+          Setting.CACHE_CLUSTER_LISTEN, clusterListen);
     }
     return new HostPort(clusterListen.host(), clusterListen.port() + BUS_PORT_OFFSET);
   }
@@ -92,12 +92,9 @@ final class RingAddresses {
    */
   private void requireDistinctPort(Setting setting, HostPort address) {
     if (address.port() == clusterListen.port()) {
-      throw new ConfigException(
-          "%s and %s both use port %s; give them different ports"
-              .formatted(
-                  settings.sourceName(setting),
-                  settings.sourceName(Setting.CACHE_CLUSTER_LISTEN),
-                  address.port()));
+      throw settings.error(
+          "%s and %s both use port %s; give them different ports",
+          setting, Setting.CACHE_CLUSTER_LISTEN, address.port());
     }
   }
 
@@ -146,9 +143,9 @@ final class RingAddresses {
         .findFirst()
         .map(address -> new HostPort(address.host(), listen.port()))
         .orElseThrow(() ->
-            new ConfigException(
-                "the cache listens on %s, but must advertise a specific host; set %s to HOST:%s"
-                    .formatted(listen, settings.sourceName(setting), listen.port())));
+            settings.error(
+                "the cache listens on %s, but must advertise a specific host; set %s to HOST:%s",
+                listen, setting, listen.port()));
   }
 
   private Optional<HostPort> given(Setting setting) {
@@ -163,18 +160,18 @@ final class RingAddresses {
 
   private HostPort requireFixedPort(Setting setting, HostPort address) {
     if (address.port() == 0) {
-      throw new ConfigException(
-          "%s is %s; other nodes must know this port, so set a fixed port number"
-              .formatted(settings.sourceName(setting), address));
+      throw settings.error(
+          "%s is %s; other nodes must know this port, so set a fixed port number",
+          setting, address);
     }
     return address;
   }
 
   private HostPort requireReachable(Setting setting, HostPort address) {
     if (address.isWildcard()) {
-      throw new ConfigException(
-          "%s is %s, a wildcard address that cannot be connected to; specify a host"
-              .formatted(settings.sourceName(setting), address));
+      throw settings.error(
+          "%s is %s, a wildcard address that cannot be connected to; specify a host",
+          setting, address);
     }
     return requireFixedPort(setting, address);
   }

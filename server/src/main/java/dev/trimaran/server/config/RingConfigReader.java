@@ -59,9 +59,9 @@ final class RingConfigReader {
       return Optional.empty();
     }
     if (voters.isEmpty() && !settings.isGiven(Setting.NAME)) {
-      throw new ConfigException(
-          "this node joins through %s but has no name; set --name to a name that is unique in the cluster"
-              .formatted(settings.sourceName(Setting.CACHE_SEEDS)));
+      throw settings.error(
+          "this node joins through %s but has no name; set --name to a name that is unique in the cluster",
+          Setting.CACHE_SEEDS);
     }
     int vnodes = Integer.parseInt(parser.oneOf(Setting.CACHE_VNODES, Set.of("1", "256")));
     int copies = (int) parser.number(Setting.CACHE_COPIES, 1, RingShape.MAX_COPIES);
@@ -83,11 +83,8 @@ final class RingConfigReader {
                 new Consistency(
                     level(Setting.CACHE_WRITE_CONSISTENCY, Set.of("one", "quorum", "all")),
                     level(Setting.CACHE_READ_CONSISTENCY, Set.of("one", "quorum"))),
-                parser.oneOf(Setting.CACHE_DISCARD_DATA, Set.of("true", "false")).equals("true"))
-            .withPartialRestore(
-                parser
-                    .oneOf(Setting.CACHE_RESTORE_PARTIAL, Set.of("true", "false"))
-                    .equals("true"));
+                parser.isTrue(Setting.CACHE_DISCARD_DATA))
+            .withPartialRestore(parser.isTrue(Setting.CACHE_RESTORE_PARTIAL));
     return Optional.of(
         new ServerConfig.Ring(
             node, addresses.clusterListen(), addresses.busListen(), secret(addresses.busListen())));
@@ -115,18 +112,14 @@ final class RingConfigReader {
   private RingRules rules(int copies) {
     int min = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MAX_COPIES);
     if (min > copies) {
-      throw new ConfigException(
-          ("%s is %s, more than the %s replicas set by %s, so every write would be rejected;"
-                  + " lower it, or raise the replication factor")
-              .formatted(
-                  settings.sourceName(Setting.CACHE_MIN_COPIES),
-                  min,
-                  copies,
-                  settings.sourceName(Setting.CACHE_COPIES)));
+      throw settings.error(
+          "%s is %s, more than the %s replicas set by %s, so every write would be rejected;"
+              + " lower it, or raise the replication factor",
+          Setting.CACHE_MIN_COPIES, min, copies, Setting.CACHE_COPIES);
     }
     Duration timeout = parser.duration(Setting.CACHE_FAILURE_TIMEOUT);
     if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
-      throw invalid(Setting.CACHE_FAILURE_TIMEOUT, "between 200ms and 1m");
+      throw settings.invalid(Setting.CACHE_FAILURE_TIMEOUT, "it must be between 200ms and 1m");
     }
     return new RingRules(
         min,
@@ -144,9 +137,10 @@ final class RingConfigReader {
     }
     long bytes = bytes(Setting.CACHE_BACKLOG);
     if (bytes > heap / MIN_HEAP_DIVISOR) {
-      throw invalid(
+      throw settings.invalid(
           Setting.CACHE_BACKLOG,
-          "at most a quarter of the heap (%smb); to enlarge the heap, set TRIMARAN_JAVA_OPTS=-Xmx..."
+          ("it must be at most a quarter of the heap (%smb); to enlarge the heap, set"
+                  + " TRIMARAN_JAVA_OPTS=-Xmx...")
               .formatted((heap / MIN_HEAP_DIVISOR) >> 20));
     }
     return bytes;
@@ -155,15 +149,9 @@ final class RingConfigReader {
   private long bytes(Setting setting) {
     long bytes = parser.bytes(setting);
     if (bytes < MIN_BYTES) {
-      throw invalid(setting, "at least 64kb");
+      throw settings.invalid(setting, "it must be at least 64kb");
     }
     return bytes;
-  }
-
-  private ConfigException invalid(Setting setting, String requirement) {
-    return new ConfigException(
-        "%s is '%s'; it must be %s"
-            .formatted(settings.sourceName(setting), settings.text(setting), requirement));
   }
 
   /**
@@ -178,9 +166,9 @@ final class RingConfigReader {
     String secret =
         lines.stream().map(String::strip).filter(line -> !line.isEmpty()).findFirst().orElse("");
     if (secret.isEmpty() && !lines.isEmpty()) {
-      throw new ConfigException(
-          "%s is %s, which contains no secret; generate a secret with: openssl rand -hex 32"
-              .formatted(settings.sourceName(file), settings.text(file)));
+      throw settings.error(
+          "%s is %s, which contains no secret; generate a secret with: openssl rand -hex 32",
+          file, settings.text(file));
     }
     if (secret.isEmpty() && !bus.isLoopback()) {
       throw new ConfigException(

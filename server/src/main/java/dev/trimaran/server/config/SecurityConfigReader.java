@@ -148,9 +148,9 @@ final class SecurityConfigReader {
       return hasAuthority ? ClientAuth.REQUIRED : ClientAuth.NONE;
     }
     if (!hasAuthority && !text.equals("none")) {
-      throw new ConfigException(
-          "%s asks clients for a certificate, but there is no CA to verify it with; set %s"
-              .formatted(name(Setting.TLS_CLIENT_AUTH), name(Setting.TLS_CA)));
+      throw settings.error(
+          "%s asks clients for a certificate, but there is no CA to verify it with; set %s",
+          Setting.TLS_CLIENT_AUTH, Setting.TLS_CA);
     }
     return ClientAuth.valueOf(text.toUpperCase(Locale.ROOT));
   }
@@ -178,9 +178,9 @@ final class SecurityConfigReader {
       }
     } else if (!settings.isGiven(Setting.PEER_TLS_CA)) {
       // There is no default. With the clients' CA, every client could act as a node.
-      throw new ConfigException(
-          "%s is set, but nodes have no CA with which to verify each other; set %s"
-              .formatted(name(Setting.PEER_TLS_CERT), name(Setting.PEER_TLS_CA)));
+      throw settings.error(
+          "%s is set, but nodes have no CA with which to verify each other; set %s",
+          Setting.PEER_TLS_CERT, Setting.PEER_TLS_CA);
     }
     return Optional.of(
         new TlsConfig(
@@ -238,13 +238,12 @@ final class SecurityConfigReader {
             .toList();
     long clear = addresses.stream().filter(address -> address.scheme() == Scheme.HTTP).count();
     if (clear > 0 && clear < addresses.size()) {
-      throw new ConfigException(
-          ("only some of the addresses %s are written with http://, but they cannot differ in TLS;"
-                  + " write all of %s with http:// or none, or set %s to 'optional'")
-              .formatted(
-                  addresses,
-                  String.join(" and ", Stream.of(listens).map(this::name).toList()),
-                  name(Setting.TLS_MODE)));
+      throw settings.error(
+          "only some of the addresses %s are written with http://, but they cannot differ in TLS;"
+              + " write all of %s with http:// or none, or set %s to 'optional'",
+          addresses,
+          String.join(" and ", Stream.of(listens).map(this::name).toList()),
+          Setting.TLS_MODE);
     }
     return clear == 0 ? clients : Optional.empty();
   }
@@ -252,14 +251,9 @@ final class SecurityConfigReader {
   private void requireNoHttps(Setting setting) {
     for (HostPort address : parser.addressesWithoutNames(setting)) {
       if (address.scheme() == Scheme.HTTPS) {
-        throw new ConfigException(
-            "%s contains %s, but there is no certificate for it; set %s and %s, or %s"
-                .formatted(
-                    name(setting),
-                    address.url(),
-                    name(Setting.TLS_CERT),
-                    name(Setting.TLS_KEY),
-                    name(Setting.TLS_AUTO)));
+        throw settings.error(
+            "%s contains %s, but there is no certificate for it; set %s and %s, or %s",
+            setting, address.url(), Setting.TLS_CERT, Setting.TLS_KEY, Setting.TLS_AUTO);
       }
     }
   }
@@ -272,21 +266,20 @@ final class SecurityConfigReader {
     for (Setting setting : PEER_ADDRESSES) {
       for (HostPort address : parser.addressesWithoutNames(setting)) {
         if (address.scheme() == Scheme.HTTPS && peers.isEmpty()) {
-          throw new ConfigException(
-              "%s contains %s, but this node has no peer certificate; set %s, %s and %s, or %s"
-                  .formatted(
-                      name(setting),
-                      address.url(),
-                      name(Setting.PEER_TLS_CERT),
-                      name(Setting.PEER_TLS_KEY),
-                      name(Setting.PEER_TLS_CA),
-                      name(Setting.PEER_TLS_AUTO)));
+          throw settings.error(
+              "%s contains %s, but this node has no peer certificate; set %s, %s and %s, or %s",
+              setting,
+              address.url(),
+              Setting.PEER_TLS_CERT,
+              Setting.PEER_TLS_KEY,
+              Setting.PEER_TLS_CA,
+              Setting.PEER_TLS_AUTO);
         }
         if (address.scheme() == Scheme.HTTP && peers.filter(tls -> !tls.isOptional()).isPresent()) {
-          throw new ConfigException(
-              ("%s contains %s, but this node requires TLS of its peers; write https://%s, which"
-                      + " changes no member ID, or set %s to 'optional' while the cluster switches")
-                  .formatted(name(setting), address.url(), address, name(Setting.PEER_TLS_MODE)));
+          throw settings.error(
+              "%s contains %s, but this node requires TLS of its peers; write https://%s, which"
+                  + " changes no member ID, or set %s to 'optional' while the cluster switches",
+              setting, address.url(), address, Setting.PEER_TLS_MODE);
         }
       }
     }
@@ -295,8 +288,7 @@ final class SecurityConfigReader {
   private Optional<Identity> identity(Setting certificate, Setting key, Setting auto) {
     Optional<Identity> identity = keyPair(certificate, key);
     if (identity.isPresent() && parser.isOn(auto)) {
-      throw new ConfigException(
-          "both %s and %s are set; set only one of them".formatted(name(certificate), name(auto)));
+      throw settings.error("both %s and %s are set; set only one of them", certificate, auto);
     }
     return identity;
   }
@@ -309,13 +301,13 @@ final class SecurityConfigReader {
   }
 
   private ConfigException incomplete(Setting certificate, Setting key) {
-    return new ConfigException("TLS needs both %s and %s".formatted(name(certificate), name(key)));
+    return settings.error("TLS needs both %s and %s", certificate, key);
   }
 
   private void requireUnset(String reason, Setting... dependents) {
     for (Setting setting : dependents) {
       if (isChanged(setting)) {
-        throw new ConfigException("%s is set, but %s".formatted(name(setting), reason));
+        throw settings.error("%s is set, but %s", setting, reason);
       }
     }
   }
@@ -329,15 +321,15 @@ final class SecurityConfigReader {
     int min = version(Setting.TLS_MIN_VERSION);
     int max = version(Setting.TLS_MAX_VERSION);
     if (min > max) {
-      throw new ConfigException(
-          "%s is newer than %s, so no client could connect"
-              .formatted(name(Setting.TLS_MIN_VERSION), name(Setting.TLS_MAX_VERSION)));
+      throw settings.error(
+          "%s is newer than %s, so no client could connect",
+          Setting.TLS_MIN_VERSION, Setting.TLS_MAX_VERSION);
     }
     List<String> suites = parser.list(Setting.TLS_CIPHER_SUITES);
     if (!suites.isEmpty() && min > 0) {
-      throw new ConfigException(
-          "%s applies only to TLS 1.2, which %s excludes; remove one of them"
-              .formatted(name(Setting.TLS_CIPHER_SUITES), name(Setting.TLS_MIN_VERSION)));
+      throw settings.error(
+          "%s applies only to TLS 1.2, which %s excludes; remove one of them",
+          Setting.TLS_CIPHER_SUITES, Setting.TLS_MIN_VERSION);
     }
     // Only a warning, because hardening templates set these flags whether or not TLS is enabled.
     Stream.of(Setting.TLS_MIN_VERSION, Setting.TLS_MAX_VERSION, Setting.TLS_CIPHER_SUITES)
@@ -352,8 +344,7 @@ final class SecurityConfigReader {
     String text = settings.isGiven(setting) ? settings.text(setting) : setting.defaultValue();
     int index = VERSIONS.indexOf(text.replaceFirst("(?i)^(tlsv?)?", "TLSv"));
     if (index < 0) {
-      throw new ConfigException(
-          "%s is '%s'; expected TLS1.2 or TLS1.3".formatted(name(setting), text));
+      throw settings.error("%s is '%s'; expected TLS1.2 or TLS1.3", setting, text);
     }
     return index;
   }

@@ -27,9 +27,7 @@ final class SettingParser {
   HostPort singleAddress(Setting setting) {
     List<HostPort> all = addresses(setting);
     if (all.size() != 1) {
-      throw new ConfigException(
-          "%s is '%s'; exactly one address is supported"
-              .formatted(settings.sourceName(setting), settings.text(setting)));
+      throw settings.invalid(setting, "exactly one address is supported");
     }
     return all.getFirst();
   }
@@ -64,6 +62,11 @@ final class SettingParser {
   boolean isOn(Setting setting) {
     return Set.of("true", "t", "1")
         .contains(oneOf(setting, Set.of("true", "t", "1", "false", "f", "0")));
+  }
+
+  /** Like {@link #isOn}, but accepts only the words true and false. */
+  boolean isTrue(Setting setting) {
+    return oneOf(setting, Set.of("true", "false")).equals("true");
   }
 
   /** Returns whether {@code --insecure-bind} is set. */
@@ -116,9 +119,8 @@ final class SettingParser {
     if (allowed.contains(text)) {
       return text;
     }
-    throw new ConfigException(
-        "%s is '%s'; expected one of %s"
-            .formatted(settings.sourceName(setting), text, allowed.stream().sorted().toList()));
+    throw settings.error(
+        "%s is '%s'; expected one of %s", setting, text, allowed.stream().sorted().toList());
   }
 
   /**
@@ -169,9 +171,7 @@ final class SettingParser {
               + Setting.variable("TRIMARAN_", given.flag()));
     }
     if (!text.isEmpty() && !path.isEmpty()) {
-      throw new ConfigException(
-          "both %s and %s are set; set only one of them"
-              .formatted(settings.sourceName(given), settings.sourceName(file)));
+      throw settings.error("both %s and %s are set; set only one of them", given, file);
     }
   }
 
@@ -184,9 +184,8 @@ final class SettingParser {
     try {
       return DurationText.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new ConfigException(
-          "%s is '%s'; expected a duration, such as 500ms, 10s or 1h30m"
-              .formatted(settings.sourceName(setting), text));
+      throw settings.error(
+          "%s is '%s'; expected a duration, such as 500ms, 10s or 1h30m", setting, text);
     }
   }
 
@@ -211,8 +210,6 @@ final class SettingParser {
     } catch (NumberFormatException | ArithmeticException e) {
       // reported below with examples
     }
-    throw new ConfigException(
-        "%s is '%s'; expected a size in bytes, such as 1048576, 512mb or 2gb"
-            .formatted(settings.sourceName(setting), settings.text(setting)));
+    throw settings.invalid(setting, "expected a size in bytes, such as 1048576, 512mb or 2gb");
   }
 }
