@@ -103,16 +103,6 @@ public final class JsonGateway implements HttpPostHandler {
   }
 
   @Override
-  public void post(String path, byte[] body, ResponseStream response) {
-    post(path, Map.of(), body, response);
-  }
-
-  @Override
-  public void post(String path, Map<String, String> headers, byte[] body, ResponseStream response) {
-    post(path, headers, Attributes.EMPTY, body, response);
-  }
-
-  @Override
   public void post(
       String path,
       Map<String, String> headers,

@@ -18,44 +18,32 @@ public interface HttpPostHandler {
         }
 
         @Override
-        public void post(String path, byte[] body, ResponseStream response) {
+        public void post(
+            String path,
+            Map<String, String> headers,
+            Attributes connection,
+            byte[] body,
+            ResponseStream response) {
           throw new IllegalArgumentException("no handler for path " + path);
         }
       };
 
   boolean serves(String path);
 
-  /** Starts handling a request to a path that this handler serves. This method must not block. */
-  void post(String path, byte[] body, ResponseStream response);
-
   /**
-   * Starts handling a request, with access to its HTTP headers. By default, the headers are
-   * ignored.
-   *
-   * @param headers the request headers, keyed by lowercase name
-   */
-  default void post(
-      String path, Map<String, String> headers, byte[] body, ResponseStream response) {
-    post(path, body, response);
-  }
-
-  /**
-   * Starts handling a request, with access to its HTTP headers and its connection. By default, the
-   * connection is ignored.
+   * Starts handling a request to a path that this handler serves. This method must not block.
    *
    * @param headers the request headers, keyed by lowercase name
    * @param connection the attributes that a gRPC call on the same connection would have: the local
    *     and remote addresses and, with TLS, {@link io.grpc.Grpc#TRANSPORT_ATTR_SSL_SESSION}. If the
    *     session has a peer certificate, that certificate was verified.
    */
-  default void post(
+  void post(
       String path,
       Map<String, String> headers,
       Attributes connection,
       byte[] body,
-      ResponseStream response) {
-    post(path, headers, body, response);
-  }
+      ResponseStream response);
 
   /** The destination of a response. Any thread may call its methods, but not concurrently. */
   interface ResponseStream {

@@ -3,6 +3,7 @@ package dev.trimaran.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Attributes;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.bootstrap.Bootstrap;
@@ -59,13 +60,12 @@ class Http2PostTest {
     }
 
     @Override
-    public void post(String path, byte[] body, ResponseStream response) {
-      post(path, Map.of(), body, response);
-    }
-
-    @Override
     public void post(
-        String path, Map<String, String> headers, byte[] body, ResponseStream response) {
+        String path,
+        Map<String, String> headers,
+        Attributes connection,
+        byte[] body,
+        ResponseStream response) {
       if (path.equals("/echo")) {
         response.sendWhole(HttpReply.text(200, body.length + " " + headers.get("authorization")));
       } else {

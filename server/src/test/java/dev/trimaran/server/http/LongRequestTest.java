@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.server.http.HttpPostHandler.ResponseStream;
+import io.grpc.Attributes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -33,7 +34,12 @@ class LongRequestTest {
           }
 
           @Override
-          public void post(String path, byte[] body, ResponseStream answer) {
+          public void post(
+              String path,
+              Map<String, String> headers,
+              Attributes connection,
+              byte[] body,
+              ResponseStream answer) {
             open.add(answer);
           }
         };
