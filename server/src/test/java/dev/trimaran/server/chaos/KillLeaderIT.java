@@ -42,9 +42,18 @@ class KillLeaderIT {
     Path directory = Files.createDirectories(Path.of("target", "chaos"));
     RunReport report =
         FaultRun.run(
-            RunPlan.of(scenario, trimaran, 3, DURATION, directory)
-                .withSeed(Seeds.first())
-                .withTimes(Duration.ofSeconds(4), Duration.ofSeconds(1), Duration.ofMillis(20)));
+            new RunPlan(
+                scenario,
+                trimaran,
+                3,
+                DURATION,
+                /* every= */ Duration.ofSeconds(4),
+                /* down= */ Duration.ofSeconds(1),
+                /* pace= */ Duration.ofMillis(20),
+                Seeds.first(),
+                /* wipe= */ false,
+                /* keep= */ false,
+                directory));
     System.out.println(String.join("\n", report.lines()));
     assertThat(report.findings().ok()).as(String.join("\n", report.lines())).isTrue();
   }

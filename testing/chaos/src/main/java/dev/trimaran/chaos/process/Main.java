@@ -149,11 +149,18 @@ public final class Main {
             case TRIMARAN -> Program.trimaran(common.launcher);
             case ETCD -> Program.etcd();
           };
-      return RunPlan.of(scenario, program.with(flags), nodes, common.length(), common.directory)
-          .withTimes(common.every(), down, pace)
-          .withSeed(common.seed)
-          .withWipe(wipe)
-          .withKeep(keep);
+      return new RunPlan(
+          scenario,
+          program.with(flags),
+          nodes,
+          common.length(),
+          common.every(),
+          down,
+          pace,
+          common.seed,
+          wipe,
+          keep,
+          common.directory);
     }
   }
 

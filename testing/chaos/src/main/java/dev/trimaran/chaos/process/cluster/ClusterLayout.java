@@ -56,7 +56,9 @@ public final class ClusterLayout {
   }
 
   public int port(int node, Port port) {
-    return ports.computeIfAbsent(node, unused -> pickPorts()).get(port.ordinal());
+    return ports
+        .computeIfAbsent(node, unused -> FreePorts.pick(Port.values().length))
+        .get(port.ordinal());
   }
 
   /** Returns the {@code host:port} on which a node listens. */
@@ -153,10 +155,6 @@ public final class ClusterLayout {
   private void addCacheCluster(List<String> flags, int node) {
     add(flags, "--cache-cluster-listen", address(node, Port.CACHE_CLUSTER));
     add(flags, "--cache-bus-listen", address(node, Port.CACHE_BUS));
-  }
-
-  private static List<Integer> pickPorts() {
-    return FreePorts.pick(Port.values().length);
   }
 
   private static String name(int node) {

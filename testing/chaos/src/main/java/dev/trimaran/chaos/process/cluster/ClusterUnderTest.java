@@ -388,13 +388,9 @@ public final class ClusterUnderTest implements AutoCloseable {
 
   /** Waits for the leader of a role's Raft group. The cache's leader is its controller. */
   public Node awaitLeader(Role role) throws InterruptedException {
-    return awaitLeader(role, spec.timeout());
-  }
-
-  private Node awaitLeader(Role role, Duration limit) throws InterruptedException {
     var found = new AtomicReference<Optional<Node>>(Optional.empty());
     await(
-        limit,
+        spec.timeout(),
         List.of(),
         () -> found.updateAndGet(unused -> leader(role)).isEmpty() ? "there is no leader" : "");
     return found.get().orElseThrow();
@@ -438,7 +434,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     await(() ->
         node.probe().status().isPresent()
             ? ""
-            : node + " has not started:\n" + tail(node.process()));
+            : node + " has not started:\n" + node.process().tail());
   }
 
   /**
@@ -491,10 +487,10 @@ public final class ClusterUnderTest implements AutoCloseable {
     if (node.isVoter()) {
       await(() -> process.hasFailed() ? "" : memberService().checkRemoved(node.name()));
     }
-    await(
-        () -> process.isAlive() ? node + " was removed but has not exited:\n" + tail(process) : "");
+    await(() ->
+        process.isAlive() ? node + " was removed but has not exited:\n" + process.tail() : "");
     if (process.hasFailed()) {
-      throw new UnavailableException(node + " failed while it was leaving:\n" + tail(process));
+      throw new UnavailableException(node + " failed while it was leaving:\n" + process.tail());
     }
     process.awaitExit(spec.timeout()); // Later waits must not take this exit for a crash.
     node.advanceTo(State.REMOVED);
@@ -567,11 +563,6 @@ public final class ClusterUnderTest implements AutoCloseable {
   /** Returns the last log lines of the servers that exited unexpectedly, or an empty string. */
   public String crashReport() {
     return group.crashReport();
-  }
-
-  /** Returns the last lines of a server's log. */
-  public String tail(ServerProcess server) {
-    return server.tail();
   }
 
   /** Deletes the data directories, and keeps the logs and traces. The servers must have exited. */

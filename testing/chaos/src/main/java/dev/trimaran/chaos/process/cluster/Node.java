@@ -88,7 +88,7 @@ public final class Node {
   void use(Connector next) {
     connector = next;
     probe.close();
-    probe = new NodeProbe(member().endpoint(), next);
+    probe = new NodeProbe(next.grpc(member().endpoint()));
   }
 
   public State state() {

@@ -26,11 +26,7 @@ public final class NodeProbe implements AutoCloseable {
 
   /** Creates a probe for the server at the given {@code host:port}. */
   public NodeProbe(String endpoint) {
-    this(endpoint, Connector.CLEAR_TEXT);
-  }
-
-  NodeProbe(String endpoint, Connector connector) {
-    this(connector.grpc(endpoint));
+    this(Connector.CLEAR_TEXT.grpc(endpoint));
   }
 
   /** Creates a probe that owns a new channel, see {@link Connector#grpc}. */

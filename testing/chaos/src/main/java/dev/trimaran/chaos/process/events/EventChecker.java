@@ -1,6 +1,7 @@
 package dev.trimaran.chaos.process.events;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,12 +51,8 @@ final class EventChecker {
             .filter(event -> scope.includes(event.getValue().stream()))
             .map(Map.Entry::getKey)
             .toList();
-    int matchingCount = 0;
-    while (matchingCount < Math.min(received.size(), expected.size())
-        && received.get(matchingCount).equals(expected.get(matchingCount))) {
-      matchingCount++;
-    }
-    return matchingCount == expected.size() && matchingCount == received.size()
+    int firstDifference = Arrays.mismatch(received.toArray(), expected.toArray());
+    return firstDifference < 0
         ? List.of()
         : List.of(
             String.format(
@@ -64,7 +61,7 @@ final class EventChecker {
                 scope.name(),
                 received.size(),
                 expected.size(),
-                matchingCount));
+                firstDifference));
   }
 
   /**

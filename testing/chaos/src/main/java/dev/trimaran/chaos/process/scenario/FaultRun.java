@@ -22,6 +22,7 @@ public final class FaultRun {
   private static final Duration MAX_OUTAGE = Duration.ofSeconds(30);
 
   private static final Duration WARM_UP = Duration.ofSeconds(1);
+  private static final Duration CLIENT_PAUSE = Duration.ofMillis(10);
   private static final Downtime PAUSE = Downtime.atLeast(Duration.ofSeconds(5));
 
   private final RunPlan plan;
@@ -33,7 +34,7 @@ public final class FaultRun {
   private FaultRun(RunPlan plan, ClusterUnderTest cluster) {
     this.plan = plan;
     this.cluster = cluster;
-    this.workload = new KeyValueWorkload(cluster, plan.pace(), Load.PAUSE, plan.seed());
+    this.workload = new KeyValueWorkload(cluster, plan.pace(), CLIENT_PAUSE, plan.seed());
   }
 
   /** Runs {@code plan} and stops all of its processes afterwards. */

@@ -42,45 +42,4 @@ public record RunPlan(
     Checks.argument(!down.isNegative(), "the downtime must not be negative");
     Checks.argument(pace.isPositive(), "the interval between puts must be positive");
   }
-
-  /**
-   * Returns a plan with the defaults: a fault every 5 seconds, 2 seconds of downtime, a put every
-   * 20 ms, seed 1, and no wipe.
-   */
-  public static RunPlan of(
-      Scenario scenario, Program program, int nodes, Duration duration, Path directory) {
-    return new RunPlan(
-        scenario,
-        program,
-        nodes,
-        duration,
-        Duration.ofSeconds(5),
-        Duration.ofSeconds(2),
-        Duration.ofMillis(20),
-        1,
-        false,
-        false,
-        directory);
-  }
-
-  public RunPlan withTimes(Duration newEvery, Duration newDown, Duration newPace) {
-    return new RunPlan(
-        scenario, program, nodes, duration, newEvery, newDown, newPace, seed, wipe, keep,
-        directory);
-  }
-
-  public RunPlan withSeed(long newSeed) {
-    return new RunPlan(
-        scenario, program, nodes, duration, every, down, pace, newSeed, wipe, keep, directory);
-  }
-
-  public RunPlan withWipe(boolean newWipe) {
-    return new RunPlan(
-        scenario, program, nodes, duration, every, down, pace, seed, newWipe, keep, directory);
-  }
-
-  public RunPlan withKeep(boolean newKeep) {
-    return new RunPlan(
-        scenario, program, nodes, duration, every, down, pace, seed, wipe, newKeep, directory);
-  }
 }

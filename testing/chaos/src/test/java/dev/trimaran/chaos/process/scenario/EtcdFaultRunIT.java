@@ -58,12 +58,17 @@ class EtcdFaultRunIT {
 
   private RunReport run(boolean wipe) throws IOException, InterruptedException {
     return FaultRun.run(
-        RunPlan.of(
-                Scenario.KILL_LEADER,
-                Program.etcd(),
-                3,
-                Duration.ofSeconds(Soak.size(1, 60)),
-                directory)
-            .withWipe(wipe));
+        new RunPlan(
+            Scenario.KILL_LEADER,
+            Program.etcd(),
+            3,
+            Duration.ofSeconds(Soak.size(1, 60)),
+            /* every= */ Duration.ofSeconds(5),
+            /* down= */ Duration.ofSeconds(2),
+            /* pace= */ Duration.ofMillis(20),
+            /* seed= */ 1,
+            wipe,
+            /* keep= */ false,
+            directory));
   }
 }
