@@ -13,7 +13,7 @@ import dev.trimaran.server.host.Scrubs;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.kv.KvServer;
 import dev.trimaran.server.tls.ServerTls;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -89,8 +88,8 @@ public final class RunningRoles implements AutoCloseable {
   }
 
   private void startAll(ServerConfig config, Instruments instruments) throws IOException {
-    List<Consumer<PrometheusRegistry>> metrics = new ArrayList<>();
-    metrics.add(tls::register);
+    List<MultiCollector> metrics = new ArrayList<>();
+    metrics.add(tls::metrics);
     Map<String, Supplier<String>> checks = Map.of();
     // Open the Raft host first. It detects a data directory that belongs to another node, and this
     // must happen before the cache creates files there.
@@ -104,7 +103,7 @@ public final class RunningRoles implements AutoCloseable {
     if (config.roles().contains(Role.CACHE)) {
       CacheServer started = CacheServer.start(config, tls, opened, instruments);
       cache = started;
-      metrics.add(started.metrics()::register);
+      metrics.add(started.metrics());
       checks = started.checks();
       HostPort probes = config.client().metricsListen().orElse(null);
       if (probes != null && config.roles().size() == 1) {
@@ -120,7 +119,7 @@ public final class RunningRoles implements AutoCloseable {
       EventServer started = EventServer.start(opened, config, List.copyOf(metrics), checks);
       events = started;
       checks = started.checks();
-      metrics.add(started.metrics()::register);
+      metrics.add(started.metrics());
     }
     if (config.roles().contains(Role.KV)) {
       store = KvServer.start(opened, config, List.copyOf(metrics), checks);

@@ -24,7 +24,7 @@ import dev.trimaran.server.metrics.CacheMetrics;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.port.Ports;
 import dev.trimaran.server.tls.ServerTls;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -37,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -221,11 +220,9 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /** Opens a TCP port for health probes and metrics, for a server whose only role is the cache. */
-  public void openProbePort(HostPort address, List<Consumer<PrometheusRegistry>> collectors)
-      throws IOException {
+  public void openProbePort(HostPort address, List<MultiCollector> collectors) throws IOException {
 
-    Exposition metrics =
-        new Exposition(registry -> collectors.forEach(collector -> collector.accept(registry)));
+    Exposition metrics = new Exposition(List.of(), collectors);
     HttpRoutes routes =
         new HttpRoutes(
             Map.of(

@@ -52,7 +52,7 @@ import dev.trimaran.server.port.Ports;
 import dev.trimaran.server.probe.EndpointsRoute;
 import dev.trimaran.server.probe.EventProbes;
 import io.grpc.BindableService;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +63,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -125,7 +124,7 @@ public final class EventServer implements AutoCloseable {
   private EventServer(
       RaftHost host,
       ServerConfig config,
-      List<Consumer<PrometheusRegistry>> others,
+      List<MultiCollector> others,
       Map<String, Supplier<String>> checks)
       throws IOException {
     this.config = config.events();
@@ -347,20 +346,15 @@ public final class EventServer implements AutoCloseable {
   public static EventServer start(
       RaftHost host,
       ServerConfig config,
-      List<Consumer<PrometheusRegistry>> others,
+      List<MultiCollector> others,
       Map<String, Supplier<String>> checks)
       throws IOException {
     return new EventServer(host, config, others, checks);
   }
 
-  private HttpRoutes routes(
-      List<Consumer<PrometheusRegistry>> others, Access access, HttpRoute endpoints) {
+  private HttpRoutes routes(List<MultiCollector> others, Access access, HttpRoute endpoints) {
     EventPages pages = new EventPages(node, members, groups, config);
-    Exposition exposition =
-        new Exposition(registry -> {
-          metrics().register(registry);
-          others.forEach(other -> other.accept(registry));
-        });
+    Exposition exposition = new Exposition(List.of(metrics()), others);
     Map<String, HttpRoute> routes = new HashMap<>();
     routes.putAll(EventPages.waitRoutes(probes, ready()));
     routes.put("/health/ready", probes::ready);

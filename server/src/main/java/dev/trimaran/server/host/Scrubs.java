@@ -6,9 +6,8 @@ import dev.trimaran.raft.node.model.FileCheck;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.ScrubbedFiles;
 import dev.trimaran.server.metrics.ScrubMetrics;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Connects the scrubs of a server's Raft groups to its metrics and to its own files. */
 public final class Scrubs {
@@ -21,8 +20,8 @@ public final class Scrubs {
   private Scrubs() {}
 
   /** Returns a callback that registers the metrics of all groups. */
-  public static Consumer<PrometheusRegistry> metrics(RaftHost host) {
-    return registry -> registry.register(new ScrubMetrics(host.groups(), MEMBER_GROUP));
+  public static MultiCollector metrics(RaftHost host) {
+    return new ScrubMetrics(host.groups(), MEMBER_GROUP);
   }
 
   /** Adds {@code member/cluster} to the scrub of the running group with the highest ID. */

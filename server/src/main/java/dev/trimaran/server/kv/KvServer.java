@@ -44,7 +44,7 @@ import dev.trimaran.server.tls.ServerTls;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +53,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,7 +92,7 @@ public final class KvServer implements AutoCloseable {
   private KvServer(
       ServerConfig config,
       RaftHost host,
-      List<Consumer<PrometheusRegistry>> others,
+      List<MultiCollector> others,
       Map<String, Supplier<String>> checks)
       throws IOException {
     this.config = config;
@@ -128,19 +127,11 @@ public final class KvServer implements AutoCloseable {
     this.health =
         new Health(node, reader, checks, api.auth()::pendingReason, api.auth()::catchUpReason);
     checks.values().forEach(api::addStatusCheck);
-    KvMetrics metrics =
-        new KvMetrics(new KvMetrics.Sources(node, machine.reader(), api, quotaBytes), version);
+    KvMetrics metrics = new KvMetrics(node, machine.reader(), api, quotaBytes, version);
     List<ServerServiceDefinition> services = host.instrument(services(host.memberService()));
     this.calls = new GrpcMetrics(services);
     Exposition exposition =
-        new Exposition(registry -> {
-          metrics.register(registry);
-          calls.register(registry);
-          commits.register(registry);
-          roundTrips.register(registry);
-          registry.register(host.peers());
-          others.forEach(other -> other.accept(registry));
-        });
+        new Exposition(List.of(metrics, calls, commits, roundTrips, host.peers()), others);
     this.gateway = new JsonGateway(services, calls, limits.maxMessageBytes());
     Supplier<HttpReply> onClientPort =
         hidesEventNames(config) ? exposition::scrapeWithoutEventNames : exposition::scrape;
@@ -265,7 +256,7 @@ public final class KvServer implements AutoCloseable {
   public static KvServer start(
       RaftHost host,
       ServerConfig config,
-      List<Consumer<PrometheusRegistry>> others,
+      List<MultiCollector> others,
       Map<String, Supplier<String>> checks)
       throws IOException {
     return new KvServer(config, host, others, NodeChecks.of(host, checks));

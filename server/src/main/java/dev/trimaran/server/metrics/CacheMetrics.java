@@ -1,16 +1,13 @@
 package dev.trimaran.server.metrics;
 
 import dev.trimaran.cache.node.CacheNode;
-import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.model.CacheStats;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.util.Map;
-import java.util.function.ToLongFunction;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.concurrent.TimeUnit;
 
 /** The metrics of a cache. Each value is read at scrape time. */
-public final class CacheMetrics {
+public final class CacheMetrics implements MultiCollector {
 
   private final CacheNode node;
 
@@ -32,65 +29,47 @@ public final class CacheMetrics {
         .reduce(RequestCounts.NONE, RequestCounts::plus);
   }
 
-  /** Registers all metrics. */
-  public void register(PrometheusRegistry registry) {
-    gauge(registry, "clients", "Clients connected.", CacheStats::clients);
-    counter(registry, "clients_accepted", "Clients accepted.", CacheStats::accepted);
-    counter(
-        registry,
+  @Override
+  public MetricSnapshots collect() {
+    Samples samples = new Samples("trimaran_cache_");
+    CacheStats stats = node.stats();
+    samples.gauge("clients", "Clients connected.", stats.clients());
+    samples.counter("clients_accepted", "Clients accepted.", stats.accepted());
+    samples.counter(
         "clients_refused",
         "Clients rejected because the connection limit was reached.",
-        CacheStats::refusedClients);
-    counter(registry, "commands", "Commands executed.", CacheStats::commands);
-    gauge(registry, "keys", "Number of keys.", CacheStats::keys);
-    gauge(registry, "volatile_keys", "Number of keys with a TTL.", CacheStats::volatileKeys);
-    gauge(
-        registry,
-        "used_bytes",
-        "Memory used by entries and indexes, in bytes.",
-        CacheStats::usedBytes);
-    gauge(
-        registry,
+        stats.refusedClients());
+    samples.counter("commands", "Commands executed.", stats.commands());
+    samples.gauge("keys", "Number of keys.", stats.keys());
+    samples.gauge("volatile_keys", "Number of keys with a TTL.", stats.volatileKeys());
+    samples.gauge("used_bytes", "Memory used by entries and indexes, in bytes.", stats.usedBytes());
+    samples.gauge(
         "max_bytes",
         "Effective memory limit in bytes: maxmemory or the cache's share of the heap, whichever is"
             + " lower.",
-        CacheStats::maxBytes);
-    counter(registry, "hits", "Lookups that found a key.", CacheStats::hits);
-    counter(registry, "misses", "Lookups that did not find a key.", CacheStats::misses);
-    counter(
-        registry, "expired_keys", "Keys removed because their TTL expired.", CacheStats::expired);
-    counter(registry, "evicted_keys", "Keys evicted to free memory.", CacheStats::evicted);
-    gauge(
-        registry,
-        "append_log_bytes",
-        "Size of the append-only log, in bytes.",
-        CacheStats::logBytes);
-    gauge(
-        registry,
+        stats.maxBytes());
+    samples.counter("hits", "Lookups that found a key.", stats.hits());
+    samples.counter("misses", "Lookups that did not find a key.", stats.misses());
+    samples.counter("expired_keys", "Keys removed because their TTL expired.", stats.expired());
+    samples.counter("evicted_keys", "Keys evicted to free memory.", stats.evicted());
+    samples.gauge("append_log_bytes", "Size of the append-only log, in bytes.", stats.logBytes());
+    samples.gauge(
         "last_save_timestamp_seconds",
         "Start time of the last successful snapshot, in seconds since the Unix epoch.",
-        stats -> stats.lastSaveMs() / 1000);
-    registry.register(
-        new RingMetrics(
-            () -> node.ring().<Map<String, Long>>map(RingStatus::numbers).orElse(Map.of())));
-    registry.register(new RedisMetrics(node));
+        TimeUnit.MILLISECONDS.toSeconds(stats.lastSaveMs()));
+    node.ring()
+        .ifPresent(
+            ring -> ring.numbers().forEach((field, value) -> ringField(samples, field, value)));
+    RedisMetrics.addTo(samples.withPrefix("redis_"), node);
+    return samples.all();
   }
 
-  private void gauge(
-      PrometheusRegistry registry, String name, String help, ToLongFunction<CacheStats> value) {
-    GaugeWithCallback.builder()
-        .name("trimaran_cache_" + name)
-        .help(help)
-        .callback(callback -> callback.call(value.applyAsLong(node.stats())))
-        .register(registry);
-  }
-
-  private void counter(
-      PrometheusRegistry registry, String name, String help, ToLongFunction<CacheStats> value) {
-    CounterWithCallback.builder()
-        .name("trimaran_cache_" + name)
-        .help(help)
-        .callback(callback -> callback.call(value.applyAsLong(node.stats())))
-        .register(registry);
+  private static void ringField(Samples samples, String field, long value) {
+    String help = "The field " + field + " of INFO ring.";
+    if (field.endsWith("_total")) {
+      samples.counter(field.substring(0, field.lastIndexOf('_')), help, value);
+    } else {
+      samples.gauge(field, help, value);
+    }
   }
 }

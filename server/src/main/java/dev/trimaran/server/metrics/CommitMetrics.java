@@ -3,7 +3,6 @@ package dev.trimaran.server.metrics;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.node.StateMachine;
 import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +12,7 @@ import java.io.InputStream;
  * etcd's alerts watch the commit to its database file. The store has no such file, so this metric
  * covers the corresponding step, which makes committed entries visible to readers.
  */
-public final class CommitMetrics implements StateMachine {
+public final class CommitMetrics implements StateMachine, MultiCollector {
 
   private final StateMachine machine;
   private final Clock clock;
@@ -26,12 +25,8 @@ public final class CommitMetrics implements StateMachine {
     this.clock = clock;
   }
 
-  /** Registers the histogram. */
-  public void register(PrometheusRegistry registry) {
-    registry.register((MultiCollector) this::collect);
-  }
-
-  private MetricSnapshots collect() {
+  @Override
+  public MetricSnapshots collect() {
     Samples samples = new Samples("etcd_disk_");
     samples.histogram(
         "backend_commit_duration_seconds",

@@ -5,15 +5,13 @@ import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.log.ProjectionReports;
 import dev.trimaran.events.node.model.ScavengeStatus;
 import dev.trimaran.raft.core.model.Role;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.model.NodeMetrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import java.util.function.ToDoubleFunction;
 
 /** The metrics of an event store. Each value is read at scrape time. */
-public final class EventMetrics {
+public final class EventMetrics implements MultiCollector {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -29,147 +27,95 @@ public final class EventMetrics {
     this.kurrent = kurrent;
   }
 
-  /** Registers all metrics. */
-  public void register(PrometheusRegistry registry) {
-    gauge(
-        registry,
-        "has_leader",
-        "Whether a leader is known, 1 or 0.",
-        n -> n.raft().view().leader() == null ? 0 : 1);
-    gauge(
-        registry,
+  @Override
+  public MetricSnapshots collect() {
+    Samples samples = new Samples("trimaran_events_");
+    View view = node.raft().view();
+    NodeMetrics raft = node.raft().metrics();
+    samples.gauge(
+        "has_leader", "Whether a leader is known, 1 or 0.", view.leader() == null ? 0 : 1);
+    samples.gauge(
         "is_leader",
         "Whether this node is the leader, 1 or 0.",
-        n -> n.raft().view().role() == Role.LEADER ? 1 : 0);
-    gauge(
-        registry,
+        view.role() == Role.LEADER ? 1 : 0);
+    samples.gauge(
         "disk_full",
         "Whether writes are rejected because the disk is nearly full, 1 or 0.",
-        n -> n.raft().isDiskFull() ? 1 : 0);
-    gauge(registry, "term", "Current Raft term.", n -> n.raft().view().term());
-    counter(
-        registry,
-        "leader_changes",
-        "Leader changes observed.",
-        n -> n.raft().metrics().leaderChanges());
-    gauge(registry, "events", "Events recorded.", n -> n.reader().nextPosition());
-    gauge(
-        registry,
-        "streams",
-        "Number of streams, including deleted streams.",
-        n -> n.heads().streamCount());
-    counter(
-        registry,
-        "commands",
-        "Commands proposed through this node.",
-        n -> n.raft().metrics().proposals());
-    counter(
-        registry,
-        "commands_refused",
-        "Commands rejected because the node was overloaded.",
-        n -> n.raft().metrics().refused());
-    gauge(
-        registry,
-        "committed_index",
-        "Index of the last committed log entry.",
-        n -> n.raft().metrics().committed());
-    gauge(
-        registry,
-        "applied_index",
-        "Index of the last applied log entry.",
-        n -> n.raft().metrics().applied());
-    counter(
-        registry,
-        "syncs",
-        "Batches of log entries synced to disk.",
-        n -> n.raft().metrics().walBatches());
-    counter(
-        registry,
+        node.raft().isDiskFull() ? 1 : 0);
+    samples.gauge("term", "Current Raft term.", view.term());
+    samples.counter("leader_changes", "Leader changes observed.", raft.leaderChanges());
+    samples.gauge("events", "Events recorded.", node.reader().nextPosition());
+    samples.gauge(
+        "streams", "Number of streams, including deleted streams.", node.heads().streamCount());
+    samples.counter("commands", "Commands proposed through this node.", raft.proposals());
+    samples.counter(
+        "commands_refused", "Commands rejected because the node was overloaded.", raft.refused());
+    samples.gauge("committed_index", "Index of the last committed log entry.", raft.committed());
+    samples.gauge("applied_index", "Index of the last applied log entry.", raft.applied());
+    samples.counter("syncs", "Batches of log entries synced to disk.", raft.walBatches());
+    samples.counter(
         "sync_seconds",
         "Total time spent syncing the log to disk, in seconds.",
-        n -> n.raft().metrics().syncTotalNanos() / NANOS_PER_SECOND);
-    registerScavengeMetrics(registry);
-    groups(registry);
-    registry.register((MultiCollector) this::projections);
-    registry.register(kurrent);
+        raft.syncTotalNanos() / NANOS_PER_SECOND);
+    addScavenge(samples, node.scavenging().status());
+    addGroups(samples);
+    addProjections(samples);
+    kurrent.addTo(samples.withPrefix("kurrentdb_"));
+    return samples.all();
   }
 
-  private MetricSnapshots projections() {
-    Samples samples = new Samples("trimaran_events_projection_");
+  private void addProjections(Samples samples) {
     for (ProjectionReports.Report report : kurrent.projections()) {
       String[] labels = {"projection", report.name()};
       samples.gauge(
-          "quarantined_streams",
+          "projection_quarantined_streams",
           "Streams that the projection has quarantined.",
           report.quarantined(),
           labels);
       if (report.position() >= 0) {
         long behind = Math.max(0, node.reader().nextPosition() - report.position());
         samples.gauge(
-            "lag_events", "Events after the projection's last reported position.", behind, labels);
+            "projection_lag_events",
+            "Events after the projection's last reported position.",
+            behind,
+            labels);
       }
     }
-    return samples.all();
   }
 
-  private void groups(PrometheusRegistry registry) {
-    GaugeWithCallback.builder()
-        .name("trimaran_events_group_oldest_unacknowledged_seconds")
-        .help(
-            "Age of the oldest unacknowledged message of a persistent subscription, in seconds."
-                + " Only the leader reports it.")
-        .labelNames("stream", "group")
-        .callback(callback ->
-            groups
-                .oldestMs()
-                .forEach(
-                    (key, age) -> callback.call(age / MILLIS_PER_SECOND, key.stream(), key.name())))
-        .register(registry);
+  private void addGroups(Samples samples) {
+    String help =
+        "Age of the oldest unacknowledged message of a persistent subscription, in seconds."
+            + " Only the leader reports it.";
+    groups
+        .oldestMs()
+        .forEach((key, ageMs) -> {
+          String[] labels = {"stream", key.stream(), "group", key.name()};
+          samples.gauge(
+              "group_oldest_unacknowledged_seconds", help, ageMs / MILLIS_PER_SECOND, labels);
+        });
   }
 
-  private void registerScavengeMetrics(PrometheusRegistry registry) {
-    gauge(
-        registry,
+  private static void addScavenge(Samples samples, ScavengeStatus status) {
+    samples.gauge(
         "scavenge_running",
         "Whether a scavenge is running on this node, 1 or 0.",
-        n -> n.scavenging().status().state() == ScavengeStatus.State.RUNNING ? 1 : 0);
-    gauge(
-        registry,
+        status.state() == ScavengeStatus.State.RUNNING ? 1 : 0);
+    samples.gauge(
         "scavenge_blocked",
         "Whether a scavenge is blocked, for example by a full disk, 1 or 0.",
-        n -> n.scavenging().status().problem().isEmpty() ? 0 : 1);
-    gauge(
-        registry,
+        status.problem().isEmpty() ? 0 : 1);
+    samples.gauge(
         "scavenge_segments",
         "Log segments that the latest scavenge has to process.",
-        n -> n.scavenging().status().segments());
-    gauge(
-        registry,
+        status.segments());
+    samples.gauge(
         "scavenge_segments_done",
         "Log segments that the latest scavenge has processed.",
-        n -> n.scavenging().status().done());
-    gauge(
-        registry,
+        status.done());
+    samples.gauge(
         "scavenge_saved_bytes",
         "Disk space reclaimed by the latest scavenge, in bytes.",
-        n -> n.scavenging().status().savedBytes());
-  }
-
-  private void gauge(
-      PrometheusRegistry registry, String name, String help, ToDoubleFunction<EventNode> value) {
-    GaugeWithCallback.builder()
-        .name("trimaran_events_" + name)
-        .help(help)
-        .callback(callback -> callback.call(value.applyAsDouble(node)))
-        .register(registry);
-  }
-
-  private void counter(
-      PrometheusRegistry registry, String name, String help, ToDoubleFunction<EventNode> value) {
-    CounterWithCallback.builder()
-        .name("trimaran_events_" + name)
-        .help(help)
-        .callback(callback -> callback.call(value.applyAsDouble(node)))
-        .register(registry);
+        status.savedBytes());
   }
 }

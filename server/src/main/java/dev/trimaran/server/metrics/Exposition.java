@@ -3,6 +3,7 @@ package dev.trimaran.server.metrics;
 import dev.trimaran.server.http.HttpReply;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -12,8 +13,8 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Renders metrics, including the JVM's metrics, in the Prometheus text format. The metrics are
@@ -29,17 +30,12 @@ public final class Exposition {
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final Lock lock = new ReentrantLock();
-  private final Consumer<PrometheusRegistry> register;
+  private final List<MultiCollector> collectors;
   private boolean registered;
 
-  /**
-   * Creates an exposition without registering any metrics yet.
-   *
-   * @param register a callback that registers the node's metrics; it is called once, at the first
-   *     scrape
-   */
-  public Exposition(Consumer<PrometheusRegistry> register) {
-    this.register = register;
+  /** Creates an exposition of a server's own metrics and the metrics of the rest of its node. */
+  public Exposition(List<MultiCollector> own, List<MultiCollector> others) {
+    this.collectors = Stream.concat(own.stream(), others.stream()).toList();
   }
 
   /** Returns the current values of all metrics. */
@@ -59,7 +55,7 @@ public final class Exposition {
     try {
       if (!registered) {
         registered = true;
-        register.accept(registry);
+        collectors.forEach(registry::register);
         JvmMetrics.builder().register(registry);
       }
       ByteArrayOutputStream out = new ByteArrayOutputStream(16 << 10);

@@ -5,9 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.util.Arrays;
@@ -17,11 +15,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Counts the calls to a gRPC server, using the same metric names as gRPC servers written in Go. */
-public final class GrpcMetrics extends ServerStreamTracer.Factory {
+public final class GrpcMetrics extends ServerStreamTracer.Factory implements MultiCollector {
 
   /**
    * The tracer for calls to methods that the server does not have. These calls are not counted,
@@ -31,8 +29,6 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
 
   /** The description that gRPC's transport gives to the calls of a closed connection. */
   private static final String CONNECTION_CLOSED = "connection terminated for unknown reason";
-
-  private static final String[] METHOD_LABELS = {"grpc_method", "grpc_service", "grpc_type"};
 
   private static final long[] BOUNDS_MICROS = {
     5_000,
@@ -88,9 +84,9 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
     Method(MethodDescriptor<?, ?> method) {
       labels =
           new String[] {
-            Objects.requireNonNull(method.getBareMethodName()),
-            Objects.requireNonNull(method.getServiceName()),
-            type(method.getType())
+            "grpc_method", Objects.requireNonNull(method.getBareMethodName()),
+            "grpc_service", Objects.requireNonNull(method.getServiceName()),
+            "grpc_type", type(method.getType())
           };
       Arrays.setAll(handled, unused -> new LongAdder());
     }
@@ -173,73 +169,34 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory {
     return sum;
   }
 
-  /** Registers the metrics. */
-  public void register(PrometheusRegistry registry) {
-    registry.register((MultiCollector) this::handlingTimes);
-    counter(registry, "grpc_server_started", "Calls started.", method -> method.started.sum());
-    counter(
-        registry,
-        "grpc_server_msg_received",
-        "Messages received in calls.",
-        method -> method.received.sum());
-    counter(
-        registry, "grpc_server_msg_sent", "Messages sent in calls.", method -> method.sent.sum());
-    CounterWithCallback.builder()
-        .name("grpc_server_handled")
-        .help("Calls completed, whether they succeeded or failed.")
-        .labelNames("grpc_code", METHOD_LABELS[0], METHOD_LABELS[1], METHOD_LABELS[2])
-        .callback(callback ->
-            methods
-                .values()
-                .forEach(method -> {
-                  String[] labelValues = method.labels;
-                  for (Status.Code code : Status.Code.values()) {
-                    long count = method.handled[code.value()].sum();
-                    callback.call(
-                        count, goName(code), labelValues[0], labelValues[1], labelValues[2]);
-                  }
-                }))
-        .register(registry);
-    bytes(registry, "received", "Bytes of messages received from clients.", receivedBytes);
-    bytes(registry, "sent", "Bytes of messages sent to clients.", sentBytes);
-  }
-
-  private MetricSnapshots handlingTimes() {
+  @Override
+  public MetricSnapshots collect() {
     Samples samples = new Samples("grpc_server_");
-    for (Method method : methods.values()) {
-      if (method.started.sum() > 0) {
-        String[] labels = new String[2 * METHOD_LABELS.length];
-        Arrays.setAll(labels, i -> (i % 2 == 0 ? METHOD_LABELS : method.labels)[i / 2]);
-        samples.histogram(
-            "handling_seconds",
-            "Time from the start of a call to its end, in seconds.",
-            method.durations.buckets(),
-            labels);
-      }
-    }
+    methods.values().forEach(method -> add(samples, method));
+    Samples network = samples.withPrefix("etcd_network_client_grpc_");
+    network.counter(
+        "received_bytes", "Bytes of messages received from clients.", receivedBytes.sum());
+    network.counter("sent_bytes", "Bytes of messages sent to clients.", sentBytes.sum());
     return samples.all();
   }
 
-  private void counter(
-      PrometheusRegistry registry, String name, String help, ToLongFunction<Method> value) {
-    CounterWithCallback.builder()
-        .name(name)
-        .help(help)
-        .labelNames(METHOD_LABELS)
-        .callback(callback ->
-            methods
-                .values()
-                .forEach(method -> callback.call(value.applyAsLong(method), method.labels)))
-        .register(registry);
-  }
-
-  private static void bytes(
-      PrometheusRegistry registry, String direction, String help, LongAdder value) {
-    CounterWithCallback.builder()
-        .name("etcd_network_client_grpc_" + direction + "_bytes")
-        .help(help)
-        .callback(callback -> callback.call(value.sum()))
-        .register(registry);
+  private static void add(Samples samples, Method method) {
+    String[] labels = method.labels;
+    samples.counter("started", "Calls started.", method.started.sum(), labels);
+    samples.counter("msg_received", "Messages received in calls.", method.received.sum(), labels);
+    samples.counter("msg_sent", "Messages sent in calls.", method.sent.sum(), labels);
+    for (Status.Code code : Status.Code.values()) {
+      samples.counter(
+          "handled",
+          "Calls completed, whether they succeeded or failed.",
+          method.handled[code.value()].sum(),
+          Stream.concat(Stream.of("grpc_code", goName(code)), Stream.of(labels))
+              .toArray(String[]::new));
+    }
+    if (method.started.sum() > 0) {
+      String help = "Time from the start of a call to its end, in seconds.";
+      samples.histogram("handling_seconds", help, method.durations.buckets(), labels);
+    }
   }
 
   /** Returns Go's name for a status code, such as NotFound for {@code NOT_FOUND}. */

@@ -7,15 +7,13 @@ import dev.trimaran.events.node.log.ProjectionReports;
 import dev.trimaran.events.node.model.ScavengeStatus;
 import dev.trimaran.raft.core.model.View;
 import io.grpc.ServerStreamTracer;
-import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
 /** The metrics of an event store, under the names that KurrentDB 25 uses. */
-public final class KurrentMetrics implements MultiCollector {
+public final class KurrentMetrics {
 
   /** KurrentDB's name for each projection state. */
   private static final Map<String, String> STATUSES =
@@ -57,9 +55,7 @@ public final class KurrentMetrics implements MultiCollector {
     return reports.all();
   }
 
-  @Override
-  public MetricSnapshots collect() {
-    Samples samples = new Samples("kurrentdb_");
+  void addTo(Samples samples) {
     long events = node.reader().nextPosition();
     View view = node.raft().view();
     samples.counter("io_events", "Events recorded.", events, "activity", "written");
@@ -75,7 +71,6 @@ public final class KurrentMetrics implements MultiCollector {
     projections().forEach(report -> projection(samples, report, events));
     calls.addTo(samples);
     KurrentProcess.addTo(samples, directory);
-    return samples.all();
   }
 
   private static void checkpoint(Samples samples, String name, long index) {

@@ -4,13 +4,11 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.node.CacheNode;
-import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 
 /** The metrics of a cache, under the names that redis_exporter uses for Redis. */
-final class RedisMetrics implements MultiCollector {
+final class RedisMetrics {
 
   /**
    * The names that redis_exporter uses for {@code INFO} fields. A gauge that is not listed here is
@@ -46,15 +44,9 @@ final class RedisMetrics implements MultiCollector {
 
   private static final double MICROS_PER_SECOND = 1e6;
 
-  private final CacheNode node;
+  private RedisMetrics() {}
 
-  RedisMetrics(CacheNode node) {
-    this.node = node;
-  }
-
-  @Override
-  public MetricSnapshots collect() {
-    Samples samples = new Samples("redis_");
+  static void addTo(Samples samples, CacheNode node) {
     boolean up = !node.stopped().isDone();
     samples.gauge("up", "Whether the cache is running, 1 or 0.", up ? 1 : 0);
     if (up) {
@@ -68,7 +60,6 @@ final class RedisMetrics implements MultiCollector {
           "cluster_enabled", "Whether the cache is part of a cluster, 1 or 0.", clustered);
       node.ring().ifPresent(ring -> cluster(samples, ring.numbers()));
     }
-    return samples.all();
   }
 
   private static void field(Samples samples, String field, long value) {

@@ -5,7 +5,6 @@ import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftNode;
 import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Measures the round-trip time to each peer of the key-value store. The probe is an empty request,
  * which the store of every release answers at once. As in etcd, failed probes are not recorded.
  */
-public final class RoundTripMetrics implements AutoCloseable {
+public final class RoundTripMetrics implements AutoCloseable, MultiCollector {
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -34,12 +33,8 @@ public final class RoundTripMetrics implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Registers the histogram. */
-  public void register(PrometheusRegistry registry) {
-    registry.register((MultiCollector) this::collect);
-  }
-
-  private MetricSnapshots collect() {
+  @Override
+  public MetricSnapshots collect() {
     Samples samples = new Samples("etcd_network_peer_");
     times.forEach((peer, histogram) ->
         samples.histogram(

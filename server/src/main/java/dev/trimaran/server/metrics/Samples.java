@@ -9,13 +9,16 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The samples of one scrape. Labels are passed as alternating names and values. */
 public final class Samples {
 
   private final String prefix;
+  private final List<Samples> nested = new ArrayList<>();
   private final Map<String, GaugeSnapshot.Builder> gauges = new HashMap<>();
   private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();
   private final Map<String, HistogramSnapshot.Builder> histograms = new HashMap<>();
@@ -27,6 +30,12 @@ public final class Samples {
    */
   public Samples(String prefix) {
     this.prefix = prefix;
+  }
+
+  /** Returns an empty set with another prefix, whose samples {@link #all} includes. */
+  Samples withPrefix(String otherPrefix) {
+    nested.add(new Samples(otherPrefix));
+    return nested.getLast();
   }
 
   public void gauge(String name, String help, double value, String... labels) {
@@ -69,6 +78,7 @@ public final class Samples {
     gauges.values().forEach(gauge -> all.metricSnapshot(gauge.build()));
     counters.values().forEach(counter -> all.metricSnapshot(counter.build()));
     histograms.values().forEach(histogram -> all.metricSnapshot(histogram.build()));
+    nested.forEach(samples -> samples.all().forEach(all::metricSnapshot));
     return all.build();
   }
 }

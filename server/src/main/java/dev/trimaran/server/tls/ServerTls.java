@@ -8,11 +8,10 @@ import dev.trimaran.server.config.SecurityConfig;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.config.TlsConfig;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -228,10 +227,8 @@ public final class ServerTls {
     }
   }
 
-  /** Adds the TLS metrics to a registry. A server without TLS has none. */
-  public void register(PrometheusRegistry registry) {
-    if (!sets.isEmpty()) {
-      registry.register(new TlsMetrics(Collections.unmodifiableList(sets), Map.copyOf(ports)));
-    }
+  /** Returns the current TLS metrics. A server without TLS has none. */
+  public MetricSnapshots metrics() {
+    return new TlsMetrics(sets, ports).collect();
   }
 }

@@ -3,7 +3,6 @@ package dev.trimaran.server.tls;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.server.metrics.Samples;
-import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,11 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Exports the state of each set of TLS files, and the clear-text connections of each port. */
-record TlsMetrics(List<CertificateSet> sets, Map<ServerTls.Port, ListenerTls> ports)
-    implements MultiCollector {
+record TlsMetrics(List<CertificateSet> sets, Map<ServerTls.Port, ListenerTls> ports) {
 
-  @Override
-  public MetricSnapshots collect() {
+  MetricSnapshots collect() {
     Samples samples = new Samples("trimaran_tls_");
     Instant now = Instant.now();
     sets.forEach(set -> add(samples, set, now));

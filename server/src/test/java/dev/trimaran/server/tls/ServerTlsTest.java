@@ -14,7 +14,6 @@ import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -76,10 +75,8 @@ class ServerTlsTest {
 
   /** Returns each sample under its name and the value of its only label. */
   private static Map<String, Double> metrics(ServerTls tls) {
-    var registry = new PrometheusRegistry();
-    tls.register(registry);
     Map<String, Double> samples = new HashMap<>();
-    for (MetricSnapshot metric : registry.scrape()) {
+    for (MetricSnapshot metric : tls.metrics()) {
       String name = metric.getMetadata().getName().replace("trimaran_tls_", "");
       for (var point : metric.getDataPoints()) {
         samples.put(
