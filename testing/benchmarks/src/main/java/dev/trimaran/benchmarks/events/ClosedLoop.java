@@ -58,16 +58,14 @@ final class ClosedLoop {
 
   private static LoadResult sum(List<Client> clients, long nanos) {
     var micros = new Histogram(MAX_LATENCY_MICROS, 3);
-    long successes = 0;
     long errors = 0;
     String first = "";
     for (Client client : clients) {
       micros.add(client.micros);
-      successes += client.successes;
       errors += client.errors;
       first = first.isEmpty() ? client.firstError : first;
     }
-    return new LoadResult(nanos, successes, errors, first, micros);
+    return new LoadResult(nanos, errors, first, micros);
   }
 
   private final class Client implements Runnable {
@@ -75,7 +73,6 @@ final class ClosedLoop {
     private final Call call;
     private final Thread thread = Thread.ofPlatform().daemon().unstarted(this);
     private final Histogram micros = new Histogram(MAX_LATENCY_MICROS, 3);
-    private long successes;
     private long errors;
     private String firstError = "";
 
@@ -92,7 +89,6 @@ final class ClosedLoop {
           firstError = firstError.isEmpty() ? error : firstError;
           errors++;
         } else if (recording) {
-          successes++;
           micros.recordValue(Math.min((System.nanoTime() - from) / 1_000, MAX_LATENCY_MICROS));
         }
       }

@@ -24,6 +24,8 @@ final class PostgresEvents {
         unique (stream, version))
       """;
 
+  private static final String SELECT =
+      "select position, stream, version, id, type, data, metadata, created from events";
   private static final int FETCH_SIZE = 1_000;
 
   private PostgresEvents() {}
@@ -75,49 +77,25 @@ final class PostgresEvents {
     }
   }
 
-  /** Reads whole streams. */
-  static final class StreamReads {
-
-    private final PreparedStatement select;
-    private final int streams;
-    private final SplittableRandom random = new SplittableRandom(47);
-
-    StreamReads(Connection connection, int streams) throws SQLException {
-      this.streams = streams;
-      this.select =
-          connection.prepareStatement(
-              "select position, stream, version, id, type, data, metadata, created from events"
-                  + " where stream = ? order by version limit 100");
-    }
-
-    /** Reads a random stream and returns the number of events. */
-    int read() throws SQLException {
+  /** Returns a call that reads a random stream, and expects the given number of events. */
+  static ClosedLoop.Call streamRead(Connection connection, int streams, int events)
+      throws SQLException {
+    var random = new SplittableRandom(47);
+    PreparedStatement select =
+        connection.prepareStatement(SELECT + " where stream = ? order by version limit 100");
+    return () -> {
       select.setString(1, RequestFields.stream("filled", random.nextInt(streams)));
-      return rows(select);
-    }
+      return rows(select) == events;
+    };
   }
 
-  /** Reads the events table in position order, using a database cursor. */
-  static final class LogReads {
-
-    private final PreparedStatement select;
-    private final int events;
-
-    LogReads(Connection connection, int events) throws SQLException {
-      this.events = events;
-      connection.setAutoCommit(false);
-      this.select =
-          connection.prepareStatement(
-              "select position, stream, version, id, type, data, metadata, created from events"
-                  + " order by position limit ?");
-      select.setFetchSize(FETCH_SIZE);
-    }
-
-    /** Reads the log and returns the number of events. */
-    int read() throws SQLException {
-      select.setInt(1, events);
-      return rows(select);
-    }
+  /** Returns a call that reads the first events in position order, using a database cursor. */
+  static ClosedLoop.Call logRead(Connection connection, int events) throws SQLException {
+    connection.setAutoCommit(false);
+    PreparedStatement select = connection.prepareStatement(SELECT + " order by position limit ?");
+    select.setFetchSize(FETCH_SIZE);
+    select.setInt(1, events);
+    return () -> rows(select) == events;
   }
 
   private static int rows(PreparedStatement select) throws SQLException {

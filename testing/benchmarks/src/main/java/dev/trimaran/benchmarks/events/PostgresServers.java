@@ -5,6 +5,7 @@ import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.ServerProcess;
 import dev.trimaran.io.loopback.FreePorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -12,7 +13,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -25,9 +25,13 @@ final class PostgresServers {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final String USER = "bench";
 
+  /** PostgreSQL refuses to run as root, so root starts it as the user that Debian creates. */
+  private static final String SYSTEM_USER = "postgres";
+
+  private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
+
   private final Path binaries;
   private final ServerGroup group;
-  private final PostgresUser user = PostgresUser.current();
   private int port;
 
   /**
@@ -45,7 +49,10 @@ final class PostgresServers {
    * Starts the servers with empty data directories and waits until all standbys are replicating.
    */
   void start(String schema, int standbys) throws IOException, InterruptedException {
-    user.takeOwnership(group.directory());
+    if (IS_ROOT) {
+      var users = group.directory().getFileSystem().getUserPrincipalLookupService();
+      Files.setOwner(group.directory(), users.lookupPrincipalByName(SYSTEM_USER));
+    }
     List<Integer> ports = FreePorts.pick(1 + standbys);
     port = ports.getFirst();
     create("initdb", "-D", data(0), "-U", USER, "-A", "trust", "--no-locale");
@@ -81,10 +88,14 @@ final class PostgresServers {
   }
 
   private Program command(String program, String... arguments) {
-    List<String> line = new ArrayList<>();
-    line.add(binaries.resolve(program).toString());
-    line.addAll(List.of(arguments));
-    return Program.of(program, user.line(line));
+    // setpriv replaces itself with the command, so the pid stays the same.
+    String binary = binaries.resolve(program).toString();
+    List<String> line =
+        IS_ROOT
+            ? List.of(
+                "setpriv", "--reuid", SYSTEM_USER, "--regid", SYSTEM_USER, "--clear-groups", binary)
+            : List.of(binary);
+    return Program.of(program, line).with(arguments);
   }
 
   private void execute(String sql) throws IOException {

@@ -118,14 +118,8 @@ final class PostgresSystem implements EventSystem {
           return true;
         };
       }
-      case READ -> {
-        var reads = new PostgresEvents.StreamReads(connection, data.filledStreams());
-        yield () -> reads.read() == row.events();
-      }
-      case CATCH_UP -> {
-        var reads = new PostgresEvents.LogReads(connection, row.events());
-        yield () -> reads.read() == row.events();
-      }
+      case READ -> PostgresEvents.streamRead(connection, data.filledStreams(), row.events());
+      case CATCH_UP -> PostgresEvents.logRead(connection, row.events());
     };
   }
 

@@ -3,6 +3,7 @@ package dev.trimaran.benchmarks.load;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
 /**
@@ -38,9 +39,7 @@ final class HeaderBlock {
     string(block, "trailers");
     block.writeByte(0x5F); // content-type
     string(block, "application/grpc");
-    byte[] bytes = new byte[block.readableBytes()];
-    block.readBytes(bytes);
-    return bytes;
+    return ByteBufUtil.getBytes(block);
   }
 
   private static void string(ByteBuf block, String text) {

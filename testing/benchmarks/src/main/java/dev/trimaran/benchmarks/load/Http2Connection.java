@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class Http2Connection extends ByteToMessageDecoder {
 
   private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
-  private static final int FRAME_HEADER_BYTES = 9;
   private static final int MAX_FRAME_BYTES = 16_384;
   private static final int WINDOW_UPDATE_BYTES = 1 << 20;
   private static final int WINDOW_BYTES = 1 << 30;

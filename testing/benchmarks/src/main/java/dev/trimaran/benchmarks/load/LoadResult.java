@@ -6,15 +6,19 @@ import org.HdrHistogram.Histogram;
  * The result of a load run.
  *
  * @param nanos the length of the measurement window
- * @param good the number of calls that succeeded within the window
  * @param errors the number of failed calls and connection failures
  * @param firstError the first error, or empty if there was none
  * @param micros the latencies of the successful calls, in microseconds
  */
-public record LoadResult(long nanos, long good, long errors, String firstError, Histogram micros) {
+public record LoadResult(long nanos, long errors, String firstError, Histogram micros) {
+
+  /** Returns the number of calls that succeeded within the window. */
+  public long good() {
+    return micros.getTotalCount();
+  }
 
   /** Returns the successful calls per second. */
   public double perSecond() {
-    return good * 1e9 / nanos;
+    return good() * 1e9 / nanos;
   }
 }

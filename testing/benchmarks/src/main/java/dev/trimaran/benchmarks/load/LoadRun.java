@@ -16,7 +16,6 @@ final class LoadRun {
   private long remaining;
   private int open;
   private boolean recording;
-  private long successes;
   private long errors;
   private String firstError = "";
 
@@ -48,7 +47,6 @@ final class LoadRun {
   boolean recordCompletion(long startedNanos, boolean succeeded) {
     if (recording) {
       if (succeeded) {
-        successes++;
         long took = (System.nanoTime() - startedNanos) / 1_000;
         micros.recordValue(Math.min(took, MAX_LATENCY_MICROS));
       } else {
@@ -80,6 +78,6 @@ final class LoadRun {
   }
 
   LoadResult result(long nanos) {
-    return new LoadResult(nanos, successes, errors, firstError, micros);
+    return new LoadResult(nanos, errors, firstError, micros);
   }
 }

@@ -53,11 +53,7 @@ public final class CpuMeter {
   }
 
   private static double total(List<Long> pids) {
-    double sum = 0;
-    for (long pid : pids) {
-      sum += processCpuSeconds(pid);
-    }
-    return sum;
+    return pids.stream().mapToDouble(CpuMeter::processCpuSeconds).sum();
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.cache.cluster;
 
+import static dev.trimaran.chaos.process.resp.RespClient.request;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.benchmarks.cache.throughput.Shape;
@@ -71,10 +72,6 @@ final class ClusterLoad {
     this.replies = (reply.repeat(pipeline) + (this.sendsWait ? ":1\r\n" : "")).getBytes(US_ASCII);
   }
 
-  private static byte[] request(String... words) {
-    return RespClient.request(words);
-  }
-
   /** Sends each request once, so that all keys exist. */
   void sendAll() throws IOException {
     for (Target target : targets) {
@@ -117,7 +114,7 @@ final class ClusterLoad {
           active -= ((Connection) key.attachment()).step(key, end, micros) ? 0 : 1;
         }
       }
-      return new LoadResult(System.nanoTime() - startNanos, micros.getTotalCount(), 0, "", micros);
+      return new LoadResult(System.nanoTime() - startNanos, 0, "", micros);
     } finally {
       for (SocketChannel channel : channels) {
         channel.close();

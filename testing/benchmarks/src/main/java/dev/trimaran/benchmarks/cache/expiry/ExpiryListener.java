@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
 
 /**
  * Subscribes to expiry notifications and records their arrival time for each probe key (a key whose
@@ -65,11 +66,7 @@ final class ExpiryListener implements AutoCloseable {
    * missing notification is 0.
    */
   long[] events() {
-    long[] copy = new long[events.length()];
-    for (int i = 0; i < copy.length; i++) {
-      copy[i] = events.get(i);
-    }
-    return copy;
+    return IntStream.range(0, events.length()).mapToLong(events::get).toArray();
   }
 
   static long micros(Instant moment) {

@@ -1,7 +1,7 @@
 package dev.trimaran.benchmarks.cache.resp;
 
+import dev.trimaran.chaos.process.resp.RespClient;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -51,9 +51,7 @@ public final class SetRequests {
    */
   Template template() {
     String key = String.format(Locale.ROOT, format, 0);
-    byte[] dots = new byte[valueBytes];
-    Arrays.fill(dots, (byte) '.');
-    String value = new String(dots, StandardCharsets.US_ASCII);
+    String value = ".".repeat(valueBytes);
     String text;
     if (memcached) {
       text = "set " + key + " 0 " + timeToLive + " " + valueBytes + "\r\n" + value + "\r\n";
@@ -67,11 +65,7 @@ public final class SetRequests {
   }
 
   private static String array(String... words) {
-    var out = new StringBuilder("*").append(words.length).append("\r\n");
-    for (String word : words) {
-      out.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
-    }
-    return out.toString();
+    return new String(RespClient.request(words), StandardCharsets.US_ASCII);
   }
 
   /**
