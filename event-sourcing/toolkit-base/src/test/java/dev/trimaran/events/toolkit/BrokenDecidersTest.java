@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A fault in a decider costs one command, or stops one process until it is mended. */
+/** A fault in a decider costs one command, or stops one process until it is fixed. */
 class BrokenDecidersTest {
 
   record Shared(int people) {}
@@ -129,11 +129,11 @@ class BrokenDecidersTest {
     }
     assertThat(store.read("order")).containsExactly(new Paid("1"));
 
-    try (var mended = store.worker(shipping(() -> 0))) {
-      run(mended);
-      assertThat(mended.failure()).isPresent();
-      assertThat(mended.retry("1")).isTrue();
-      assertThat(mended.failure()).isEmpty();
+    try (var fixed = store.worker(shipping(() -> 0))) {
+      run(fixed);
+      assertThat(fixed.failure()).isPresent();
+      assertThat(fixed.retry("1")).isTrue();
+      assertThat(fixed.failure()).isEmpty();
     }
     assertThat(store.read("order")).containsExactly(new Paid("1"), new Shipped("1"));
   }

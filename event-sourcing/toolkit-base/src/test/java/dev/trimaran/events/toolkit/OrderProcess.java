@@ -64,7 +64,7 @@ final class OrderProcess {
 
   static final ProcessDefinition<Integer, OrderEvent> PAYMENT = payment("payment", "");
 
-  /** As it was before it was mended. */
+  /** As it was before it was fixed. */
   static final ProcessDefinition<Integer, OrderEvent> BROKEN = payment("payment", POISON);
 
   static final ProcessDefinition<Integer, OrderEvent> RENAMED =

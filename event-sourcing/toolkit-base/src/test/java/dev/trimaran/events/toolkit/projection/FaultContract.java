@@ -213,7 +213,7 @@ abstract class FaultContract extends ProjectionContract {
   void aRebuildWithTheFaultMendedHasTheEffectsThatWereMissing() throws Exception {
     Projector projector = projector();
     var cured = new AtomicBoolean();
-    Projection mended =
+    Projection fixed =
         Bank.BALANCES.on(
             Deposited.class,
             (event, db) -> {
@@ -222,11 +222,11 @@ abstract class FaultContract extends ProjectionContract {
               }
               Bank.deposit(event, db);
             });
-    try (var running = projector.async(mended)) {
+    try (var running = projector.async(fixed)) {
       bank.deposit("ann", 1, 13, 2);
       assertThat(running.await(bank.deposit("bob", 4), LONG)).isTrue();
       cured.set(true);
-      projector.rebuild(mended, 1, unused -> {});
+      projector.rebuild(fixed, 1, unused -> {});
       assertThat(running.await(bank.deposit("ann", 5), LONG)).isTrue();
     }
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
