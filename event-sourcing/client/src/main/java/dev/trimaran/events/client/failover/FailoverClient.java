@@ -1,5 +1,6 @@
 package dev.trimaran.events.client.failover;
 
+import dev.trimaran.base.retry.NodeSelector;
 import dev.trimaran.events.client.failover.CallOutcome.Reason;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;

@@ -1,4 +1,4 @@
-package dev.trimaran.events.client.failover;
+package dev.trimaran.base.retry;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * next candidate. When all candidates have failed, they are discovered again. This class is
  * thread-safe.
  */
-final class NodeSelector {
+public final class NodeSelector {
 
   private final Supplier<List<String>> discovery;
   private List<String> candidates = new ArrayList<>();
@@ -18,12 +18,12 @@ final class NodeSelector {
   /** {@code 0 <= index <= candidates.size()}, with equality once all candidates have failed. */
   private int index;
 
-  NodeSelector(Supplier<List<String>> discovery) {
+  public NodeSelector(Supplier<List<String>> discovery) {
     this.discovery = discovery;
   }
 
   /** Returns the node to use, or empty if the discovery finds none. */
-  synchronized Optional<String> current() {
+  public synchronized Optional<String> current() {
     if (index == candidates.size()) {
       candidates = new ArrayList<>(discovery.get());
       index = 0;
@@ -32,20 +32,20 @@ final class NodeSelector {
   }
 
   /** Moves on to the next candidate, unless a concurrent call has already done so. */
-  synchronized void markFailed(String node) {
+  public synchronized void markFailed(String node) {
     if (index < candidates.size() && candidates.get(index).equals(node)) {
       index++;
     }
   }
 
   /** Adds a candidate until the next discovery. */
-  synchronized void add(String node) {
+  public synchronized void add(String node) {
     if (!candidates.contains(node)) {
       candidates.add(node);
     }
   }
 
-  synchronized int size() {
+  public synchronized int size() {
     return candidates.size();
   }
 }
