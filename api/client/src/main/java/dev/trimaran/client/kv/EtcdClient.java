@@ -1,5 +1,6 @@
 package dev.trimaran.client.kv;
 
+import dev.trimaran.base.retry.NodeSelector;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.kv.GatewayRequest.NoGatewayException;
 import dev.trimaran.client.transport.ClientConfigs;
@@ -8,7 +9,6 @@ import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import io.grpc.Status;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public final class EtcdClient {
 
   private final KvClientConfig config;
   private final Credentials credentials;
-  private int endpointIndex;
+  private final NodeSelector<String> nodes;
 
   /** The token to send, which may be empty, or null if the client must log in first. */
   private @Nullable String token;
@@ -44,6 +44,7 @@ public final class EtcdClient {
    */
   public EtcdClient(KvClientConfig config, Credentials credentials) {
     this.config = config;
+    this.nodes = new NodeSelector<>(config::endpoints);
     this.credentials = credentials;
     if (credentials.usesTls()) {
       ClientConfigs.sslContext(credentials); // Reports an unusable file before the first request.
@@ -58,17 +59,15 @@ public final class EtcdClient {
    * @throws KvException if the call failed or its outcome is unknown
    */
   public EtcdMessage call(EtcdCall call, EtcdMessage request) {
-    List<String> endpoints = config.endpoints();
     byte[] body = request.write();
     long deadline = System.nanoTime() + config.timeout().toNanos();
     @Nullable KvException failure = null;
-    for (int i = 0; i < endpoints.size(); i++) {
+    for (int i = 0; i < config.endpoints().size(); i++) {
+      String endpoint = nodes.current().orElseThrow();
       try {
-        return send(endpoints.get(endpointIndex), call, body, deadline);
+        return send(endpoint, call, body, deadline);
       } catch (NoGatewayException e) {
-        if (e.isBadRequest
-            && !credentials.usesTls()
-            && TransportErrors.acceptsTls(endpoints.get(endpointIndex))) {
+        if (e.isBadRequest && !credentials.usesTls() && TransportErrors.acceptsTls(endpoint)) {
           // The gRPC client would only see closed connections, and retry until the timeout.
           throw KvException.of(Status.UNAVAILABLE.withDescription("the port requires TLS"), true);
         }
@@ -80,7 +79,7 @@ public final class EtcdClient {
         }
         boolean isReached = e.kind() != KvException.Kind.UNREACHABLE;
         failure = isReached || failure == null ? e : failure;
-        endpointIndex = (endpointIndex + 1) % endpoints.size();
+        nodes.markFailed(endpoint);
       }
     }
     Duration remaining = Duration.ofNanos(deadline - System.nanoTime());

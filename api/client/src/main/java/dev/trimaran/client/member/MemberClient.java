@@ -1,5 +1,6 @@
 package dev.trimaran.client.member;
 
+import dev.trimaran.base.retry.NodeSelector;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
@@ -33,9 +34,7 @@ public final class MemberClient implements AutoCloseable {
   private final Credentials credentials;
   private final Duration timeout;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
-
-  /** The index of the endpoint that responded last. */
-  private int current;
+  private final NodeSelector<String> nodes;
 
   /** The cluster ID in the first response, or 0. Responses of other clusters are ignored. */
   private long clusterId;
@@ -49,6 +48,7 @@ public final class MemberClient implements AutoCloseable {
   /** Creates a client. No connection is made until the first request. */
   public MemberClient(List<String> endpoints, Credentials credentials, Duration timeout) {
     this.endpoints = new ArrayList<>(endpoints);
+    this.nodes = new NodeSelector<>(() -> this.endpoints);
     this.credentials = credentials;
     this.timeout = timeout;
   }
@@ -77,7 +77,7 @@ public final class MemberClient implements AutoCloseable {
         // Report the error of a node that responded rather than a failed connection.
         failure = failure == null || isUnreachable(failure) ? e : failure;
       }
-      current = (current + 1) % endpoints.size();
+      nodes.current().ifPresent(nodes::markFailed);
     }
     throw error(failure == null ? Status.UNAVAILABLE.asRuntimeException() : failure, true);
   }
@@ -109,6 +109,7 @@ public final class MemberClient implements AutoCloseable {
         .map(Listings::address)
         .filter(address -> !endpoints.contains(address))
         .forEachOrdered(endpoints::add);
+    endpoints.forEach(nodes::add);
   }
 
   /** Sends a request to the current endpoint, and again if its token has expired. */
@@ -128,7 +129,8 @@ public final class MemberClient implements AutoCloseable {
   private MembersBlockingStub stub() {
     ManagedChannel channel =
         channels.computeIfAbsent(
-            endpoints.get(current), address -> GrpcChannels.builder(address, credentials).build());
+            nodes.current().orElseThrow(),
+            address -> GrpcChannels.builder(address, credentials).build());
     channel.resetConnectBackoff(); // A node that has restarted is used again immediately.
     if (authorization == null) {
       authorization = logIn(channel);

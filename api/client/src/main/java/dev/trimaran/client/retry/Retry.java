@@ -1,7 +1,7 @@
 package dev.trimaran.client.retry;
 
+import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +16,7 @@ public final class Retry {
 
   /** Pauses that double from 50 ms to one second, without a timeout. */
   public static final Retry BACKOFF =
-      new Retry(
-          new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1), Integer.MAX_VALUE), FOREVER);
+      new Retry(new ExponentialBackoff(Duration.ofMillis(50), Duration.ofSeconds(1)), FOREVER);
 
   /** One attempt. */
   @FunctionalInterface
@@ -25,17 +24,17 @@ public final class Retry {
     T run() throws E, InterruptedException;
   }
 
-  private final Backoff backoff;
+  private final ExponentialBackoff backoff;
   private final Duration timeout;
 
-  private Retry(Backoff backoff, Duration timeout) {
+  private Retry(ExponentialBackoff backoff, Duration timeout) {
     this.backoff = backoff;
     this.timeout = timeout;
   }
 
   /** Returns a policy with a fixed pause and without a timeout. */
   public static Retry every(Duration interval) {
-    return new Retry(new Backoff(interval, interval, Integer.MAX_VALUE), FOREVER);
+    return new Retry(new ExponentialBackoff(interval, interval), FOREVER);
   }
 
   /** Returns a copy that stops after the first unsuccessful attempt that ends after the timeout. */
@@ -100,7 +99,7 @@ public final class Retry {
       if (!remaining.isPositive()) {
         return false;
       }
-      Duration pause = backoff.pause(Math.clamp(++pauses, 1, Integer.MAX_VALUE));
+      Duration pause = backoff.pause(++pauses);
       Thread.sleep(pause.compareTo(remaining) < 0 ? pause : remaining);
       return true;
     }

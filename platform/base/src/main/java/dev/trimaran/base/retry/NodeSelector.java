@@ -10,36 +10,57 @@ import java.util.function.Supplier;
  * next candidate. When all candidates have failed, they are discovered again. This class is
  * thread-safe.
  */
-public final class NodeSelector {
+public final class NodeSelector<T> {
 
-  private final Supplier<List<String>> discovery;
-  private List<String> candidates = new ArrayList<>();
+  private final Supplier<List<T>> discovery;
+  private List<T> candidates = new ArrayList<>();
 
   /** {@code 0 <= index <= candidates.size()}, with equality once all candidates have failed. */
   private int index;
 
-  public NodeSelector(Supplier<List<String>> discovery) {
+  /**
+   * The candidate at {@code index}, or empty if not yet looked up. Calls read it without a lock.
+   */
+  private volatile Optional<T> current = Optional.empty();
+
+  public NodeSelector(Supplier<List<T>> discovery) {
     this.discovery = discovery;
   }
 
   /** Returns the node to use, or empty if the discovery finds none. */
-  public synchronized Optional<String> current() {
+  public Optional<T> current() {
+    Optional<T> known = current;
+    return known.isPresent() ? known : select();
+  }
+
+  private synchronized Optional<T> select() {
     if (index == candidates.size()) {
       candidates = new ArrayList<>(discovery.get());
       index = 0;
     }
-    return candidates.isEmpty() ? Optional.empty() : Optional.of(candidates.get(index));
+    current = candidates.isEmpty() ? Optional.empty() : Optional.of(candidates.get(index));
+    return current;
   }
 
   /** Moves on to the next candidate, unless a concurrent call has already done so. */
-  public synchronized void markFailed(String node) {
+  public synchronized void markFailed(T node) {
     if (index < candidates.size() && candidates.get(index).equals(node)) {
       index++;
+      current = Optional.empty();
     }
   }
 
+  /**
+   * Marks a node as failed and returns its successor. A call that follows the successors tries
+   * every node, whatever concurrent calls do. The discovery must find at least one node.
+   */
+  public synchronized T nextAfter(T failed) {
+    select().filter(failed::equals).ifPresent(this::markFailed);
+    return candidates.get((candidates.indexOf(failed) + 1) % candidates.size());
+  }
+
   /** Adds a candidate until the next discovery. */
-  public synchronized void add(String node) {
+  public synchronized void add(T node) {
     if (!candidates.contains(node)) {
       candidates.add(node);
     }

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.client;
 
+import dev.trimaran.base.retry.NodeSelector;
 import dev.trimaran.base.tls.Tls;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /**
  * Holds one gRPC channel per server address (endpoint) and selects the endpoint for each attempt of
@@ -32,6 +34,7 @@ final class Endpoints implements AutoCloseable {
   private final List<String> addresses;
   private final Optional<Tls> tls;
   private final List<ManagedChannel> channels;
+  private final NodeSelector<Integer> selector;
   private final AtomicInteger cursor = new AtomicInteger();
 
   Endpoints(KvClientConfig config, KvSecurity security) {
@@ -44,6 +47,8 @@ final class Endpoints implements AutoCloseable {
     ChannelCredentials credentials =
         tls.map(Endpoints::credentials).orElseGet(InsecureChannelCredentials::create);
     this.channels = addresses.stream().map(address -> open(config, address, credentials)).toList();
+    List<Integer> indexes = IntStream.range(0, channels.size()).boxed().toList();
+    this.selector = new NodeSelector<>(() -> indexes);
   }
 
   private static Tls load(KvSecurity security) {
@@ -77,7 +82,7 @@ final class Endpoints implements AutoCloseable {
   /** Returns the index of the endpoint that a new call should try first. */
   int first() {
     return switch (config.choice()) {
-      case STICKY -> Math.floorMod(cursor.get(), channels.size());
+      case STICKY -> selector.current().orElseThrow();
       case ROUND_ROBIN -> Math.floorMod(cursor.getAndIncrement(), channels.size());
     };
   }
@@ -87,11 +92,7 @@ final class Endpoints implements AutoCloseable {
    * failed. With the {@code STICKY} policy, new calls also switch to the returned endpoint.
    */
   int nextAfter(int failed) {
-    int next = (failed + 1) % channels.size();
-    if (config.choice() == KvClientConfig.Choice.STICKY) {
-      cursor.compareAndSet(failed, next);
-    }
-    return next;
+    return selector.nextAfter(failed);
   }
 
   /**

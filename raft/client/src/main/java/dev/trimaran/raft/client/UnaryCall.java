@@ -1,6 +1,7 @@
 package dev.trimaran.raft.client;
 
 import dev.trimaran.base.Durations;
+import dev.trimaran.base.retry.ExponentialBackoff;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientStreamTracer;
@@ -9,8 +10,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,8 @@ final class UnaryCall<Q, R> {
    */
   private static final int MAX_TOKEN_RENEWALS = 3;
 
-  private static final long INITIAL_BACKOFF_MILLIS = 10;
-  private static final long MAX_BACKOFF_MILLIS = 250;
+  /** A round needs this much time. A write sent just before the deadline has an unknown outcome. */
+  private static final long MIN_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
   /**
    * An RPC method.
@@ -201,20 +202,25 @@ final class UnaryCall<Q, R> {
     failureToReport = chosen;
     endpoint = endpoints.nextAfter(endpoint);
     attempts++;
-    long pause = attempts < endpoints.size() ? 0 : backoffMillis();
+    int rounds = attempts / endpoints.size();
+    boolean endsRound = attempts % endpoints.size() == 0;
+    long pause =
+        endsRound
+            ? ExponentialBackoff.FAILOVER.jitteredNanos(rounds, ThreadLocalRandom.current())
+            : 0;
     rejectedHandshakes = GrpcFailures.isRejectedHandshake(failure) ? rejectedHandshakes + 1 : 0;
     // Waiting does not repair a certificate, but a node that is down may return with a valid one.
     boolean failFast =
         rejectedHandshakes >= endpoints.size()
             || !config.waitForEndpoint()
-                && pause > 0
+                && endsRound
                 && chosen.kind() == KvException.Kind.UNREACHABLE;
-    if (failFast || Duration.ofMillis(pause).toNanos() >= deadlineNanos - System.nanoTime()) {
+    if (failFast || endsRound && pause + MIN_ROUND_NANOS >= deadlineNanos - System.nanoTime()) {
       outcome.completeExceptionally(chosen);
     } else if (pause == 0) {
       attempt();
     } else {
-      CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS).execute(this::attempt);
+      CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS).execute(this::attempt);
     }
   }
 
@@ -227,11 +233,6 @@ final class UnaryCall<Q, R> {
       return GrpcFailures.isRejectedHandshake(failure) ? 2 : 0;
     }
     return failure.code() == Status.Code.DEADLINE_EXCEEDED ? 1 : 3;
-  }
-
-  private long backoffMillis() {
-    int doublings = Math.min(10, attempts / endpoints.size() - 1);
-    return Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << doublings);
   }
 
   private KvException timeoutFailure() {

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.client;
 
+import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.raft.client.etcd.WatchRequest;
@@ -8,6 +9,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * only case in which the listener receives an event twice.
  */
 public final class Watch implements AutoCloseable {
-
-  private static final long RECONNECT_DELAY_MILLIS = 100;
 
   private final Endpoints endpoints;
   private final Tokens tokens;
@@ -182,8 +182,9 @@ public final class Watch implements AutoCloseable {
     }
     failures++;
     endpoint = endpoints.nextAfter(endpoint);
-    CompletableFuture.delayedExecutor(RECONNECT_DELAY_MILLIS, TimeUnit.MILLISECONDS)
-        .execute(this::open);
+    // Every attempt waits, because nodes that accept the watch and then fail never end a round.
+    long pause = ExponentialBackoff.FAILOVER.jitteredNanos(failures, ThreadLocalRandom.current());
+    CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS).execute(this::open);
   }
 
   /** One gRPC stream. Its callbacks are ignored once it is not the current stream. */

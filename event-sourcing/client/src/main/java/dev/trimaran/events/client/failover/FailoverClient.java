@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
  */
 public final class FailoverClient implements AutoCloseable {
 
-  private final NodeSelector nodes;
+  private final NodeSelector<String> nodes;
   private final Function<String, ManagedChannel> connect;
   private final ClientInterceptor headers;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
@@ -44,7 +45,7 @@ public final class FailoverClient implements AutoCloseable {
       Supplier<List<String>> discovery,
       Function<String, ManagedChannel> connect,
       Metadata headers) {
-    this.nodes = new NodeSelector(discovery);
+    this.nodes = new NodeSelector<>(discovery);
     this.connect = connect;
     this.headers = MetadataUtils.newAttachHeadersInterceptor(headers);
   }
@@ -98,9 +99,10 @@ public final class FailoverClient implements AutoCloseable {
       return Optional.of(Reason.CLOSED);
     }
     if (endsRound && backoff != null) {
+      long pause = backoff.pauses().jitteredNanos(rounds, ThreadLocalRandom.current());
       long remaining = backoff.deadline().timeRemaining(TimeUnit.NANOSECONDS);
       try {
-        Thread.sleep(Duration.ofNanos(Math.min(backoff.pauseNanos(rounds), remaining)));
+        Thread.sleep(Duration.ofNanos(Math.min(pause, remaining)));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -1,8 +1,7 @@
 package dev.trimaran.events.client.failover;
 
+import dev.trimaran.base.retry.ExponentialBackoff;
 import io.grpc.Deadline;
-import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,16 +17,7 @@ public record RetryPolicy(
     Predicate<CallFailure> isRetryable, boolean followsLeader, @Nullable Backoff backoff) {
 
   /** Exponential backoff with jitter between rounds, until a deadline. */
-  public record Backoff(Duration minPause, Duration maxPause, Deadline deadline) {
-
-    private static final int MAX_DOUBLINGS = 10;
-
-    long pauseNanos(int completedRounds) {
-      long min = minPause.toNanos();
-      long max = Math.min(maxPause.toNanos(), min << Math.min(MAX_DOUBLINGS, completedRounds - 1));
-      return ThreadLocalRandom.current().nextLong(Math.max(min, max / 2), max + 1);
-    }
-  }
+  public record Backoff(ExponentialBackoff pauses, Deadline deadline) {}
 
   /** Returns a policy that tries each node at most once. */
   public static RetryPolicy oneRound(Predicate<CallFailure> isRetryable) {

@@ -2,6 +2,7 @@ package dev.trimaran.events.client.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.events.client.failover.CallOutcome.Failed;
 import dev.trimaran.events.client.failover.CallOutcome.Reason;
 import dev.trimaran.events.client.failover.CallOutcome.Succeeded;
@@ -64,7 +65,8 @@ class FailoverClientTest {
     Duration pause = Duration.ofNanos(1);
     return RetryPolicy.repeating(
         failure -> !failure.isPermanent(),
-        new RetryPolicy.Backoff(pause, pause, Deadline.after(hours, TimeUnit.HOURS)));
+        new RetryPolicy.Backoff(
+            new ExponentialBackoff(pause, pause), Deadline.after(hours, TimeUnit.HOURS)));
   }
 
   /** Returns an error that a node sent, with alternating names and values of trailers. */

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.subscription;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import java.time.Duration;
 
@@ -35,9 +36,6 @@ public record Backoff(Duration first, Duration longest, int attempts) {
 
   /** Returns the delay after the given number of failed attempts, which must be at least 1. */
   public Duration pause(int failed) {
-    int doublings = Math.min(failed - 1, 30);
-    return first.toNanos() < longest.toNanos() >> doublings
-        ? Duration.ofNanos(first.toNanos() << doublings)
-        : longest;
+    return new ExponentialBackoff(first, longest).pause(failed);
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.remote;
 
+import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;
 import dev.trimaran.events.client.failover.RetryPolicy;
@@ -24,9 +25,6 @@ import java.util.function.Predicate;
  * to {@link EventLogException}.
  */
 final class RetryingCalls {
-
-  private static final Duration MIN_PAUSE = Duration.ofMillis(10);
-  private static final Duration MAX_PAUSE = Duration.ofMillis(250);
 
   private final NodeChannels channels;
   private final Duration attemptTimeout;
@@ -67,7 +65,7 @@ final class RetryingCalls {
   <Q, R> CallOutcome.Succeeded<R> callWithOutcome(
       Method<Q, R> method, Q request, Duration timeout) {
     Deadline deadline = Deadline.after(Timeouts.clamp(timeout).toNanos(), TimeUnit.NANOSECONDS);
-    var backoff = new RetryPolicy.Backoff(MIN_PAUSE, MAX_PAUSE, deadline);
+    var backoff = new RetryPolicy.Backoff(ExponentialBackoff.FAILOVER, deadline);
     CallOutcome<R> outcome =
         channels.call(
             RetryPolicy.repeating(retryableFailures(), backoff),

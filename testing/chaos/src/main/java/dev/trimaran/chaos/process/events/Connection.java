@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.events;
 
+import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.EventProbe;
 import dev.trimaran.events.client.failover.CallOutcome;
@@ -68,7 +69,9 @@ final class Connection implements AutoCloseable {
     Duration pause = Duration.ofMillis(RETRY_MILLIS);
     Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
     var policy =
-        RetryPolicy.repeating(unused -> true, new RetryPolicy.Backoff(pause, pause, deadline));
+        RetryPolicy.repeating(
+            unused -> true,
+            new RetryPolicy.Backoff(new ExponentialBackoff(pause, pause), deadline));
     return client.call(policy, work) instanceof CallOutcome.Succeeded<T> succeeded
         ? Optional.of(succeeded.value())
         : Optional.empty();
