@@ -193,6 +193,7 @@ public final class CredentialLookup {
         addresses,
         used,
         timeout,
+        "trimaran-cli",
         failure -> failure instanceof TrimaranException.Denied ? deniedHint(used) : failure.hint());
   }
 

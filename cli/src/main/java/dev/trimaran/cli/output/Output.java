@@ -80,7 +80,8 @@ public final class Output {
   }
 
   /** Writes an error to standard error. */
-  public void error(TrimaranException error) {
+  public void error(TrimaranException failure) {
+    TrimaranException error = failure.rephrase(FlagPhrases::of);
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("code", error.code());
     body.put("message", error.message());

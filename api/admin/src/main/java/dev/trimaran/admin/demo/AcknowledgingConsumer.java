@@ -42,7 +42,8 @@ record AcknowledgingConsumer(
         var stub =
             PersistentSubscriptionsGrpc.newBlockingV2Stub(channel)
                 .withInterceptors(
-                    MetadataUtils.newAttachHeadersInterceptor(EventClient.headers(credentials)));
+                    MetadataUtils.newAttachHeadersInterceptor(
+                        EventClient.headers("trimaran-demo", credentials)));
         if (!hasGroup) {
           createGroup(stub);
           hasGroup = true;

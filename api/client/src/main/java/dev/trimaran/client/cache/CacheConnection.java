@@ -3,6 +3,7 @@ package dev.trimaran.client.cache;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.transport.TransportErrors;
@@ -107,7 +108,7 @@ public final class CacheConnection {
         ClientConfigs.jedis(config.credentials())
             .timeoutMillis((int) config.timeout().toMillis())
             .database(database)
-            .clientName("trimaran-cli")
+            .clientName(config.clientName())
             .build();
     return new Connection(HostAndPort.from(address), jedis);
   }
@@ -120,11 +121,12 @@ public final class CacheConnection {
       String address, JedisConnectionException failure) {
     String detail = "no reply from the cache at " + address + " (" + Failures.reason(failure) + ")";
     return new TrimaranException.OutcomeUnknown(
-        "INDEFINITE",
-        detail + "; a write may or may not have happened",
-        detail,
-        "check whether a write was applied before you retry it; for a blocking command, increase"
-            + " --timeout");
+            "INDEFINITE",
+            detail + "; a write may or may not have happened",
+            detail,
+            "check whether a write was applied before you retry it; for a blocking command, "
+                + Phrase.INCREASE_TIMEOUT)
+        .mentioning(Phrase.INCREASE_TIMEOUT);
   }
 
   private static TrimaranException unreachable(String address, JedisConnectionException failure) {
@@ -134,10 +136,10 @@ public final class CacheConnection {
     // Jedis reports the failure to connect to each address of the host as a suppressed exception.
     Throwable cause = failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure;
     return TrimaranException.unreachable(
-        "cannot connect to the cache at " + address + ": " + Failures.reason(cause),
-        TransportErrors.isHangUp(cause)
-            ? Service.CACHE.portHint()
-            : "check the nodes with trimaran ps, start a cluster with trimaran up, or select"
-                + " another cluster with --endpoint");
+            "cannot connect to the cache at " + address + ": " + Failures.reason(cause),
+            TransportErrors.isHangUp(cause)
+                ? Service.CACHE.portHint()
+                : Phrase.CHECK_CACHE.toString())
+        .mentioning(Phrase.CHECK_CACHE);
   }
 }

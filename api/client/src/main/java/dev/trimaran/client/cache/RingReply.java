@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,9 +20,8 @@ public record RingReply(Map<String, Object> data) {
       return of(connection.request("RING", words));
     } catch (TrimaranException e) {
       if (e.is(TrimaranException.Rejected.Reason.UNSUPPORTED)) {
-        throw e.reword(
-            "this server has no ring: it is Redis or an older release of Trimaran",
-            "select a node of a cache cluster with --endpoint or --dir");
+        throw e.withMessage("this server has no ring: it is Redis or an older release of Trimaran")
+            .withHint(Phrase.SELECT_RING);
       }
       throw e;
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.tls.ClientTls;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import java.net.URL;
 import java.net.URLDecoder;
@@ -137,7 +138,7 @@ public record Endpoints(
             path.isEmpty() ? Optional.empty() : Optional.of(Integer.parseInt(path)));
     Checks.argument(
         service != Service.KV || url.group("user") == null,
-        "a URL of the key-value store cannot contain a user; pass the user to --user");
+        "a URL of the key-value store cannot contain a user; " + Phrase.MOVE_USER);
     Checks.argument(
         parsed.isEncrypted() || identity(parameters).isEmpty(),
         "userCertFile cannot be used without TLS");
@@ -228,9 +229,10 @@ public record Endpoints(
   private static TrimaranException invalidAddress(Service service, String text, String reason) {
     String redacted = text.replaceFirst("^(\\s*[A-Za-z+]+://)?.*@", "$1***@");
     return TrimaranException.invalid(
-        "BAD_ENDPOINT",
-        "cannot use the address '" + redacted + "': " + reason,
-        "specify a host and a port, as in --endpoints 127.0.0.1:" + service.defaultPort());
+            "BAD_ENDPOINT",
+            "cannot use the address '" + redacted + "': " + reason,
+            "specify a host and a port, " + Phrase.EXAMPLE_HOST + ":" + service.defaultPort())
+        .mentioning(Phrase.EXAMPLE_HOST, Phrase.MOVE_USER);
   }
 
   /** Returns the addresses without the credentials. */

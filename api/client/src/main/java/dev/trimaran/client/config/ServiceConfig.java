@@ -11,12 +11,14 @@ import java.util.function.Function;
  *
  * @param addresses the {@code host:port} of each node, in the order in which to try them
  * @param timeout the timeout of each request
+ * @param clientName the name under which the cache and the event store list the connection
  * @param hints chooses the hint of a failure, so that a program can name its own settings in it
  */
 public record ServiceConfig(
     List<String> addresses,
     Credentials credentials,
     Duration timeout,
+    String clientName,
     Function<TrimaranException, String> hints) {
 
   public ServiceConfig {
@@ -25,13 +27,13 @@ public record ServiceConfig(
     Checks.argument(timeout.isPositive(), "the timeout must be positive");
   }
 
-  /** Creates settings with the library's own hints. */
+  /** Creates settings with the library's own name and hints. */
   public ServiceConfig(List<String> addresses, Credentials credentials, Duration timeout) {
-    this(addresses, credentials, timeout, TrimaranException::hint);
+    this(addresses, credentials, timeout, "trimaran-java", TrimaranException::hint);
   }
 
   public ServiceConfig withAddresses(List<String> others) {
-    return new ServiceConfig(others, credentials, timeout, hints);
+    return new ServiceConfig(others, credentials, timeout, clientName, hints);
   }
 
   /** Returns the failure with the hint that {@link #hints} chooses. */

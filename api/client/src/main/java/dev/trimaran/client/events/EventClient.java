@@ -63,9 +63,9 @@ public final class EventClient {
   }
 
   /** Returns the headers of every request. */
-  public static Metadata headers(Credentials credentials) {
+  public static Metadata headers(String clientName, Credentials credentials) {
     var headers = new Metadata();
-    headers.put(key("connection-name"), "trimaran-cli");
+    headers.put(key("connection-name"), clientName);
     if (credentials.hasLogin()) {
       headers.put(key("authorization"), credentials.basicAuthorization());
     }

@@ -2,6 +2,7 @@ package dev.trimaran.client.events;
 
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.transport.TransportErrors;
@@ -76,7 +77,7 @@ public final class EventConnection {
           onConnect.accept(address);
           return open(address);
         };
-    Metadata headers = EventClient.headers(config.credentials());
+    Metadata headers = EventClient.headers(config.clientName(), config.credentials());
     try (var client = new FailoverClient(() -> addresses, connect, headers)) {
       return client.call(policy, channel -> work.apply(new EventClient(channel, config.timeout())));
     }
@@ -149,7 +150,7 @@ public final class EventConnection {
    * #error}.
    */
   public FailoverClient openLeader() {
-    Metadata headers = EventClient.headers(config.credentials());
+    Metadata headers = EventClient.headers(config.clientName(), config.credentials());
     headers.put(Metadata.Key.of("requires-leader", Metadata.ASCII_STRING_MARSHALLER), "true");
     return new FailoverClient(config::addresses, this::open, headers);
   }
@@ -159,9 +160,10 @@ public final class EventConnection {
       return EventClient.channel(address, config.credentials());
     } catch (IllegalArgumentException ignored) {
       throw TrimaranException.invalid(
-          "BAD_ENDPOINT",
-          "'" + address + "' is not host:port",
-          "specify a host and a port, as in --endpoints 127.0.0.1:2113");
+              "BAD_ENDPOINT",
+              "'" + address + "' is not host:port",
+              "specify a host and a port, " + Phrase.EXAMPLE_HOST + ":2113")
+          .mentioning(Phrase.EXAMPLE_HOST);
     }
   }
 
@@ -219,11 +221,11 @@ public final class EventConnection {
     return TransportErrors.of(addresses, config.credentials(), failure)
         .orElseGet(() ->
             TrimaranException.unreachable(
-                "cannot reach " + String.join(", ", addresses) + ": " + reason,
-                TransportErrors.isHangUp(failure)
-                    ? Service.EVENTS.portHint()
-                    : "check the nodes with trimaran ps, start a cluster with trimaran up, or"
-                        + " select another cluster with --endpoints"));
+                    "cannot reach " + String.join(", ", addresses) + ": " + reason,
+                    TransportErrors.isHangUp(failure)
+                        ? Service.EVENTS.portHint()
+                        : Phrase.CHECK_NODES.toString())
+                .mentioning(Phrase.CHECK_NODES));
   }
 
   private static String errorCode(String kind) {

@@ -1,5 +1,7 @@
 package dev.trimaran.client.failure;
 
+import java.util.function.Function;
+
 /**
  * A failed operation. The subclass says what the caller may conclude, the message says what failed
  * and why, and the hint says what to do next.
@@ -118,6 +120,9 @@ public abstract sealed class TrimaranException extends RuntimeException {
   private final String code;
   private final String hint;
 
+  /** The phrases that the texts may contain. Set only on a new copy. */
+  private Phrase[] phrases = {};
+
   private TrimaranException(String code, String message, String hint) {
     super(message);
     this.code = code;
@@ -211,11 +216,13 @@ public abstract sealed class TrimaranException extends RuntimeException {
 
   /** Returns a transient failure with the same texts and the code {@code UNAVAILABLE}. */
   public TrimaranException asTransient() {
-    return switch (this) {
-      case Unreachable e -> new Unreachable(Unreachable.Reason.UNAVAILABLE, message(), hint);
-      case OutcomeUnknown e -> new OutcomeUnknown("UNAVAILABLE", message(), e.detail, hint);
-      default -> unavailable(message(), hint);
-    };
+    TrimaranException copy =
+        switch (this) {
+          case Unreachable e -> new Unreachable(Unreachable.Reason.UNAVAILABLE, message(), hint);
+          case OutcomeUnknown e -> new OutcomeUnknown("UNAVAILABLE", message(), e.detail, hint);
+          default -> unavailable(message(), hint);
+        };
+    return copy.mentioning(phrases);
   }
 
   /** Returns a failure with the same type, reason, code and stack trace, but other texts. */
@@ -229,6 +236,7 @@ public abstract sealed class TrimaranException extends RuntimeException {
               new OutcomeUnknown(
                   code, message, message.equals(message()) ? e.detail : message, newHint);
         };
+    copy.phrases = phrases;
     copy.setStackTrace(getStackTrace());
     return copy;
   }
@@ -239,5 +247,27 @@ public abstract sealed class TrimaranException extends RuntimeException {
 
   public TrimaranException withHint(String newHint) {
     return reword(message(), newHint);
+  }
+
+  public TrimaranException withHint(Phrase newHint) {
+    return withHint(newHint.toString()).mentioning(newHint);
+  }
+
+  /** Returns a copy that records which phrases its message and hint were built from. */
+  public TrimaranException mentioning(Phrase... used) {
+    TrimaranException copy = withHint(hint);
+    copy.phrases = used.clone();
+    return copy;
+  }
+
+  /** Returns the failure with a program's own wording for the phrases that it mentions. */
+  public TrimaranException rephrase(Function<Phrase, String> wording) {
+    String message = message();
+    String newHint = hint;
+    for (Phrase phrase : phrases) {
+      message = message.replace(phrase.toString(), wording.apply(phrase));
+      newHint = newHint.replace(phrase.toString(), wording.apply(phrase));
+    }
+    return reword(message, newHint).mentioning();
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.client.kv;
 
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.transport.TransportErrors;
@@ -19,9 +20,8 @@ final class RequestErrors {
     return switch (failure.kind()) {
       case UNREACHABLE ->
           TrimaranException.unreachable(
-              "cannot reach " + String.join(", ", endpoints) + ": " + failure.text(),
-              "check the nodes with trimaran ps, start a cluster with trimaran up, or select"
-                  + " another cluster with --endpoints");
+                  "cannot reach " + String.join(", ", endpoints) + ": " + failure.text(), "")
+              .withHint(Phrase.CHECK_NODES);
       case UNAVAILABLE -> unavailable(failure.text());
       case REFUSED -> rejected(failure);
       case DENIED -> denied(failure);
@@ -43,9 +43,10 @@ final class RequestErrors {
     TrimaranException error =
         failure.definite()
             ? TrimaranException.outcomeUnknown(
-                "TIMEOUT",
-                "no response from " + String.join(", ", endpoints) + ": " + failure.text(),
-                "check trimaran status, then try again, possibly with a longer --timeout")
+                    "TIMEOUT",
+                    "no response from " + String.join(", ", endpoints) + ": " + failure.text(),
+                    "check trimaran status, then try again, possibly with " + Phrase.LONGER_TIMEOUT)
+                .mentioning(Phrase.LONGER_TIMEOUT)
             : indefinite(failure.text());
     // A closed connection can mean that the node crashed. It can also mean that the user specified
     // a peer port instead of a client port, so add a hint about ports.

@@ -3,6 +3,7 @@ package dev.trimaran.client.local;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
@@ -300,9 +301,8 @@ public class ClusterDirectory {
     Layout layout = requireLayout();
     if (layout.raftNodes().isEmpty()) {
       throw TrimaranException.wrongState(
-          "NO_CLUSTER",
-          "all nodes in " + path + " have been removed from their cluster",
-          "connect to the remaining members with --endpoints, or choose another --dir");
+              "NO_CLUSTER", "all nodes in " + path + " have been removed from their cluster", "")
+          .withHint(Phrase.SELECT_REMAINING);
     }
     return layout;
   }
@@ -312,9 +312,14 @@ public class ClusterDirectory {
     return layout()
         .orElseThrow(() ->
             TrimaranException.wrongState(
-                "NO_CLUSTER",
-                "there is no cluster in " + path,
-                "start one with: trimaran up " + dirOption() + "   (or select another --dir)"));
+                    "NO_CLUSTER",
+                    "there is no cluster in " + path,
+                    "start one with: trimaran up "
+                        + dirOption()
+                        + "   (or "
+                        + Phrase.OTHER_DIRECTORY
+                        + ")")
+                .mentioning(Phrase.OTHER_DIRECTORY));
   }
 
   /** Returns the contents of cluster.properties. */

@@ -1,6 +1,7 @@
 package dev.trimaran.client.local;
 
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,15 +86,15 @@ public record Layout(
     int lastRaftNode = Math.max(nodes, raftNodes.isEmpty() ? 0 : raftNodes.getLast());
     int all = Math.max(lastRaftNode, ring.added().isEmpty() ? 0 : ring.added().getLast());
     if (eventsPort != 0) {
-      requirePorts("--events-port", eventsPort, PORT_STRIDE * (lastRaftNode - 1));
+      requirePorts(Phrase.EVENTS_PORT, eventsPort, PORT_STRIDE * (lastRaftNode - 1));
     }
     if (cachePort != 0) {
-      requirePorts("--cache-port", cachePort, 0);
+      requirePorts(Phrase.CACHE_PORT, cachePort, 0);
     }
-    requirePorts("--port-base", portBase, PORT_STRIDE * (all - 1) + 1);
+    requirePorts(Phrase.PORT_BASE, portBase, PORT_STRIDE * (all - 1) + 1);
     if (ring.vnodes() != 0) {
-      requirePorts("--cache-port", cachePort, PORT_STRIDE * (all - 1));
-      requirePorts("--cache-cluster-port", ring.clusterPort(), PORT_STRIDE * (all - 1) + 1);
+      requirePorts(Phrase.CACHE_PORT, cachePort, PORT_STRIDE * (all - 1));
+      requirePorts(Phrase.CACHE_CLUSTER_PORT, ring.clusterPort(), PORT_STRIDE * (all - 1) + 1);
     }
   }
 
@@ -110,7 +111,9 @@ public record Layout(
   public static void requireNodeCount(int nodes) {
     if (nodes < 1 || nodes > MAX_NODES) {
       throw TrimaranException.usage(
-          "--nodes is " + nodes + ", but a local cluster has 1 to 9 nodes", "--nodes 3");
+              Phrase.NODE_COUNT + " is " + nodes + ", but a local cluster has 1 to 9 nodes",
+              Phrase.NODE_COUNT + " 3")
+          .mentioning(Phrase.NODE_COUNT);
     }
   }
 
@@ -119,16 +122,17 @@ public record Layout(
     return IntStream.rangeClosed(1, nodes).boxed().toList();
   }
 
-  private static void requirePorts(String flag, int first, int span) {
+  private static void requirePorts(Phrase setting, int first, int span) {
     if (first < 1 || first > MAX_PORT - span) {
       throw TrimaranException.usage(
-          flag
-              + " "
-              + first
-              + " needs ports up to "
-              + ((long) first + span)
-              + ", but ports must be from 1 to 65535",
-          "choose a " + flag + " between 1 and " + (MAX_PORT - span));
+              setting
+                  + " "
+                  + first
+                  + " needs ports up to "
+                  + ((long) first + span)
+                  + ", but ports must be from 1 to 65535",
+              "choose a " + setting + " between 1 and " + (MAX_PORT - span))
+          .mentioning(setting);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.trimaran.base.file.TextInput;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -142,9 +143,10 @@ public final class LocalCredentials {
       return TextInput.passwordLine(file(password));
     } catch (IOException e) {
       throw TrimaranException.failed(
-          "NO_PASSWORD",
-          "cannot read the password in " + file(password) + ": " + Failures.reason(e),
-          "run this command as the user who ran trimaran up --secure");
+              "NO_PASSWORD",
+              "cannot read the password in " + file(password) + ": " + Failures.reason(e),
+              "")
+          .withHint(Phrase.RUN_AS_OWNER);
     }
   }
 }

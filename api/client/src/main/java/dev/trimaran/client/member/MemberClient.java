@@ -3,6 +3,7 @@ package dev.trimaran.client.member;
 import dev.trimaran.base.retry.NodeSelector;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.kv.GrpcLogin;
@@ -193,9 +194,8 @@ public final class MemberClient implements AutoCloseable {
   private static TrimaranException unreachable(String addresses, KvException failure) {
     String reason = failure.text().replaceFirst(".*(Connection refused).*", "$1");
     return TrimaranException.unreachable(
-        "cannot get the member list from " + addresses + ": " + reason,
-        "check the nodes with trimaran ps, or specify the client address of a member with"
-            + " --endpoints");
+            "cannot get the member list from " + addresses + ": " + reason, "")
+        .withHint(Phrase.CHECK_MEMBERS);
   }
 
   /** Converts a denial. The server adds its own advice where a login would not help. */
@@ -204,11 +204,7 @@ public final class MemberClient implements AutoCloseable {
     boolean hasAdvice = parts.length > 1 && failure.code() == Status.Code.PERMISSION_DENIED;
     return hasAdvice
         ? TrimaranException.denied("DENIED", parts[0], parts[1])
-        : TrimaranException.denied(
-            "DENIED",
-            failure.text(),
-            "specify an administrator with --user, and provide the password in TRIMARAN_KV_PASSWORD"
-                + " (TRIMARAN_EVENTS_PASSWORD for the event store's port) or --password-file");
+        : TrimaranException.denied("DENIED", failure.text(), "").withHint(Phrase.USE_ADMINISTRATOR);
   }
 
   /** Converts a rejection, whose description has the form "reason; advice". */

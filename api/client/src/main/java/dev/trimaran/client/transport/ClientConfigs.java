@@ -3,6 +3,7 @@ package dev.trimaran.client.transport;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.raft.client.KvClient;
@@ -44,11 +45,10 @@ public final class ClientConfigs {
   private static TrimaranException unusableFile(ClientTls files, IOException failure) {
     boolean hasOnlyAuthority = files.identity().isEmpty() && files.revocationList().isEmpty();
     return TrimaranException.invalid(
-        hasOnlyAuthority ? "BAD_AUTHORITY" : "BAD_TLS_FILE",
-        String.valueOf(failure.getMessage()),
-        hasOnlyAuthority
-            ? "--tls-ca must name a PEM file that contains certificates"
-            : "check the PEM files of --tls-ca, --tls-cert, --tls-key and --tls-crl");
+            hasOnlyAuthority ? "BAD_AUTHORITY" : "BAD_TLS_FILE",
+            String.valueOf(failure.getMessage()),
+            "")
+        .withHint(hasOnlyAuthority ? Phrase.CHECK_CA_FILE : Phrase.CHECK_TLS_FILES);
   }
 
   /** Returns the context for the JDK's HTTP clients. The credentials must use TLS. */

@@ -3,6 +3,7 @@ package dev.trimaran.client.transport;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.TlsProblem;
 import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import dev.trimaran.raft.client.KvException;
@@ -68,17 +69,18 @@ public final class TransportErrors {
         ? error(
             Unreachable.Reason.CLIENT_CERTIFICATE,
             endpoints + " closed the TLS connection, and may require a client certificate",
-            "add --tls-cert FILE and --tls-key FILE, or check the server's log")
+            Phrase.ADD_CERTIFICATE + ", or check the server's log",
+            Phrase.ADD_CERTIFICATE)
         : Optional.empty();
   }
 
   /** Returns the error for a clear-text connection to a port that requires TLS. */
   public static TrimaranException tlsRequired(String address) {
     return new Unreachable(
-        Unreachable.Reason.TLS_REQUIRED,
-        address + " uses TLS, but the connection was made in clear text",
-        "add --tls-ca FILE, or --tls for a certificate from a public CA; for a local cluster, pass"
-            + " its directory to --dir");
+            Unreachable.Reason.TLS_REQUIRED,
+            address + " uses TLS, but the connection was made in clear text",
+            "")
+        .withHint(Phrase.ENABLE_TLS);
   }
 
   /** Like {@link #of}, but only explains a failed TLS handshake, and makes no connection. */
@@ -108,12 +110,14 @@ public final class TransportErrors {
           error(
               Unreachable.Reason.CLIENT_CERTIFICATE,
               endpoints + " requires a client certificate",
-              "add --tls-cert FILE and --tls-key FILE; trimaran cert client issues a certificate");
+              Phrase.ADD_CERTIFICATE + "; trimaran cert client issues a certificate",
+              Phrase.ADD_CERTIFICATE);
       case EXPIRED, NOT_YET_VALID, UNKNOWN_CA, MISSING_USAGE, REVOKED, REJECTED ->
           error(
               Unreachable.Reason.CLIENT_CERTIFICATE,
               failed,
-              "pass a valid client certificate of the cluster's CA to --tls-cert and --tls-key");
+              Phrase.REPLACE_CERTIFICATE.toString(),
+              Phrase.REPLACE_CERTIFICATE);
       case CLOSED ->
           error(
               Unreachable.Reason.TLS,
@@ -125,14 +129,15 @@ public final class TransportErrors {
 
   private static Optional<TrimaranException> serverCertificateError(
       String subject, TlsProblem problem) {
-    // The problem's own advice is for library users; the hint names the options instead.
+    // The hint replaces the problem's own advice.
     String cause = ": " + problem.message().split("; ", 2)[0];
     return switch (problem.kind()) {
       case UNKNOWN_CA ->
           error(
               Unreachable.Reason.UNTRUSTED,
               subject + " is not signed by a trusted authority" + cause,
-              "pass a file with the CA certificate or the node's own certificate to --tls-ca");
+              Phrase.TRUST_SERVER.toString(),
+              Phrase.TRUST_SERVER);
       case EXPIRED, NOT_YET_VALID ->
           error(
               Unreachable.Reason.EXPIRED,
@@ -216,7 +221,7 @@ public final class TransportErrors {
   }
 
   private static Optional<TrimaranException> error(
-      Unreachable.Reason reason, String message, String hint) {
-    return Optional.of(new Unreachable(reason, message, hint));
+      Unreachable.Reason reason, String message, String hint, Phrase... phrases) {
+    return Optional.of(new Unreachable(reason, message, hint).mentioning(phrases));
   }
 }

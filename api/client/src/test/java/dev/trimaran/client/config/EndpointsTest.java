@@ -53,7 +53,7 @@ class EndpointsTest {
           """
           KV     | redis://:hush@a:1               | which trimaran cache connects to
           KV     | https://a:1,http://b:1          | differ
-          KV     | https://root:hush@a:1           | pass the user to --user
+          KV     | https://root:hush@a:1           | put the user in the credentials
           EVENTS | esdb://u:hush@a?userCertFile=c  | must be given together
           KV     | a:70000                         | between 1 and 65535
           CACHE  | a:0                             | between 1 and 65535
