@@ -102,6 +102,13 @@ pom_value() {
   sed -n "/<$1>/{s#.*<$1>\(.*\)</$1>.*#\1#p;q;}" pom.xml
 }
 
+# Prints JVM flags that make a short run cheaper. With the default sizes, loading and compiling classes triggers full
+# collections. Mapping the class archive at its preferred address saves rewriting every pointer in it.
+startup_flags() {
+  echo "$(pom_value huge.pages) -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m" \
+    "-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+}
+
 # Prints the directories of the Maven modules.
 modules() {
   sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml

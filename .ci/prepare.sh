@@ -10,13 +10,16 @@ own_repository=-Dmaven.repo.local=${repository@Q}
 build_once() {
   export CI=true # A test that lacks a program or cannot inject its fault fails instead of skipping.
   unset TRIMARAN_NO_BUILD
+  # Unlike .mvn/jvm.config, this also applies to the projects outside the checkout. Tests run in JVMs of their own.
+  MAVEN_OPTS="$(pom_value test.jvm.jit) $(startup_flags) -XX:-BytecodeVerificationRemote ${MAVEN_OPTS:-}"
+  export MAVEN_OPTS
   timed ./build -B --no-transfer-progress -Dclasspaths "$@"
   timed ./trimaran version
   timed install_libraries
   # The servers of the steps exit too soon to benefit from the optimizing compiler, or from compiling all the code that
   # the AOT training used.
   export TRIMARAN_JAVA_OPTS='-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining'
-  TRIMARAN_JAVA_OPTS+=" $(pom_value huge.pages)"
+  TRIMARAN_JAVA_OPTS+=" $(startup_flags)"
   export TRIMARAN_NO_BUILD=1
 }
 

@@ -48,7 +48,10 @@ public final class ChildJvm {
         "-XX:+IgnoreUnrecognizedVMOptions", // Only Linux has the next option.
         "-XX:+UseTransparentHugePages",
         "-Xlog:pagesize=off",
+        "-XX:MetaspaceSize=256m", // See startup_flags in .ci/lib.sh.
+        "-XX:ReservedCodeCacheSize=240m",
         "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:ArchiveRelocationMode=0",
         "-XX:-AOTReplayTraining");
   }
 }
