@@ -3,7 +3,7 @@
 # .ci/check-steps tests this file.
 
 step_names=()
-declare -A step_minutes step_command
+declare -A step_minutes step_command step_in_background
 step_logs=target/ci
 # If set, the directory that records the passed steps, so that a later run can skip them.
 step_records=
@@ -15,6 +15,13 @@ step() {
   step_names+=("$1")
   step_minutes[$1]=$2
   step_command[$1]=${*:3}
+}
+
+# background_step NAME MINUTES COMMAND: declares a step that a third worker runs only while a core would be idle, as when
+# a cluster waits for an election. Such a step can stall for minutes, so it must start no server and have no timeouts.
+background_step() {
+  step "$@"
+  step_in_background[$1]=yes
 }
 
 # select_steps [--list | NAME...]: keeps only the named steps, or all if none is named.
@@ -74,11 +81,28 @@ run_step() {
   [ $status != 0 ] || cp "$own/line" "$(record_of "$name")"
 }
 
-# Runs one of the two workers, which executes each step that the other worker has not claimed.
+# steps_in_background yes|no: prints the unfinished steps of one kind.
+steps_in_background() {
+  local name
+  for name in $(unfinished_steps "${step_names[@]}"); do
+    [ "${step_in_background[$name]:-no}" != "$1" ] || echo "$name"
+  done
+}
+
+# Runs one of the two workers, which executes each step that no other worker has claimed, and the background steps last.
 run_free_steps() {
   local name order=(cat tac)
-  for name in $(unfinished_steps "${step_names[@]}" | "${order[STEP_WORKER]}"); do
+  for name in $(steps_in_background no | "${order[STEP_WORKER]}") $(steps_in_background yes); do
     ! mkdir "$step_results/$name" 2>/dev/null || run_step "$name" passed
+  done
+}
+
+# Runs the third worker. Without the idle scheduling policy, it leaves its steps to the other two.
+run_background_steps() {
+  local name worker=$BASHPID
+  for name in $(steps_in_background yes); do
+    chrt --idle --pid 0 "$worker" || return 0
+    ! mkdir "$step_results/$name" 2>/dev/null || run_step "$name" "passed in the background"
   done
 }
 
@@ -102,6 +126,8 @@ run_steps() {
     STEP_WORKER=$worker run_free_steps &
     workers+=($!)
   done
+  run_background_steps &
+  workers+=($!)
   wait "${workers[@]}"
   repeat_timed_out_steps &
   workers=($!)
