@@ -40,33 +40,35 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     this.caller = caller;
   }
 
+  /**
+   * Starts the renewal at once, so that the leases of one client share their read index. As in
+   * etcd, the response header contains the revision from before the renewal.
+   */
   @Override
   public void onNext(LeaseKeepAliveRequest request) {
-    last = last.thenCompose(unused -> renewAndRespond(request));
-  }
-
-  /**
-   * Renews a lease and sends the response. As in etcd, the response header contains the revision
-   * from before the renewal.
-   */
-  private CompletableFuture<Void> renewAndRespond(LeaseKeepAliveRequest request) {
+    if (last.isCompletedExceptionally()) {
+      return;
+    }
     ResponseHeader header = services.headers().at(services.reader().revision());
-    return services
-        .authorizer()
-        .confirmIfEnabled(caller, access -> access.checkLeaseWrite(request.getID()))
-        .thenCompose(unused -> leases.renew(request.getID()))
-        .thenAccept(ttl ->
-            send(
-                LeaseKeepAliveResponse.newBuilder()
-                    .setHeader(header)
-                    .setID(request.getID())
-                    .setTTL(ttl)
-                    .build()))
-        .whenComplete((result, failure) -> {
-          if (failure != null) {
-            fail(failure);
-          }
-        });
+    CompletableFuture<Long> renewal =
+        services
+            .authorizer()
+            .confirmIfEnabled(caller, access -> access.checkLeaseWrite(request.getID()))
+            .thenCompose(unused -> leases.renew(request.getID()));
+    last =
+        last.thenCompose(unused -> renewal)
+            .thenAccept(ttl ->
+                send(
+                    LeaseKeepAliveResponse.newBuilder()
+                        .setHeader(header)
+                        .setID(request.getID())
+                        .setTTL(ttl)
+                        .build()))
+            .whenComplete((result, failure) -> {
+              if (failure != null) {
+                fail(failure);
+              }
+            });
   }
 
   private synchronized void send(LeaseKeepAliveResponse response) {

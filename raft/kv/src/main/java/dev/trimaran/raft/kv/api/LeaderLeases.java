@@ -48,6 +48,9 @@ final class LeaderLeases implements LeaseTable.Listener {
   private final Clock clock;
   private final LeaseClock leases = new LeaseClock();
 
+  /** The term in which the lease timers were last started. */
+  private volatile long timersTerm;
+
   LeaderLeases(ServiceContext services, Clock clock) {
     this.services = services;
     this.clock = clock;
@@ -55,11 +58,15 @@ final class LeaderLeases implements LeaseTable.Listener {
 
   /** Starts or stops the lease timers when this node gains or loses leadership. */
   synchronized void roleChanged(View view) {
+    if (view.term() < timersTerm) {
+      return;
+    }
     if (view.role() != Role.LEADER) {
       leases.demote();
-    } else if (!leases.isPrimary()) {
+    } else if (!leases.isPrimary() || view.term() > timersTerm) {
       long extra = services.limits().electionTimeout().toNanos();
       leases.promote(clock.nanoTime(), services.reader()::leases, extra);
+      timersTerm = view.term();
     }
   }
 
@@ -83,7 +90,7 @@ final class LeaderLeases implements LeaseTable.Listener {
       return;
     }
     long now = clock.nanoTime();
-    long term = services.node().view().term();
+    long term = timersTerm;
     for (long id : leases.expired(now, REVOKED_PER_TICK)) {
       services.node().propose(KvCommand.leaseExpire(term, id));
       services.reader().counters().add(Counter.LEASES_EXPIRED, 1);
@@ -147,9 +154,8 @@ final class LeaderLeases implements LeaseTable.Listener {
 
   private CompletableFuture<LeaseTimeToLiveResponse> fromLeader(
       byte kind, LeaseTimeToLiveRequest request, long deadline) {
-    LeaseTimeToLiveResponse localState = localState(kind, request);
-    if (localState != null) {
-      return confirmNotFound(kind, request, localState)
+    if (leases.isPrimary()) {
+      return confirmedState(kind, request)
           .thenCompose(state ->
               state == null
                   ? retry(kind, request, deadline)
@@ -173,20 +179,32 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /**
-   * Double-checks a "lease not found" result. The lease may have been granted in a log entry that
-   * is committed but not yet applied on this node, for example after a leader change. This method
-   * therefore waits until the node has caught up, and repeats the lookup. The future yields null if
-   * this node cannot confirm the result.
+   * Serves a request from the local timers. The future yields null if this node is not the leader.
+   * Two results need a read index in the term of the timers:
+   *
+   * <ul>
+   *   <li>A renewal, because a deposed leader would promise a TTL that its successor does not
+   *       honor.
+   *   <li>"Lease not found", because the grant may be committed but not yet applied on this node.
+   * </ul>
    */
-  private CompletableFuture<@Nullable LeaseTimeToLiveResponse> confirmNotFound(
-      byte kind, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse localState) {
-    if (localState.getTTL() >= 0) {
-      return CompletableFuture.completedFuture(localState);
+  private CompletableFuture<@Nullable LeaseTimeToLiveResponse> confirmedState(
+      byte kind, LeaseTimeToLiveRequest request) {
+    long term = timersTerm;
+    LeaseTimeToLiveResponse state = localState(kind, request);
+    if (state == null || kind != RENEW && state.getTTL() >= 0) {
+      return CompletableFuture.<@Nullable LeaseTimeToLiveResponse>completedFuture(state);
     }
     return services
         .node()
         .readIndex()
-        .handle((result, failure) -> failure == null ? localState(kind, request) : null);
+        .handle((index, failure) -> {
+          // A deposed leader obtains its read index from its successor, so success is not enough.
+          if (failure != null || services.node().view().term() != term) {
+            return null;
+          }
+          return state.getTTL() >= 0 ? state : localState(kind, request);
+        });
   }
 
   private CompletableFuture<LeaseTimeToLiveResponse> retry(
@@ -241,12 +259,8 @@ final class LeaderLeases implements LeaseTable.Listener {
     try {
       LeaseTimeToLiveRequest request =
           LeaseTimeToLiveRequest.parser().parseFrom(query, 1, query.length - 1);
-      LeaseTimeToLiveResponse localState = localState(query[0], request);
-      return localState == null
-          ? CompletableFuture.completedFuture(NOT_PRIMARY)
-          : confirmNotFound(query[0], request, localState)
-              .thenApply(
-                  state -> state == null ? NOT_PRIMARY : tagged(ANSWERED, state.toByteArray()));
+      return confirmedState(query[0], request)
+          .thenApply(state -> state == null ? NOT_PRIMARY : tagged(ANSWERED, state.toByteArray()));
     } catch (InvalidProtocolBufferException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -25,6 +25,12 @@ import dev.trimaran.raft.kv.machine.KvCommand;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,10 +114,49 @@ class LeaseServiceTest {
   }
 
   private long renew(long id) {
+    return startRenewals(id).next().getTTL();
+  }
+
+  private CollectingObserver<LeaseKeepAliveResponse> startRenewals(long... ids) {
     CollectingObserver<LeaseKeepAliveResponse> answers = new CollectingObserver<>();
     var requests = LeaseGrpc.newStub(fixture.channel).leaseKeepAlive(answers);
-    requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
-    return answers.next().getTTL();
+    for (long id : ids) {
+      requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
+    }
+    return answers;
+  }
+
+  @Test
+  void aRenewalCountsOnlyIfItsTermIsConfirmed() throws InterruptedException {
+    grant(5, 60);
+    var reads = new LinkedBlockingQueue<CompletableFuture<Long>>();
+    fixture.node.heldReads = reads;
+    var answers = startRenewals(5);
+    CompletableFuture<Long> confirmation = next(reads);
+
+    fixture.node.heldReads = null;
+    fixture.node.term = 9;
+    leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(5).build());
+    confirmation.complete(0L);
+
+    assertThat(answers.next().getTTL()).isZero();
+  }
+
+  @Test
+  void renewalsOnOneStreamAreConfirmedTogetherAndAnsweredInOrder() throws InterruptedException {
+    grant(5, 60);
+    grant(6, 60);
+    var reads = new LinkedBlockingQueue<CompletableFuture<Long>>();
+    fixture.node.heldReads = reads;
+    var answers = startRenewals(5, 6);
+
+    List.of(next(reads), next(reads)).reversed().forEach(read -> read.complete(0L));
+
+    assertThat(List.of(answers.next().getID(), answers.next().getID())).containsExactly(5L, 6L);
+  }
+
+  private static <T> T next(BlockingQueue<T> reads) throws InterruptedException {
+    return Objects.requireNonNull(reads.poll(30, TimeUnit.SECONDS), "no read index was requested");
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.trimaran.raft.node.model.NodeMetrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,10 @@ final class LocalNode implements RaftNode {
   private @Nullable AskHandler handler;
   private volatile @Nullable NodeId leader = SELF;
   private volatile RaftException.@Nullable Reason failure;
+  volatile long term = 7;
+
+  /** If set, receives the futures of reads, which the test then completes. */
+  volatile @Nullable Queue<CompletableFuture<Long>> heldReads;
 
   LocalNode(KvMachine machine) {
     this.machine = machine;
@@ -62,6 +67,12 @@ final class LocalNode implements RaftNode {
 
   @Override
   public CompletableFuture<Long> readIndex() {
+    Queue<CompletableFuture<Long>> held = heldReads;
+    if (held != null) {
+      var read = new CompletableFuture<Long>();
+      held.add(read);
+      return read;
+    }
     synchronized (this) {
       List<byte[]> late = List.copyOf(committed);
       committed.clear();
@@ -88,7 +99,7 @@ final class LocalNode implements RaftNode {
     NodeId now = leader;
     Role role = SELF.equals(now) ? Role.LEADER : Role.FOLLOWER;
     Configuration all = Configuration.of(Set.of(SELF, OTHER));
-    return new View(SELF, role, 7, null, now, 1, 0, index, index, index, index, 7, all);
+    return new View(SELF, role, term, null, now, 1, 0, index, index, index, index, 7, all);
   }
 
   @Override
