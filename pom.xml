@@ -25,6 +25,7 @@
     <module>testing/linearizability</module>
     <module>raft/core</module>
     <module>raft/node</module>
+    <module>raft/typed</module>
     <module>raft/client</module>
     <module>raft/kv</module>
     <module>cache/core</module>
@@ -40,11 +41,14 @@
     <module>event-sourcing/examples</module>
     <module>api/client</module>
     <module>api/admin</module>
-    <module>api/spring-boot</module>
     <module>testing/chaos</module>
     <module>learn</module>
     <module>server</module>
+    <module>packaging/server-jars</module>
+    <module>api/embedded</module>
+    <module>api/spring-boot</module>
     <module>testing/testcluster</module>
+    <module>testing/api-chaos</module>
     <module>cli</module>
     <module>testing/benchmarks</module>
     <module>testing/build-rules</module>
@@ -286,6 +290,18 @@
             <artifactId>snappy-java</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <!-- The near cache. This is the version in Spring Boot 4.1.0. -->
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>3.2.4</version>
+      </dependency>
+      <!-- The starter's LockRegistry. This is the version in Spring Boot 4.1.0. -->
+      <dependency>
+        <groupId>org.springframework.integration</groupId>
+        <artifactId>spring-integration-core</artifactId>
+        <version>7.1.0</version>
       </dependency>
       <!-- Logging API -->
       <dependency>

@@ -13,6 +13,7 @@
 
   <properties>
     <module.name>dev.trimaran.client</module.name>
+    <javadoc.sources>client.(api.|failure.)?[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
   <dependencies>
@@ -61,6 +62,18 @@
       <artifactId>trimaran-io</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
   </dependencies>
 </project>

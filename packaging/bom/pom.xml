@@ -21,6 +21,21 @@
     <dependencies>
       <dependency>
         <groupId>dev.trimaran</groupId>
+        <artifactId>trimaran-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimaran</groupId>
+        <artifactId>trimaran-raft-typed</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimaran</groupId>
+        <artifactId>trimaran-server-jars</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimaran</groupId>
         <artifactId>trimaran-client</artifactId>
         <version>${project.version}</version>
       </dependency>

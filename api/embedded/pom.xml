@@ -1,0 +1,44 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.trimaran</groupId>
+    <artifactId>trimaran</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>trimaran-embedded</artifactId>
+  <name>Trimaran Embedded</name>
+  <description>A member of a Trimaran cluster inside an application</description>
+
+  <properties>
+    <module.name>dev.trimaran.embedded</module.name>
+    <javadoc.sources>embedded.[A-Za-z0-9-]+</javadoc.sources>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-server-jars</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-server</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
