@@ -84,7 +84,7 @@
     <hot.code.jit>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</hot.code.jit>
     <!-- Page faults are expensive in virtual machines. Only Linux has this option. -->
     <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
-    <test.jvm.args>-Xmx1g -XX:+UseSerialGC ${huge.pages} ${test.jvm.jit} --enable-native-access=ALL-UNNAMED</test.jvm.args>
+    <test.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${test.jvm.jit} --enable-native-access=ALL-UNNAMED</test.jvm.args>
   </properties>
 
   <dependencyManagement>
