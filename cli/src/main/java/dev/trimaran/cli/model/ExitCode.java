@@ -44,7 +44,7 @@ public enum ExitCode {
       case Rejected rejected ->
           switch (rejected.reason()) {
             case INVALID_INPUT -> USAGE;
-            case WRONG_STATE -> NOT_FOUND;
+            case WRONG_STATE, LOCK_LOST -> NOT_FOUND;
             case INTERRUPTED -> INTERRUPTED;
             case UNAVAILABLE, UNSUPPORTED, FAILED -> FAILED;
           };

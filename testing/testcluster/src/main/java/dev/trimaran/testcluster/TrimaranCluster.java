@@ -122,6 +122,11 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     return nodes.stream().map(node -> uri("redis", running.redisClusterPort(node.index))).toList();
   }
 
+  /** Returns the URI for {@code Trimaran.connect}. The cluster must run the key-value store. */
+  public String uri() {
+    return etcdEndpoints().stream().map(URI::getAuthority).collect(joining(",", "trimaran://", ""));
+  }
+
   /** Returns each node's address for etcd clients, such as {@code http://127.0.0.1:21000}. */
   public List<URI> etcdEndpoints() {
     return nodes.stream().map(TrimaranNode::etcdEndpoint).toList();

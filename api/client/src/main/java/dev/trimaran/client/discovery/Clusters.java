@@ -48,7 +48,7 @@ public final class Clusters {
     return new ClusterConfig(found);
   }
 
-  private static Credentials withDefaultTls(Credentials own, Credentials defaults) {
+  static Credentials withDefaultTls(Credentials own, Credentials defaults) {
     return own.tls().or(defaults::tls).map(own::withTls).orElse(own);
   }
 

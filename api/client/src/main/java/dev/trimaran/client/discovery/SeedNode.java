@@ -75,6 +75,15 @@ public final class SeedNode {
     throw Objects.requireNonNull(failure);
   }
 
+  /** Describes an older release or an etcd, of which only the key-value store can be discovered. */
+  static SeedNode withoutReport(ServiceConfig seed) {
+    String store = Service.KV.key();
+    return new SeedNode(
+        seed,
+        seed.addresses().getFirst(),
+        Map.of("responder", store, store, nodes(Service.KV, seed)));
+  }
+
   private static Map<?, ?> report(String address, ServiceConfig config) {
     Map<?, ?> report = json(address, "/endpoints", config);
     if (!report.containsKey("incarnation")) {

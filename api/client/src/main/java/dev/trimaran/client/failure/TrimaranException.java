@@ -101,6 +101,8 @@ public abstract sealed class TrimaranException extends RuntimeException {
       UNSUPPORTED,
       /** The calling thread was interrupted. */
       INTERRUPTED,
+      /** The write was fenced by a lock that is no longer held. */
+      LOCK_LOST,
       /** Any other reason, such as a full disk. */
       FAILED
     }
@@ -179,9 +181,15 @@ public abstract sealed class TrimaranException extends RuntimeException {
     return code;
   }
 
+  /** Returns the message and the hint, so that logs and stack traces show both. */
+  @Override
+  public String getMessage() {
+    return hint.isEmpty() ? message() : message() + "; " + hint;
+  }
+
   /** Returns what failed and why. */
   public String message() {
-    return String.valueOf(getMessage());
+    return String.valueOf(super.getMessage());
   }
 
   /** Returns the message for a caller that has only read, without a warning about writes. */
@@ -237,8 +245,17 @@ public abstract sealed class TrimaranException extends RuntimeException {
                   code, message, message.equals(message()) ? e.detail : message, newHint);
         };
     copy.phrases = phrases;
+    if (getCause() != null) {
+      copy.initCause(getCause());
+    }
     copy.setStackTrace(getStackTrace());
     return copy;
+  }
+
+  /** Sets the cause, as {@link #initCause} does, and returns this failure. */
+  public TrimaranException causedBy(Throwable cause) {
+    initCause(cause);
+    return this;
   }
 
   public TrimaranException withMessage(String message) {

@@ -1,0 +1,60 @@
+package dev.trimaran.client;
+
+import dev.trimaran.client.api.Codec;
+import dev.trimaran.client.api.Counter;
+import dev.trimaran.client.api.DistributedMap;
+import dev.trimaran.client.api.Health;
+import dev.trimaran.events.toolkit.log.EventLog;
+
+/**
+ * A client of a Trimaran cluster. It is thread-safe, and an application needs only one.
+ *
+ * {@snippet :
+ * try (Trimaran trimaran = Trimaran.connect("trimaran://db1,db2,db3")) {
+ *   trimaran.map("settings", String.class, String.class).put("theme", "dark");
+ * }
+ * }
+ *
+ * <p>The client connects to each system when that is first used. Calls block, have a timeout, and
+ * fail with {@link dev.trimaran.client.failure.TrimaranException}. Later releases may add methods
+ * to this interface and to the interfaces that it returns.
+ */
+public interface Trimaran extends AutoCloseable {
+
+  /** Returns a client with default settings. See {@link TrimaranBuilder#uri} for the syntax. */
+  static Trimaran connect(String uri) {
+    return builder().uri(uri).build();
+  }
+
+  /** Returns a builder, for credentials and other settings. */
+  static TrimaranBuilder builder() {
+    return new TrimaranBuilder();
+  }
+
+  /** Returns the map with a name, using the {@linkplain Codec#of(Class) default codecs}. */
+  default <K, V> DistributedMap<K, V> map(String name, Class<K> keys, Class<V> values) {
+    return map(name, Codec.of(keys), Codec.of(values));
+  }
+
+  /** Returns the map with a name. A map that was never written to is empty. */
+  <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values);
+
+  /** Returns the counter with a name. */
+  Counter counter(String name);
+
+  /**
+   * Returns the log of the event store, which throws the toolkit's exceptions. It is closed with
+   * this client; its own {@code close} has no effect. The namespace does not apply to streams.
+   */
+  EventLog events();
+
+  /**
+   * Sends a read to each system that this client has used, or to the first configured system if it
+   * has used none. Failures are returned, not thrown. Each read can take as long as the timeout.
+   */
+  Health health();
+
+  /** Releases all locks and registrations, stops jobs and watches, and closes the connections. */
+  @Override
+  void close();
+}
