@@ -86,6 +86,11 @@ public final class ClientConfigs {
 
   /** Creates a gRPC client of the key-value store. */
   public static KvClient kvClient(KvClientConfig config, Credentials credentials) {
+    return KvClient.connect(config, kvSecurity(credentials));
+  }
+
+  /** Returns the TLS settings and the login of a gRPC client of the key-value store. */
+  public static KvSecurity kvSecurity(Credentials credentials) {
     KvSecurity security = KvSecurity.none();
     if (credentials.usesTls()) {
       tls(credentials); // Reports an unusable file as a TrimaranException.
@@ -94,6 +99,6 @@ public final class ClientConfigs {
     if (credentials.hasLogin()) {
       security = security.withLogin(credentials.user(), credentials.password());
     }
-    return KvClient.connect(config, security);
+    return security;
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.client;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.base.retry.NodeSelector;
 import dev.trimaran.base.tls.Tls;
 import io.grpc.Channel;
@@ -15,11 +16,13 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 
 /**
  * Holds one gRPC channel per server address (endpoint) and selects the endpoint for each attempt of
@@ -30,25 +33,76 @@ final class Endpoints implements AutoCloseable {
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
+  private static final Metadata.Key<String> HAS_LEADER =
+      Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** etcd and Trimaran accept a ping every five seconds, and gRPC's minimum is ten. */
+  private static final long PING_SECONDS = 10;
+
   private final KvClientConfig config;
-  private final List<String> addresses;
+  private final boolean requiresLeader;
   private final Optional<Tls> tls;
-  private final List<ManagedChannel> channels;
-  private final NodeSelector<Integer> selector;
+  private final ChannelCredentials credentials;
+
+  /** Both lists only grow, so that the index in a running call stays valid. */
+  private final List<String> addresses = new CopyOnWriteArrayList<>();
+
+  private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
+
   private final AtomicInteger cursor = new AtomicInteger();
 
-  Endpoints(KvClientConfig config, KvSecurity security) {
+  /** The indexes of the endpoints that new attempts use. */
+  private volatile List<Integer> active = List.of();
+
+  private volatile NodeSelector<Integer> selector = new NodeSelector<>(List::of);
+  private volatile boolean isClosed;
+
+  Endpoints(KvClientConfig config, KvSecurity security, boolean requiresLeader) {
     this.config = config;
-    this.addresses = config.addresses();
+    this.requiresLeader = requiresLeader;
     this.tls =
         security.tls.isPresent() || config.requiresTls()
             ? Optional.of(load(security))
             : Optional.empty();
-    ChannelCredentials credentials =
+    this.credentials =
         tls.map(Endpoints::credentials).orElseGet(InsecureChannelCredentials::create);
-    this.channels = addresses.stream().map(address -> open(config, address, credentials)).toList();
-    List<Integer> indexes = IntStream.range(0, channels.size()).boxed().toList();
-    this.selector = new NodeSelector<>(() -> indexes);
+    use(config);
+  }
+
+  /** Switches to the endpoints of a configuration. */
+  synchronized void use(KvClientConfig next) {
+    Checks.argument(
+        tls.isPresent() || !next.requiresTls(),
+        "a client without TLS cannot switch to https:// endpoints");
+    if (isClosed) {
+      return;
+    }
+    List<Integer> indexes = new ArrayList<>();
+    for (String address : next.addresses()) {
+      int index = addresses.indexOf(address);
+      if (index < 0 || indexes.contains(index)) {
+        index = channels.size();
+        channels.add(open(address));
+        addresses.add(address);
+      }
+      indexes.add(index);
+    }
+    active.stream()
+        .filter(index -> !indexes.contains(index))
+        .forEach(index -> channels.get(index).enterIdle());
+    active = indexes;
+    selector = new NodeSelector<>(() -> indexes);
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  /**
+   * Returns how long a watch may be silent before it checks its node, or empty if it never does.
+   */
+  Optional<Duration> probeInterval() {
+    return requiresLeader ? Optional.of(config.attemptTimeout()) : Optional.empty();
   }
 
   private static Tls load(KvSecurity security) {
@@ -66,24 +120,33 @@ final class Endpoints implements AutoCloseable {
         .build();
   }
 
-  private static ManagedChannel open(
-      KvClientConfig config, String address, ChannelCredentials credentials) {
-    return NettyChannelBuilder.forTarget("dns:///" + address, credentials)
-        .directExecutor()
-        .disableRetry()
-        .maxInboundMessageSize(config.maxMessageBytes())
-        .build();
+  private ManagedChannel open(String address) {
+    NettyChannelBuilder builder =
+        NettyChannelBuilder.forTarget("dns:///" + address, credentials)
+            .directExecutor()
+            .disableRetry()
+            .maxInboundMessageSize(config.maxMessageBytes());
+    if (requiresLeader) {
+      Metadata headers = new Metadata();
+      headers.put(HAS_LEADER, "true");
+      builder
+          .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
+          .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+          .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS);
+    }
+    return builder.build();
   }
 
   int size() {
-    return channels.size();
+    return active.size();
   }
 
   /** Returns the index of the endpoint that a new call should try first. */
   int first() {
+    List<Integer> indexes = active;
     return switch (config.choice()) {
       case STICKY -> selector.current().orElseThrow();
-      case ROUND_ROBIN -> Math.floorMod(cursor.getAndIncrement(), channels.size());
+      case ROUND_ROBIN -> indexes.get(Math.floorMod(cursor.getAndIncrement(), indexes.size()));
     };
   }
 
@@ -138,6 +201,9 @@ final class Endpoints implements AutoCloseable {
 
   @Override
   public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
     channels.forEach(ManagedChannel::shutdownNow);
     for (ManagedChannel channel : channels) {
       try {

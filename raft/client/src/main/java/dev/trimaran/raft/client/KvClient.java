@@ -86,9 +86,9 @@ public final class KvClient implements AutoCloseable {
   private final Endpoints endpoints;
   private final Tokens tokens;
 
-  private KvClient(KvClientConfig config, KvSecurity security) {
+  private KvClient(KvClientConfig config, KvSecurity security, boolean requiresLeader) {
     this.config = config;
-    this.endpoints = new Endpoints(config, security);
+    this.endpoints = new Endpoints(config, security, requiresLeader);
     this.tokens =
         new Tokens(
             endpoints,
@@ -116,7 +116,24 @@ public final class KvClient implements AutoCloseable {
    * @throws java.io.UncheckedIOException if a certificate, key or revocation list cannot be used
    */
   public static KvClient connect(KvClientConfig config, KvSecurity security) {
-    return new KvClient(config, security);
+    return new KvClient(config, security, false);
+  }
+
+  /**
+   * Creates a client that uses only nodes which are in contact with the leader. Calls and watches
+   * leave a node that is partitioned or silent, and broken connections are detected by pings.
+   * Without a leader, even serializable reads fail.
+   */
+  public static KvClient connectRequiringLeader(KvClientConfig config, KvSecurity security) {
+    return new KvClient(config, security, true);
+  }
+
+  /**
+   * Replaces the endpoints after a membership change. Running calls and watches switch when their
+   * node fails.
+   */
+  public void setEndpoints(List<String> addresses) {
+    endpoints.use(KvClientConfig.of(addresses));
   }
 
   /** Waits for a call and returns its result, or throws its {@link KvException}. */

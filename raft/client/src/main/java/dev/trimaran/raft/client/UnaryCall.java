@@ -193,7 +193,11 @@ final class UnaryCall<Q, R> {
   }
 
   private void onAttemptFailed(KvException failure) {
-    if (!failure.mayRetry()) {
+    if (!failure.mayRetry() || endpoints.isClosed()) {
+      if (!failure.definite()) {
+        endpoints.nextAfter(
+            endpoint); // Otherwise every later write would wait for the same silent node.
+      }
       outcome.completeExceptionally(failure);
       return;
     }

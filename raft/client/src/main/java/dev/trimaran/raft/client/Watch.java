@@ -1,12 +1,17 @@
 package dev.trimaran.raft.client;
 
 import dev.trimaran.base.retry.ExponentialBackoff;
+import dev.trimaran.raft.client.etcd.KVGrpc;
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.raft.client.etcd.WatchRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -67,6 +72,49 @@ public final class Watch implements AutoCloseable {
     Stream opened = new Stream(token);
     stream = opened;
     opened.start(request.toBuilder().setStartRevision(nextRevision).build());
+    endpoints.probeInterval().ifPresent(interval -> scheduleProbe(opened, interval));
+  }
+
+  private void scheduleProbe(Stream source, Duration interval) {
+    CompletableFuture.delayedExecutor(interval.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(() -> probe(source, interval));
+  }
+
+  /**
+   * A node that can serve a linearizable read is up to date, so its silence means that nothing has
+   * changed. A progress request proves less, and etcd does not always answer it.
+   */
+  private synchronized void probe(Stream source, Duration interval) {
+    if (source != stream) {
+      return;
+    }
+    scheduleProbe(source, interval);
+    if (source.hasResponded || endpoints.size() == 1) {
+      source.hasResponded = false;
+      return;
+    }
+    KVGrpc.newStub(
+            endpoints.channel(
+                source.index, Objects.requireNonNullElse(tokens.current(), source.token)))
+        .withDeadlineAfter(interval.toMillis(), TimeUnit.MILLISECONDS)
+        .range(
+            RangeRequest.newBuilder().setKey(request.getKey()).setCountOnly(true).build(),
+            new StreamObserver<>() {
+              @Override
+              public void onNext(RangeResponse response) {}
+
+              @Override
+              public void onCompleted() {}
+
+              @Override
+              public void onError(Throwable cause) {
+                KvException failure =
+                    endpoints.failure(source.index, Status.fromThrowable(cause), true);
+                if (failure.mayRetry()) {
+                  onStreamFailure(source, failure);
+                }
+              }
+            });
   }
 
   private synchronized void onLogin(@Nullable Throwable thrown) {
@@ -96,6 +144,7 @@ public final class Watch implements AutoCloseable {
     if (source != stream) {
       return;
     }
+    source.hasResponded = true;
     failures = 0;
     rejectedHandshakes = 0;
     if (response.getCanceled()) {
@@ -173,6 +222,7 @@ public final class Watch implements AutoCloseable {
     boolean isFatal =
         failure.kind() == KvException.Kind.REFUSED
             || failure.kind() == KvException.Kind.DENIED
+            || endpoints.isClosed()
             || rejectedHandshakes >= endpoints.size()
             || !created && failures + 1 >= endpoints.size();
     if (isFatal) {
@@ -192,6 +242,7 @@ public final class Watch implements AutoCloseable {
 
     private final int index = endpoint;
     private final String token;
+    private boolean hasResponded;
     private @Nullable StreamObserver<WatchRequest> requests;
 
     Stream(String token) {
