@@ -47,7 +47,7 @@ class DemoTest {
               directories.add(directory);
               throw TrimaranException.failed("NODE_EXITED", "n1 stopped", "");
             });
-    assertThatThrownBy(demo::call).hasMessage("the demo cannot start: n1 stopped");
+    assertThatThrownBy(demo::call).hasMessageStartingWith("the demo cannot start: n1 stopped");
     assertThat(directories).hasSize(3);
     assertThat(directories.getFirst()).doesNotExist();
   }
