@@ -1,7 +1,9 @@
 package dev.trimaran.client;
 
+import dev.trimaran.client.api.CacheOptions;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
+import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.api.DistributedMap;
 import dev.trimaran.client.api.Health;
 import dev.trimaran.client.discovery.Locator;
@@ -19,6 +21,12 @@ final class ClusterClient implements Trimaran {
   @Override
   public <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values) {
     throw new UnsupportedOperationException("map");
+  }
+
+  @Override
+  public <K, V> DistributedCache<K, V> cache(
+      String name, Codec<K> keys, Codec<V> values, CacheOptions options) {
+    throw new UnsupportedOperationException("cache");
   }
 
   @Override

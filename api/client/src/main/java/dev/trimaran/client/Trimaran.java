@@ -1,7 +1,9 @@
 package dev.trimaran.client;
 
+import dev.trimaran.client.api.CacheOptions;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
+import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.api.DistributedMap;
 import dev.trimaran.client.api.Health;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -38,6 +40,29 @@ public interface Trimaran extends AutoCloseable {
 
   /** Returns the map with a name. A map that was never written to is empty. */
   <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values);
+
+  /** Returns the cache with a name, using the default codecs and options. */
+  default <K, V> DistributedCache<K, V> cache(String name, Class<K> keys, Class<V> values) {
+    return cache(name, keys, values, CacheOptions.defaults());
+  }
+
+  /** Returns the cache with a name, using the {@linkplain Codec#of(Class) default codecs}. */
+  default <K, V> DistributedCache<K, V> cache(
+      String name, Class<K> keys, Class<V> values, CacheOptions options) {
+    return cache(name, Codec.of(keys), Codec.of(values), options);
+  }
+
+  /** Returns the cache with a name, using the default options. */
+  default <K, V> DistributedCache<K, V> cache(String name, Codec<K> keys, Codec<V> values) {
+    return cache(name, keys, values, CacheOptions.defaults());
+  }
+
+  /**
+   * Returns the cache with a name. Calls with the same name and options share one near cache. The
+   * client keeps each name's statistics and near cache until it is closed.
+   */
+  <K, V> DistributedCache<K, V> cache(
+      String name, Codec<K> keys, Codec<V> values, CacheOptions options);
 
   /** Returns the counter with a name. */
   Counter counter(String name);
