@@ -1,0 +1,65 @@
+package dev.trimaran.client.session;
+
+import com.google.protobuf.ByteString;
+import dev.trimaran.client.kv.Store;
+import dev.trimaran.raft.client.KvException;
+import dev.trimaran.raft.client.Watch;
+import dev.trimaran.raft.client.WatchListener;
+import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.etcd.WatchCreateRequest;
+import dev.trimaran.raft.client.etcd.WatchResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Waits until a read may be outdated. The caller then reads again, so an early return is harmless.
+ */
+public final class KeyChange implements WatchListener {
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  private final CompletableFuture<Boolean> changed = new CompletableFuture<>();
+  private final long readRevision;
+
+  private KeyChange(long readRevision) {
+    this.readRevision = readRevision;
+  }
+
+  /**
+   * Returns a watch for the changes of a key after a read. A compaction at exactly the start
+   * revision can hide a deletion in that revision, so the watch starts at the revision of the read
+   * itself.
+   */
+  public static WatchCreateRequest.Builder after(RangeResponse read, ByteString key) {
+    return WatchCreateRequest.newBuilder()
+        .setKey(key)
+        .setStartRevision(read.getHeader().getRevision());
+  }
+
+  /** Waits for an event after the start revision, a failed watch, {@code stop}, or the timeout. */
+  public static void await(
+      Store store, WatchCreateRequest.Builder request, CompletableFuture<?> stop, long nanos)
+      throws InterruptedException {
+    var listener = new KeyChange(request.getStartRevision());
+    Watch watch = store.client().watch(request.build(), listener);
+    try {
+      Store.completes(CompletableFuture.anyOf(listener.changed, stop), nanos);
+    } finally {
+      watch.close();
+      listener.changed.complete(true); // Detaches from stop.
+    }
+  }
+
+  @Override
+  public void response(WatchResponse response) {
+    if (response.getEventsCount() > 0
+        && response.getEventsList().getLast().getKv().getModRevision() > readRevision) {
+      changed.complete(true);
+    }
+  }
+
+  /** The caller's next read recovers from a compaction, and reports a lasting failure. */
+  @Override
+  public void ended(KvException failure) {
+    var unused = changed.completeOnTimeout(true, RETRY_NANOS, TimeUnit.NANOSECONDS);
+  }
+}
