@@ -15,10 +15,13 @@ open module dev.trimaran.client {
   exports dev.trimaran.client.discovery;
   exports dev.trimaran.client.events;
   exports dev.trimaran.client.failure;
+  exports dev.trimaran.client.job;
   exports dev.trimaran.client.kv;
   exports dev.trimaran.client.local;
+  exports dev.trimaran.client.lock;
   exports dev.trimaran.client.member;
   exports dev.trimaran.client.retry;
+  exports dev.trimaran.client.session;
   exports dev.trimaran.client.text;
   exports dev.trimaran.client.transport;
 }

@@ -5,17 +5,54 @@ import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
 import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.api.DistributedMap;
+import dev.trimaran.client.api.Election;
+import dev.trimaran.client.api.FencedLock;
 import dev.trimaran.client.api.Health;
+import dev.trimaran.client.api.Job;
+import dev.trimaran.client.api.Schedule;
+import dev.trimaran.client.config.Service;
 import dev.trimaran.client.discovery.Locator;
+import dev.trimaran.client.job.Jobs;
+import dev.trimaran.client.kv.Store;
+import dev.trimaran.client.lock.Locks;
+import dev.trimaran.client.session.Session;
+import dev.trimaran.client.session.Workers;
 import dev.trimaran.events.toolkit.log.EventLog;
 import java.time.Duration;
+import java.time.InstantSource;
 
 /** Connects the parts of the client, and closes them in order. */
 final class ClusterClient implements Trimaran {
   private final Locator locator;
+  private final Store store;
+  private final Session session;
+  private final Workers workers;
+  private final Locks locks;
+  private final Jobs jobs;
 
   ClusterClient(Locator locator, String namespace, Duration timeout, Duration sessionTtl) {
     this.locator = locator;
+    this.store = new Store(() -> locator.locate(Service.KV), timeout);
+    this.session = new Session(store, sessionTtl);
+    this.workers = new Workers(timeout);
+    this.locks = new Locks(store, session, workers);
+    this.jobs = new Jobs(store, session, workers, namespace, InstantSource.system());
+    locator.onStoreMoved(moved -> store.refresh());
+  }
+
+  @Override
+  public FencedLock lock(String name) {
+    return locks.lock(name);
+  }
+
+  @Override
+  public Election election(String name) {
+    return locks.election(name);
+  }
+
+  @Override
+  public Job schedule(String name, Schedule schedule, Job.Task task) {
+    return jobs.schedule(name, schedule, task);
   }
 
   @Override
@@ -46,6 +83,9 @@ final class ClusterClient implements Trimaran {
 
   @Override
   public void close() {
+    workers.close(); // First, so that tasks stop while they still hold their locks.
+    session.close();
+    store.close();
     locator.close();
   }
 }

@@ -5,8 +5,14 @@ import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
 import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.api.DistributedMap;
+import dev.trimaran.client.api.Election;
+import dev.trimaran.client.api.FencedLock;
 import dev.trimaran.client.api.Health;
+import dev.trimaran.client.api.Job;
+import dev.trimaran.client.api.Schedule;
 import dev.trimaran.events.toolkit.log.EventLog;
+import java.time.Duration;
+import java.util.Objects;
 
 /**
  * A client of a Trimaran cluster. It is thread-safe, and an application needs only one.
@@ -63,6 +69,31 @@ public interface Trimaran extends AutoCloseable {
    */
   <K, V> DistributedCache<K, V> cache(
       String name, Codec<K> keys, Codec<V> values, CacheOptions options);
+
+  /** Returns the lock with a name. As with etcd's clients, the namespace does not apply to it. */
+  FencedLock lock(String name);
+
+  /** Returns the election with a name. It has the same keys as the lock with that name. */
+  Election election(String name);
+
+  /** Runs a task at most once in the cluster for {@linkplain Schedule#every every period}. */
+  default Job schedule(String name, Duration period, Runnable task) {
+    Objects.requireNonNull(task, "task");
+    return schedule(name, period, (planned, lock) -> task.run());
+  }
+
+  /**
+   * Like {@link #schedule(String, Duration, Runnable)}, for a task that needs its period or lock.
+   */
+  default Job schedule(String name, Duration period, Job.Task task) {
+    return schedule(name, Schedule.every(period), task);
+  }
+
+  /**
+   * Runs a task at most once in the cluster for each planned time from now on, on a dedicated
+   * daemon thread. A client can have only one job with a given name.
+   */
+  Job schedule(String name, Schedule schedule, Job.Task task);
 
   /** Returns the counter with a name. */
   Counter counter(String name);

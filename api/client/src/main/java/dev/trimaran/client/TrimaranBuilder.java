@@ -10,6 +10,7 @@ import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.discovery.Clusters;
 import dev.trimaran.client.discovery.Locator;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.session.Session;
 import dev.trimaran.client.text.Names;
 import dev.trimaran.client.transport.ClientConfigs;
 import java.nio.file.Path;
@@ -161,15 +162,15 @@ public final class TrimaranBuilder {
 
   /**
    * Sets how long locks and registrations survive after this client has crashed or lost its
-   * connection, in whole seconds from 1 second to 1 day. The default is 10 seconds.
+   * connection, in whole seconds from 1 second to 5 minutes. The default is 10 seconds.
    */
   public TrimaranBuilder sessionTtl(Duration ttl) {
     require(
         ttl.compareTo(MIN_SESSION_TTL) >= 0
-            && ttl.compareTo(MAX_DURATION) <= 0
+            && ttl.compareTo(Session.MAX_TTL) <= 0
             && ttl.toNanosPart() == 0,
         "the session TTL " + ttl + " is not supported",
-        "use whole seconds, from 1 second to 1 day");
+        "use whole seconds, from 1 second to 5 minutes");
     sessionTtl = ttl;
     return this;
   }

@@ -5,7 +5,6 @@ import dev.trimaran.client.kv.Store;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.Watch;
 import dev.trimaran.raft.client.WatchListener;
-import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import java.util.concurrent.CompletableFuture;
@@ -29,10 +28,8 @@ public final class KeyChange implements WatchListener {
    * revision can hide a deletion in that revision, so the watch starts at the revision of the read
    * itself.
    */
-  public static WatchCreateRequest.Builder after(RangeResponse read, ByteString key) {
-    return WatchCreateRequest.newBuilder()
-        .setKey(key)
-        .setStartRevision(read.getHeader().getRevision());
+  public static WatchCreateRequest.Builder after(long readRevision, ByteString key) {
+    return WatchCreateRequest.newBuilder().setKey(key).setStartRevision(readRevision);
   }
 
   /** Waits for an event after the start revision, a failed watch, {@code stop}, or the timeout. */

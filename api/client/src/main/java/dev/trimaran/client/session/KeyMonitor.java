@@ -74,7 +74,7 @@ final class KeyMonitor implements AutoCloseable {
     }
     for (OwnedKey key : expected) {
       if (!listed.contains(key.bytes()) && key.isHeld()) {
-        key.verify(store.get(key.bytes()));
+        key.verify(store.get(key.bytes()).getKvsList());
       }
     }
     listed.forEach(lease::sweep);
@@ -95,10 +95,13 @@ final class KeyMonitor implements AutoCloseable {
     try {
       while (key.isHeld()) {
         RangeResponse read = store.get(key.bytes());
-        key.verify(read);
+        key.verify(read.getKvsList());
         if (key.isHeld()) {
           KeyChange.await(
-              store, KeyChange.after(read, key.bytes()), key.disowned(), Long.MAX_VALUE);
+              store,
+              KeyChange.after(read.getHeader().getRevision(), key.bytes()),
+              key.disowned(),
+              Long.MAX_VALUE);
         }
       }
     } catch (TrimaranException | InterruptedException e) {

@@ -7,9 +7,10 @@ import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.client.kv.Requests;
 import dev.trimaran.client.kv.Store;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
-import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.raft.client.mvcc.KeyValue;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -88,8 +89,8 @@ public final class OwnedKey implements LockHandle {
   /**
    * Reports a loss unless a read contains the key. A late put can recreate it with another token.
    */
-  public void verify(RangeResponse read) {
-    if (read.getKvsList().stream().noneMatch(found -> found.getCreateRevision() == token)) {
+  public void verify(List<KeyValue> read) {
+    if (read.stream().noneMatch(found -> found.getCreateRevision() == token)) {
       lose();
     }
   }

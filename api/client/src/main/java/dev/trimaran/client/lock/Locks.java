@@ -1,0 +1,33 @@
+package dev.trimaran.client.lock;
+
+import dev.trimaran.client.api.Election;
+import dev.trimaran.client.api.FencedLock;
+import dev.trimaran.client.kv.Store;
+import dev.trimaran.client.session.Session;
+import dev.trimaran.client.session.Workers;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Creates the locks and elections of one client. It keeps no state for a lock that is not in use.
+ */
+public final class Locks {
+  private final Store store;
+  private final Session session;
+  private final Workers workers;
+  private final Map<ThreadLock.Owner, ThreadLock.Hold> holds = new ConcurrentHashMap<>();
+
+  public Locks(Store store, Session session, Workers workers) {
+    this.store = store;
+    this.session = session;
+    this.workers = workers;
+  }
+
+  public FencedLock lock(String name) {
+    return new QueuedLock(new LockQueue(store, session, name), holds);
+  }
+
+  public Election election(String name) {
+    return new QueuedElection(new LockQueue(store, session, name), workers);
+  }
+}
