@@ -10,16 +10,20 @@ import dev.trimaran.client.api.FencedLock;
 import dev.trimaran.client.api.Health;
 import dev.trimaran.client.api.Job;
 import dev.trimaran.client.api.Schedule;
+import dev.trimaran.client.api.Statistics;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.discovery.Locator;
+import dev.trimaran.client.events.LazyEventLog;
 import dev.trimaran.client.job.Jobs;
 import dev.trimaran.client.kv.Store;
 import dev.trimaran.client.lock.Locks;
+import dev.trimaran.client.map.Maps;
 import dev.trimaran.client.session.Session;
 import dev.trimaran.client.session.Workers;
 import dev.trimaran.events.toolkit.log.EventLog;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.stream.Stream;
 
 /** Connects the parts of the client, and closes them in order. */
 final class ClusterClient implements Trimaran {
@@ -29,6 +33,9 @@ final class ClusterClient implements Trimaran {
   private final Workers workers;
   private final Locks locks;
   private final Jobs jobs;
+  private final Maps maps;
+  private final LazyEventLog events;
+  private final Diagnostics diagnostics;
 
   ClusterClient(Locator locator, String namespace, Duration timeout, Duration sessionTtl) {
     this.locator = locator;
@@ -37,6 +44,9 @@ final class ClusterClient implements Trimaran {
     this.workers = new Workers(timeout);
     this.locks = new Locks(store, session, workers);
     this.jobs = new Jobs(store, session, workers, namespace, InstantSource.system());
+    this.maps = new Maps(store, session, workers, namespace);
+    this.events = new LazyEventLog(() -> locator.locate(Service.EVENTS));
+    this.diagnostics = new Diagnostics(locator, store, session, events, namespace);
     locator.onStoreMoved(moved -> store.refresh());
   }
 
@@ -57,7 +67,7 @@ final class ClusterClient implements Trimaran {
 
   @Override
   public <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values) {
-    throw new UnsupportedOperationException("map");
+    return maps.map(name, keys, values);
   }
 
   @Override
@@ -68,17 +78,23 @@ final class ClusterClient implements Trimaran {
 
   @Override
   public Counter counter(String name) {
-    throw new UnsupportedOperationException("counter");
+    return maps.counter(name);
   }
 
   @Override
   public EventLog events() {
-    throw new UnsupportedOperationException("events");
+    return events;
   }
 
   @Override
   public Health health() {
-    throw new UnsupportedOperationException("health");
+    return diagnostics.health(
+        Stream.concat(jobs.problems().stream(), workers.problems().stream()).toList());
+  }
+
+  @Override
+  public Statistics statistics() {
+    return diagnostics;
   }
 
   @Override
@@ -86,6 +102,7 @@ final class ClusterClient implements Trimaran {
     workers.close(); // First, so that tasks stop while they still hold their locks.
     session.close();
     store.close();
+    events.shutDown();
     locator.close();
   }
 }

@@ -10,6 +10,7 @@ import dev.trimaran.client.api.FencedLock;
 import dev.trimaran.client.api.Health;
 import dev.trimaran.client.api.Job;
 import dev.trimaran.client.api.Schedule;
+import dev.trimaran.client.api.Statistics;
 import dev.trimaran.events.toolkit.log.EventLog;
 import java.time.Duration;
 import java.util.Objects;
@@ -109,6 +110,9 @@ public interface Trimaran extends AutoCloseable {
    * has used none. Failures are returned, not thrown. Each read can take as long as the timeout.
    */
   Health health();
+
+  /** Returns the client's metrics, without sending a request. */
+  Statistics statistics();
 
   /** Releases all locks and registrations, stops jobs and watches, and closes the connections. */
   @Override

@@ -45,6 +45,7 @@ final class PublicApi {
               // The libraries' root packages with their models
               + "(base|io|simulation|linearizability|raft/node|raft/client|cache/node)(/model)?/[^/]+"
               + "|testcluster(/model)?/[^/]+"
+              + "|client(/api)?/[^/]+|client/failure/TrimaranException[^/]*"
               // The toolkit for events and the Spring Boot starter
               + "|(events/(toolkit|embedded|testkit)|spring)/.+"
               // What learners implement, and what the files that `learn init` writes refer to
@@ -61,6 +62,7 @@ final class PublicApi {
   private static final Pattern INTERNAL =
       Pattern.compile(
           "dev/trimaran/(cache/core/(?!model|notification)\\w+"
+              + "|client/config"
               + "|cache/cluster|cache/node/(cluster|execution|shell)|raft/node/wire)/.+");
 
   private static final Pattern TYPE_NAME = Pattern.compile("dev/trimaran/[\\w/$]+");

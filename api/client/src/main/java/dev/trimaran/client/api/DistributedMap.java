@@ -60,12 +60,14 @@ public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
    * atomically with each write, and otherwise rejects it with the reason {@code LOCK_LOST}. Reads
    * are not fenced. Fencing a fenced view requires both locks.
    */
-  DistributedMap<K, V> fencedBy(AutoCloseable lock);
+  DistributedMap<K, V> fencedBy(LockHandle lock);
 
   /**
    * Sets an entry that disappears when the registration or the client is closed, or the session is
-   * lost. After a loss, the client creates the entry again, unless the key has another value by
-   * then. Any other write to the key makes it an ordinary entry.
+   * lost. After each loss, the client creates the entry again until the registration is closed,
+   * unless another writer has taken the key. Registering the key again replaces the value and
+   * closes the earlier registration. Overwriting the key in any other way makes it an ordinary
+   * entry.
    */
   Registration register(K key, V value);
 

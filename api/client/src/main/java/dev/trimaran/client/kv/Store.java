@@ -33,6 +33,7 @@ public final class Store implements AutoCloseable {
   private final Supplier<ServiceConfig> location;
   private final Duration timeout;
   private final Duration attemptTimeout;
+  private final RequestCounts counts = new RequestCounts();
   private final ReentrantLock connecting = new ReentrantLock();
   private volatile @Nullable Connection connection;
   private volatile boolean isClosed;
@@ -52,6 +53,10 @@ public final class Store implements AutoCloseable {
   /** Returns a store with its own connections, which the caller must close. */
   public Store separate(Duration ownTimeout) {
     return new Store(location, ownTimeout);
+  }
+
+  public RequestCounts counts() {
+    return counts;
   }
 
   public Duration timeout() {
@@ -187,7 +192,7 @@ public final class Store implements AutoCloseable {
     if (Thread.currentThread().isInterrupted()) {
       throw interrupted();
     }
-    return request.apply(client());
+    return counts.count(request.apply(client()));
   }
 
   private <R> R await(CompletableFuture<R> reply) throws InterruptedException {
@@ -207,6 +212,13 @@ public final class Store implements AutoCloseable {
   public TrimaranException error(KvException failure) {
     if (isClosed) {
       return failure.definite() ? closed() : unanswered("the client was closed");
+    }
+    if (EtcdError.NO_SPACE.matches(failure)) {
+      return TrimaranException.failed(
+              "NO_SPACE",
+              "the key-value store has reached its quota, or its disk is full: " + failure.text(),
+              "compact its history and disarm the alarm, and start the servers with --auto-compaction-retention 1h")
+          .causedBy(failure);
     }
     return new KvConnection(Objects.requireNonNull(connection).config)
         .error(failure)

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +32,7 @@ public final class Session implements AutoCloseable {
   private final Store renewals;
 
   private final Duration ttl;
+  private final AtomicLong losses = new AtomicLong();
   private final ReentrantLock opening = new ReentrantLock();
   private final Set<Thread> renewers = ConcurrentHashMap.newKeySet();
   private volatile @Nullable SessionLease current;
@@ -40,6 +42,11 @@ public final class Session implements AutoCloseable {
     this.store = store;
     this.renewals = store.separate(ttl.dividedBy(3));
     this.ttl = ttl;
+  }
+
+  /** Returns the number of leases that were lost before the session was closed. */
+  public long losses() {
+    return losses.get();
   }
 
   /** Returns the current lease, and opens a new lease if there is no valid one. */
@@ -155,6 +162,7 @@ public final class Session implements AutoCloseable {
     }
     lease.lose(); // Before logging, which can block.
     if (!isClosed) {
+      losses.incrementAndGet();
       LOG.warn(
           "The session {} and its locks are lost: {}. Later calls open a new session.",
           lease,

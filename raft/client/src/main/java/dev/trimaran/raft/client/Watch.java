@@ -8,9 +8,11 @@ import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.raft.client.etcd.WatchRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
+import dev.trimaran.raft.client.mvcc.Event;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -71,8 +73,17 @@ public final class Watch implements AutoCloseable {
     }
     Stream opened = new Stream(token);
     stream = opened;
-    opened.start(request.toBuilder().setStartRevision(nextRevision).build());
+    opened.start(request.toBuilder().setStartRevision(nextRevision - (overlaps() ? 1 : 0)).build());
     endpoints.probeInterval().ifPresent(interval -> scheduleProbe(opened, interval));
+  }
+
+  /**
+   * Returns whether to resume one revision early. A compaction at exactly the first requested
+   * revision can hide a deletion in that revision, without canceling the watch.
+   */
+  private boolean overlaps() {
+    return endpoints.probeInterval().isPresent()
+        && nextRevision > Math.max(1, request.getStartRevision());
   }
 
   private void scheduleProbe(Stream source, Duration interval) {
@@ -152,6 +163,18 @@ public final class Watch implements AutoCloseable {
       return;
     }
     hasRenewedToken = false;
+    List<Event> fresh =
+        response.getEventsList().stream()
+            .filter(event -> !overlaps() || event.getKv().getModRevision() >= nextRevision)
+            .toList();
+    if (fresh.size() == response.getEventsCount()) {
+      deliver(response);
+    } else if (!fresh.isEmpty()) {
+      deliver(response.toBuilder().clearEvents().addAllEvents(fresh).build());
+    }
+  }
+
+  private void deliver(WatchResponse response) {
     advanceRevision(response);
     if (response.getCreated()) {
       if (created) {

@@ -1,0 +1,8 @@
+/**
+ * Maps and counters as recipes over the key-value store. The key layout is in
+ * docs/reference/formats.md.
+ */
+@NullMarked
+package dev.trimaran.client.map;
+
+import org.jspecify.annotations.NullMarked;
