@@ -1,0 +1,178 @@
+package dev.trimaran.raft.typed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.base.NodeId;
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.io.RealWorld;
+import dev.trimaran.io.RealWorldConfig;
+import dev.trimaran.raft.node.MembershipConfig;
+import dev.trimaran.raft.node.RaftGroups;
+import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.raft.node.model.MemberList;
+import dev.trimaran.raft.node.model.NodeLimits;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a {@link TypedNode}. Instances are immutable: each {@code with} method returns a
+ * copy.
+ */
+public final class NodeOptions {
+
+  private static final Pattern ADDRESS =
+      Pattern.compile("(\\[[^\\]]+]|[\\w.-]+):([1-9][0-9]{0,4})");
+
+  private final Path directory;
+  private final List<String> founders;
+  private final RaftNodeConfig raft;
+  private final @Nullable String listen;
+  private final @Nullable Tls tls;
+  private final boolean insecure;
+
+  NodeOptions(
+      Path directory,
+      List<String> founders,
+      RaftNodeConfig raft,
+      @Nullable String listen,
+      @Nullable Tls tls,
+      boolean insecure) {
+    this.directory = directory;
+    this.founders = founders;
+    this.raft = raft;
+    this.listen = listen;
+    this.tls = tls;
+    this.insecure = insecure;
+  }
+
+  /**
+   * Returns the default settings for one node of a cluster.
+   *
+   * @param id this node's position in {@code founders}, counted from 1, or the ID with which it was
+   *     added later
+   * @param founders the {@code host:port} addresses of the cluster's first members. This list
+   *     identifies the cluster, so it must be the same on every node and at every start, even after
+   *     the members have changed.
+   * @param directory this node's data directory, which is created if necessary
+   */
+  public static NodeOptions of(long id, List<String> founders, Path directory) {
+    Checks.argument(id != 0, "the node ID must not be 0; the first founder has the ID 1");
+    Checks.argument(!founders.isEmpty(), "the founders are empty; give at least one host:port");
+    Checks.argument(
+        founders.stream().map(NodeOptions::parse).distinct().count() == founders.size(),
+        "the founders " + founders + " repeat an address; give each node its own host:port");
+    long cluster =
+        UUID.nameUUIDFromBytes(String.join(",", founders).getBytes(UTF_8)).getMostSignificantBits();
+    var raft = RaftNodeConfig.of(new NodeId(id), cluster, memberList(founders).voters());
+    String listen = id > 0 && id <= founders.size() ? founders.get((int) id - 1) : null;
+    return new NodeOptions(
+        requireNonNull(directory, "directory"), List.copyOf(founders), raft, listen, null, false);
+  }
+
+  /**
+   * Sets the {@code host:port} to listen on. A founder's default is its address in the list; other
+   * nodes have no default.
+   */
+  public NodeOptions withListenAddress(String address) {
+    parse(address);
+    return new NodeOptions(directory, founders, raft, address, tls, insecure);
+  }
+
+  /** Makes the nodes authenticate each other and encrypt their traffic with mutual TLS. */
+  public NodeOptions withTls(Tls mutualTls) {
+    return new NodeOptions(
+        directory, founders, raft, listen, requireNonNull(mutualTls, "mutualTls"), insecure);
+  }
+
+  /**
+   * Allows listening on an address other than loopback without TLS. Anyone who can reach that
+   * address can then act as a node.
+   */
+  public NodeOptions withInsecureNetwork() {
+    return new NodeOptions(directory, founders, raft, listen, tls, true);
+  }
+
+  /** Sets how long a command or query waits for the cluster. The default is 5 seconds. */
+  public NodeOptions withTimeout(Duration timeout) {
+    Checks.argument(timeout.isPositive(), "the timeout must be positive");
+    NodeLimits old = raft.limits();
+    return withRaft(config ->
+        config.withLimits(
+            new NodeLimits(
+                old.maxCommandBytes(),
+                old.maxInFlight(),
+                old.maxReads(),
+                old.inboxCapacity(),
+                old.maxApplyLag(),
+                old.maxAskBytes(),
+                timeout,
+                old.closeTimeout())));
+  }
+
+  /** Changes other Raft settings, such as the snapshot policy or {@link RaftNodeConfig#rejoin}. */
+  public NodeOptions withRaft(UnaryOperator<RaftNodeConfig> change) {
+    RaftNodeConfig changed = change.apply(raft);
+    Checks.argument(
+        changed.self().equals(raft.self()) && changed.voters().equals(raft.voters()),
+        "withRaft cannot change the node ID or the voters; pass them to NodeOptions.of");
+    return new NodeOptions(directory, founders, changed, listen, tls, insecure);
+  }
+
+  /** Returns the Raft settings, with the cluster ID that {@link RaftGroups#recover} needs. */
+  public RaftNodeConfig raft() {
+    return raft;
+  }
+
+  MembershipConfig membership() {
+    return MembershipConfig.of(raft, memberList(founders));
+  }
+
+  RealWorld openWorld() throws IOException {
+    if (listen == null) {
+      throw new IllegalArgumentException(
+          "node %s is not one of the %s founders; correct its ID, or call withListenAddress"
+              .formatted(raft.self().value(), founders.size()));
+    }
+    InetSocketAddress parsed = parse(listen);
+    var address = new InetSocketAddress(parsed.getHostString(), parsed.getPort());
+    if (address.isUnresolved()) {
+      throw new IOException("cannot listen on " + listen + ": unknown host; check the name");
+    }
+    Checks.argument(
+        tls != null || insecure || address.getAddress().isLoopbackAddress(),
+        "anyone who can reach "
+            + listen
+            + " could act as a node; call withTls, or withInsecureNetwork on a private network");
+    return RealWorld.open(
+        new RealWorldConfig(raft.self(), raft.clusterId(), directory, address, Map.of()), tls);
+  }
+
+  private static MemberList memberList(List<String> founders) {
+    return MemberList.founding(
+        IntStream.rangeClosed(1, founders.size())
+            .mapToObj(
+                n -> ClusterMember.founder(new NodeId(n), "n" + n, List.of(founders.get(n - 1))))
+            .toList());
+  }
+
+  private static InetSocketAddress parse(String address) {
+    Matcher parts = ADDRESS.matcher(address);
+    Checks.argument(
+        parts.matches() && Integer.parseInt(parts.group(2)) <= 65_535,
+        "'" + address + "' is not an address; write host:port, with a port from 1 to 65535");
+    return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
+  }
+}

@@ -1,0 +1,39 @@
+package dev.trimaran.raft.typed;
+
+/**
+ * A replicated state machine. Implement this interface in a final class that has a constructor
+ * without parameters. The fields of that class, except for static and transient ones, are the
+ * state.
+ *
+ * <p>The state, commands and results can consist of these types:
+ *
+ * <ul>
+ *   <li>records, enums and sealed interfaces, without type parameters
+ *   <li>final classes that have a constructor without parameters and no superclass
+ *   <li>{@code List}, {@code Set}, {@code Map}, {@code Deque} and {@code Optional}. Sorted sets and
+ *       maps must use the natural order. Other sets and maps are restored with insertion order.
+ *   <li>primitives and their wrappers, {@code String}, {@code byte[]}, {@code BigDecimal}, {@code
+ *       BigInteger}, {@code UUID}, {@code Duration}, {@code Instant}, {@code LocalDate}, {@code
+ *       LocalTime}, {@code LocalDateTime} and {@code OffsetDateTime}
+ * </ul>
+ *
+ * <p>The state must be a tree: a mutable object that is referenced twice is restored as two
+ * objects.
+ *
+ * @param <C> the commands, usually a sealed interface of records
+ * @param <R> the results, including those of rejected commands
+ */
+public interface TypedMachine<C, R> {
+
+  /**
+   * Changes the state and returns a result that is not null. Every node calls this method, and may
+   * call it again to rebuild its state. It must therefore be deterministic and have no other
+   * effects: no clock, random numbers, I/O or iteration in hash order.
+   *
+   * <p>If it throws an exception, its changes are undone and the caller gets a {@link
+   * CommandFailedException}. Undoing takes time in proportion to the whole state, so return a
+   * result to reject a command. An {@link Error} stops the node, because other nodes may not get
+   * the same error.
+   */
+  R apply(C command);
+}

@@ -1,0 +1,108 @@
+package dev.trimaran.raft.typed.encoding;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+
+/**
+ * Encodes the values of one declared type as a version byte followed by JSON. Thread-safe. All
+ * methods report failures as an {@link IllegalArgumentException}.
+ *
+ * @param <T> the declared type
+ */
+public final class ValueCodec<T> {
+
+  static final int VERSION = 1;
+
+  /** The maximum nesting of JSON arrays and objects. It also ends the encoding of a cycle. */
+  static final int MAX_DEPTH = 200;
+
+  // The reader must accept everything that the writer produces, including unpaired surrogates.
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxStringLength(Integer.MAX_VALUE)
+                  .maxNestingDepth(2 * MAX_DEPTH)
+                  .build())
+          .streamWriteConstraints(
+              StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+          .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+          .build();
+
+  private final Shape shape;
+
+  /**
+   * Checks a type and all types that it contains. Errors refer to the value by its {@code role}.
+   */
+  public ValueCodec(Type type, String role) {
+    shape = new Shapes().of(type, role);
+  }
+
+  /** Calls the constructor of a plain class. */
+  public static <T> T newInstance(Class<T> type) {
+    return type.cast(Structure.of(type).create(new HashMap<>()));
+  }
+
+  public byte[] encode(T value) {
+    var bytes = new ByteArrayOutputStream();
+    bytes.write(VERSION);
+    write(shape, value, bytes, false);
+    return bytes.toByteArray();
+  }
+
+  @SuppressWarnings("unchecked") // the shape was derived from T
+  public T decode(byte[] bytes) {
+    if (bytes.length < 2 || bytes[0] != VERSION) {
+      throw new IllegalArgumentException(
+          "the data is not in version " + VERSION + " of the typed state machine format");
+    }
+    try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), bytes, 1, bytes.length - 1)) {
+      in.nextToken();
+      return (T) shape.readValue(in);
+    } catch (IllegalArgumentException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw new IllegalArgumentException("the data does not match the declared type: " + e, e);
+    }
+  }
+
+  /** Returns JSON that does not depend on the iteration order of sets and maps, for comparisons. */
+  public String canonicalText(T value) {
+    return canonicalText(shape, value);
+  }
+
+  static String canonicalText(Shape shape, @Nullable Object value) {
+    var bytes = new ByteArrayOutputStream();
+    write(shape, value, bytes, true);
+    return bytes.toString(UTF_8);
+  }
+
+  private static void write(
+      Shape shape, @Nullable Object value, ByteArrayOutputStream bytes, boolean canonical) {
+    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
+      shape.write(value, out, canonical);
+    } catch (StreamConstraintsException e) {
+      throw tooDeep();
+    }
+  }
+
+  static IllegalArgumentException tooDeep() {
+    return new IllegalArgumentException(
+        "a value contains itself or is nested more than "
+            + MAX_DEPTH
+            + " levels deep; refer to other objects by their IDs");
+  }
+}

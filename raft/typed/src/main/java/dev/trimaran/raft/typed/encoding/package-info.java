@@ -1,0 +1,12 @@
+/**
+ * Encodes an application's commands, results and state as JSON.
+ *
+ * <p>A general object mapper can write values that it cannot read back, or reads them back as other
+ * types. In a snapshot, that loses data after the log has been discarded. This package therefore
+ * accepts a closed set of types, and checks the declared types before a node starts. Only declared
+ * types are instantiated: no class is ever looked up by a name from the data.
+ */
+@NullMarked
+package dev.trimaran.raft.typed.encoding;
+
+import org.jspecify.annotations.NullMarked;
