@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -152,10 +153,11 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
     try (world;
         groups) {
       if (!raft.stopped().isDone()) {
-        await(raft.takeSnapshot().orTimeout(FINAL_SNAPSHOT_TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        raft.takeSnapshot().get(FINAL_SNAPSHOT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
-    } catch (RaftException e) {
-      LOG.warn("closed without a snapshot, so the next start replays the log: {}", e.getMessage());
+    } catch (ExecutionException | TimeoutException | InterruptedException e) {
+      interrupted |= e instanceof InterruptedException;
+      LOG.warn("closed without a snapshot, so the next start replays the log: {}", e.toString());
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

@@ -1,0 +1,136 @@
+package dev.trimaran.raft.typed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.raft.typed.Bank.Deposit;
+import dev.trimaran.raft.typed.Bank.Withdraw;
+import dev.trimaran.simulation.Simulation;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class MachineSimulatorTest {
+
+  @Test
+  @Tag("slow")
+  void acceptsACorrectMachine() {
+    MachineSimulator.check(
+        Bank.class,
+        random ->
+            random.nextBoolean()
+                ? new Deposit("ann", random.nextInt(100))
+                : new Withdraw("ann", random.nextInt(100)),
+        bank -> assertThat(bank.balance("ann")).isNotNegative());
+  }
+
+  static final class ReadsTheClock implements TypedMachine<Integer, Long> {
+    long time;
+
+    @Override
+    public Long apply(Integer n) {
+      time = System.nanoTime();
+      return 0L;
+    }
+  }
+
+  static final class StaticField implements TypedMachine<Integer, Long> {
+    static long sum;
+
+    @Override
+    public Long apply(Integer n) {
+      return sum += n;
+    }
+  }
+
+  static final class TransientField implements TypedMachine<Integer, Long> {
+    transient long sum;
+
+    @Override
+    public Long apply(Integer n) {
+      return sum += n;
+    }
+  }
+
+  static final class SharedList implements TypedMachine<Integer, Long> {
+    List<Integer> current = new ArrayList<>();
+    final List<List<Integer>> all = new ArrayList<>();
+
+    @Override
+    public Long apply(Integer n) {
+      if (all.isEmpty()) {
+        all.add(current);
+      }
+      current.add(n);
+      return 0L;
+    }
+  }
+
+  static final class HashOrder implements TypedMachine<Integer, Long> {
+    Set<Integer> seen = Set.of();
+
+    @Override
+    public Long apply(Integer n) {
+      if (seen.isEmpty()) {
+        seen = new HashSet<>();
+      }
+      seen.add(n);
+      return (long) seen.iterator().next();
+    }
+  }
+
+  static final class Divides implements TypedMachine<Integer, Long> {
+
+    @Override
+    public Long apply(Integer n) {
+      return 1L / n;
+    }
+  }
+
+  private static <M extends TypedMachine<Integer, Long>> void finds(Class<M> machine, String text) {
+    assertThatThrownBy(
+            () -> MachineSimulator.check(machine, random -> random.nextInt(20), state -> {}))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll(text, "-Dsim.seed=1");
+  }
+
+  @Test
+  void findsNondeterminism() {
+    finds(ReadsTheClock.class, "is not deterministic; look for");
+    finds(StaticField.class, "is not deterministic; look for");
+  }
+
+  @Test
+  void findsStateThatDoesNotSurviveASnapshot() {
+    finds(TransientField.class, "does not survive a snapshot; look for");
+    finds(SharedList.class, "does not survive a snapshot; look for");
+    finds(HashOrder.class, "does not survive a snapshot; look for");
+  }
+
+  @Test
+  void findsExceptionsAndBrokenInvariants() {
+    finds(Divides.class, "ArithmeticException");
+    assertThatThrownBy(() ->
+            MachineSimulator.check(
+                Words.class,
+                random -> "a",
+                state -> assertThat(state.words).hasSizeLessThan(3),
+                7,
+                1))
+        .hasMessageContainingAll("command 3, a, failed", "-Dsim.seed=7");
+  }
+
+  @Test
+  void theClusterRestoresSnapshotsAndComparesItsNodes() {
+    var type = MachineType.of(TransientField.class);
+    var scenario =
+        new Scenario<>(
+            type, Stream.generate(() -> type.encodeCommand(1)).limit(200).toList(), state -> {});
+    assertThatThrownBy(() -> scenario.runInCluster(new Simulation(1)))
+        .hasMessageContaining("Two nodes differ");
+  }
+}

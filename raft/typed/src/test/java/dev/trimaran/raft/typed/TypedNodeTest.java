@@ -1,0 +1,195 @@
+package dev.trimaran.raft.typed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.base.NodeId;
+import dev.trimaran.base.tls.Tls;
+import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.pki.CertificateAuthority;
+import dev.trimaran.pki.CertificateRequest;
+import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.raft.node.model.NewMember;
+import dev.trimaran.raft.typed.Bank.Accepted;
+import dev.trimaran.raft.typed.Bank.Command;
+import dev.trimaran.raft.typed.Bank.Deposit;
+import dev.trimaran.raft.typed.Bank.Rejected;
+import dev.trimaran.raft.typed.Bank.Withdraw;
+import dev.trimaran.testsupport.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+@Timeout(300)
+class TypedNodeTest {
+
+  @TempDir Path directory;
+
+  private final List<String> addresses =
+      FreePorts.pick(3).stream().map(port -> "127.0.0.1:" + port).toList();
+
+  private NodeOptions options(int id, int founders) {
+    return NodeOptions.of(id, addresses.subList(0, founders), directory.resolve("n" + id))
+        .withTimeout(Await.TIMEOUT);
+  }
+
+  @Test
+  void runsTheExampleOfTheManual() throws IOException {
+    NodeOptions options = options(1, 1);
+    try (var node = TypedNode.start(Bank.class, options)) {
+      Bank.Result result = node.execute(new Deposit("ann", 100));
+      long balance = node.query(bank -> bank.balance("ann"));
+      assertThat(result).isEqualTo(new Accepted(100));
+      assertThat(balance).isEqualTo(100);
+      assertThat(node.execute(new Withdraw("ann", 101))).isInstanceOf(Rejected.class);
+    }
+    assertThatThrownBy(() -> TypedNode.start(Words.class, options))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("Words has no 'balances'");
+    assertThatThrownBy(() -> TypedNode.start(Bank.class, options(1, 2)))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("cluster");
+    try (var node = TypedNode.start(Bank.class, options)) {
+      assertThat(node.execute(new Withdraw("ann", 1))).isEqualTo(new Accepted(99));
+    }
+  }
+
+  @Test
+  void survivesAnExceptionAndAddsAMemberOverTls() throws IOException {
+    var authority = CertificateAuthority.create("nodes");
+    authority.writeCertificate(directory.resolve("ca.crt"));
+    authority.issue(CertificateRequest.node("node", "127.0.0.1")).write(directory, "node");
+    Tls tls =
+        Tls.builder()
+            .identity(directory.resolve("node.crt"), directory.resolve("node.key"))
+            .trust(directory.resolve("ca.crt"))
+            .load();
+    try (var first = TypedNode.start(Words.class, options(1, 1).withTls(tls))) {
+      first.execute("a");
+      assertThatThrownBy(() -> first.execute("throw"))
+          .isInstanceOf(CommandFailedException.class)
+          .hasRootCauseMessage("planted");
+      var id = new NodeId(2);
+      first.membership().await(list -> list.active().getFirst().hasStarted()).join();
+      first.membership().add(NewMember.of("n2", addresses.get(1)).withId(id)).join();
+      try (var second =
+          TypedNode.start(
+              Words.class, options(2, 1).withTls(tls).withListenAddress(addresses.get(1)))) {
+        second.membership().await(list -> list.voters().contains(id) && list.isSettled()).join();
+        first.execute("b");
+        List<String> words = second.query(state -> state.words);
+        assertThat(words).containsExactly("a", "b");
+      }
+    }
+  }
+
+  /** An earlier version of {@link Bank}, without withdrawals. */
+  static final class OldBank implements TypedMachine<OldBank.Command, Long> {
+    sealed interface Command {}
+
+    record Deposit(String account, int amount) implements Command {}
+
+    final Map<String, Long> balances = new TreeMap<>();
+
+    @Override
+    public Long apply(Command command) {
+      var deposit = (Deposit) command;
+      return balances.merge(deposit.account(), (long) deposit.amount(), Long::sum);
+    }
+  }
+
+  @Test
+  void anUnknownCommandStopsAnOldNodeUntilItIsUpgraded() throws IOException {
+    try (var first = TypedNode.start(Bank.class, options(1, 3));
+        var second = TypedNode.start(Bank.class, options(2, 3))) {
+      try (var old = TypedNode.start(OldBank.class, options(3, 3))) {
+        old.execute(new OldBank.Deposit("ann", 10));
+        assertThat(first.execute(new Withdraw("ann", 1))).isEqualTo(new Accepted(9));
+        assertThatThrownBy(old.raft().stopped()::join)
+            .hasStackTraceContaining("Command has no 'Withdraw'");
+        assertThatThrownBy(() -> old.query(bank -> bank.balances))
+            .isInstanceOf(RaftException.class);
+      }
+      second.execute(new Withdraw("ann", 1));
+      try (var upgraded = TypedNode.start(Bank.class, options(3, 3))) {
+        assertThat(upgraded.execute(new Withdraw("ann", 1))).isEqualTo(new Accepted(7));
+      }
+    }
+  }
+
+  /** {@link Words} without its bugs. */
+  static final class FixedWords implements TypedMachine<String, List<String>> {
+    final List<String> words = new ArrayList<>();
+
+    @Override
+    public List<String> apply(String word) {
+      words.add(word);
+      return words;
+    }
+  }
+
+  @Test
+  void aFixAppliesTheCommandThatStoppedTheNodeButNotAnUndoneCommand() throws IOException {
+    try (var node = TypedNode.start(Words.class, options(1, 1))) {
+      assertThatThrownBy(() -> node.execute("throw")).isInstanceOf(CommandFailedException.class);
+      Await.until(
+          "the failure causes a snapshot",
+          () -> {
+            String[] files = directory.resolve("n1/snapshot").toFile().list();
+            return files != null && Stream.of(files).anyMatch(name -> name.endsWith(".snap"));
+          });
+      assertThatThrownBy(() -> node.execute("error"))
+          .isInstanceOfSatisfying(RaftException.class, e -> assertThat(e.definite()).isFalse());
+    }
+    try (var node = TypedNode.start(FixedWords.class, options(1, 1))) {
+      assertThat(node.execute("next")).containsExactly("error", "next");
+    }
+  }
+
+  @Test
+  void rejectsNestedCallsAndLeavesNoThreadAfterAnInterruptedClose() throws IOException {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    var node = TypedNode.start(Words.class, options(1, 1));
+    try (node) {
+      assertThatThrownBy(() -> node.query(state -> node.execute("a")))
+          .hasMessageContaining("inside a query");
+      assertThatThrownBy(() -> node.execute("x".repeat(2 << 20)))
+          .isInstanceOfSatisfying(
+              RaftException.class,
+              e -> assertThat(e.reason()).isEqualTo(RaftException.Reason.TOO_LARGE));
+      Thread.currentThread().interrupt();
+    }
+    assertThat(Thread.interrupted()).isTrue();
+    node.close();
+    assertThatThrownBy(() -> node.execute("a")).hasMessageContaining("closed");
+    Await.asserted(() -> assertThat(Thread.getAllStackTraces().keySet()).isSubsetOf(before));
+  }
+
+  @Test
+  void rejectsWrongOptionsBeforeCreatingFiles() {
+    assertThatThrownBy(() -> options(1, 0)).hasMessageContaining("at least one");
+    assertThatThrownBy(() -> options(0, 1)).hasMessageContaining("must not be 0");
+    assertThatThrownBy(() -> options(1, 1).withListenAddress("localhost"))
+        .hasMessageContaining("host:port");
+    assertThatThrownBy(
+            () -> NodeOptions.of(1, List.of(addresses.get(0), addresses.get(0)), directory))
+        .hasMessageContaining("repeat");
+    assertThatThrownBy(() -> TypedNode.start(Bank.class, options(4, 3)))
+        .hasMessageContaining("withListenAddress");
+    assertThatThrownBy(() ->
+            TypedNode.start(
+                Bank.class, options(1, 1).withListenAddress("0.0.0.0:" + FreePorts.pick())))
+        .hasMessageContaining("withTls");
+    assertThat(directory).isEmptyDirectory();
+  }
+}
