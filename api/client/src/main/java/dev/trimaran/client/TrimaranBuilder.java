@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ public final class TrimaranBuilder {
   private static final Duration MAX_DURATION = Duration.ofDays(1);
 
   private final Map<Service, Endpoints> servers = new EnumMap<>(Service.class);
+  private Map<Service, Endpoints> parameters = Map.of();
   private Optional<Endpoints> seeds = Optional.empty();
   private Optional<Path> directory = Optional.empty();
   private Optional<ClusterConfig> cluster = Optional.empty();
@@ -46,9 +48,37 @@ public final class TrimaranBuilder {
    * Sets the nodes to ask for the cluster's addresses, as in {@code trimaran://db1,db2:2389}. The
    * port is that of the key-value store, 2379 by default. The scheme {@code trimarans} requires
    * TLS.
+   *
+   * <p>Addresses that cannot be discovered follow as parameters, as in {@code
+   * trimaran://db1?cache=db1:16379&events=db1:12113}.
    */
   public TrimaranBuilder uri(String uri) {
-    seeds = Optional.of(Endpoints.parse(Service.KV, uri));
+    String[] parts = uri.strip().split("\\?", 2);
+    if (parts.length == 1 || uri.contains("@") || !Endpoints.isClusterUri(uri)) {
+      seeds = Optional.of(Endpoints.parse(Service.KV, uri));
+      parameters = Map.of();
+      return this;
+    }
+    Credentials required =
+        uri.strip().toLowerCase(Locale.ROOT).startsWith("trimarans")
+            ? Credentials.NONE.withTls(ClientTls.DEFAULT)
+            : Credentials.NONE;
+    Map<Service, Endpoints> given = new EnumMap<>(Service.class);
+    for (String parameter : parts[1].split("&", -1)) {
+      Service service = parameter.startsWith("cache=") ? Service.CACHE : Service.EVENTS;
+      require(
+          parameter.matches("(cache|events)=[^/?]+") && !given.containsKey(service),
+          "the URI has an invalid or repeated parameter",
+          "only cache=HOST:PORT,... and events=HOST:PORT,... are supported");
+      List<String> addresses =
+          Endpoints.parse(service, parameter.substring(parameter.indexOf('=') + 1)).addresses();
+      given.put(service, new Endpoints(addresses, required, false, Optional.empty()));
+    }
+    seeds =
+        parts[0].endsWith("://")
+            ? Optional.empty()
+            : Optional.of(Endpoints.parse(Service.KV, parts[0]));
+    parameters = given;
     return this;
   }
 
@@ -183,7 +213,7 @@ public final class TrimaranBuilder {
         "the client has more than one cluster",
         "set only one of uri and directory, and neither for an embedded member");
     require(
-        sources + servers.size() > 0,
+        sources + parameters.size() + servers.size() > 0,
         "the client has no address",
         "set uri, directory, etcd, redis or eventStore");
     Map<Service, ServiceConfig> fixed = new EnumMap<>(Service.class);
@@ -196,6 +226,7 @@ public final class TrimaranBuilder {
                     fixed.put(
                         service,
                         config(config.addresses(), merge(given(service), config.credentials())))));
+    parameters.forEach((service, endpoints) -> fixed.put(service, config(service, endpoints)));
     servers.forEach((service, endpoints) -> fixed.put(service, config(service, endpoints)));
     Map<Service, Credentials> logins = new EnumMap<>(Service.class);
     Stream.of(Service.values()).forEach(service -> logins.put(service, given(service)));

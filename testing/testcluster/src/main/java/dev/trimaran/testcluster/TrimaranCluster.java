@@ -11,6 +11,7 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -122,9 +123,22 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     return nodes.stream().map(node -> uri("redis", running.redisClusterPort(node.index))).toList();
   }
 
-  /** Returns the URI for {@code Trimaran.connect}. The cluster must run the key-value store. */
+  /** Returns the URI for {@code Trimaran.connect}, with the addresses of all systems that run. */
   public String uri() {
-    return etcdEndpoints().stream().map(URI::getAuthority).collect(joining(",", "trimaran://", ""));
+    var parameters = new StringJoiner("&", "?", "").setEmptyValue("");
+    if (runs(Service.CACHE)) {
+      parameters.add("cache=" + hosts(redisUris()));
+    }
+    if (runs(Service.EVENT_STORE)) {
+      parameters.add("events=" + String.join(",", eventStoreEndpoints()));
+    }
+    return "trimaran://"
+        + (runs(Service.KEY_VALUE_STORE) ? hosts(etcdEndpoints()) : "")
+        + parameters;
+  }
+
+  private static String hosts(List<URI> uris) {
+    return uris.stream().map(URI::getAuthority).collect(joining(","));
   }
 
   /** Returns each node's address for etcd clients, such as {@code http://127.0.0.1:21000}. */

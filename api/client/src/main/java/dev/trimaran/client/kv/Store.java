@@ -217,7 +217,8 @@ public final class Store implements AutoCloseable {
       return TrimaranException.failed(
               "NO_SPACE",
               "the key-value store has reached its quota, or its disk is full: " + failure.text(),
-              "compact its history and disarm the alarm, and start the servers with --auto-compaction-retention 1h")
+              "compact its history and disarm the alarm,"
+                  + " and start the servers with --auto-compaction-retention 1h")
           .causedBy(failure);
     }
     return new KvConnection(Objects.requireNonNull(connection).config)

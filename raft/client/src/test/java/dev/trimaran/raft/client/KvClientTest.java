@@ -66,6 +66,28 @@ class KvClientTest {
   }
 
   @Test
+  void theWriteAfterAnUnknownOutcomeGoesToAnotherEndpoint() throws IOException {
+    FakeServer other = server();
+    KvClient client =
+        client(
+            server(Reply.failing(Status.DEADLINE_EXCEEDED, "timed out")).endpoint(),
+            other.endpoint());
+    assertThat(failure(client).definite()).isFalse();
+    KvClient.join(client.put("k", "v"));
+    assertThat(other.puts()).isEqualTo(1);
+  }
+
+  @Test
+  void aPendingCallUsesReplacedEndpoints() throws IOException {
+    FakeServer added = server();
+    KvClient client = client(closedPort());
+    var pending = client.put("k", "v");
+    client.setEndpoints(List.of(added.endpoint()));
+    KvClient.join(pending);
+    assertThat(added.puts()).isEqualTo(1);
+  }
+
+  @Test
   void aWriteIsRepeatedWhenTheServerDidNothing() throws IOException {
     FakeServer server = server(Reply.failing(Status.UNAVAILABLE, "etcdserver: no leader"));
     KvClient.join(client(server.endpoint()).put("k", "v"));
