@@ -3,6 +3,7 @@ open module dev.trimaran.client {
   requires transitive dev.trimaran.events.toolkit.remote;
   requires transitive dev.trimaran.raft.client;
   requires transitive redis.clients.jedis;
+  requires com.github.benmanes.caffeine;
   requires com.google.protobuf.util;
   requires io.grpc.netty;
   requires tools.jackson.databind;

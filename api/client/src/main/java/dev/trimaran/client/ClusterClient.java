@@ -11,6 +11,7 @@ import dev.trimaran.client.api.Health;
 import dev.trimaran.client.api.Job;
 import dev.trimaran.client.api.Schedule;
 import dev.trimaran.client.api.Statistics;
+import dev.trimaran.client.cache.Caches;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.discovery.Locator;
 import dev.trimaran.client.events.LazyEventLog;
@@ -34,6 +35,7 @@ final class ClusterClient implements Trimaran {
   private final Locks locks;
   private final Jobs jobs;
   private final Maps maps;
+  private final Caches caches;
   private final LazyEventLog events;
   private final Diagnostics diagnostics;
 
@@ -45,6 +47,7 @@ final class ClusterClient implements Trimaran {
     this.locks = new Locks(store, session, workers);
     this.jobs = new Jobs(store, session, workers, namespace, InstantSource.system());
     this.maps = new Maps(store, session, workers, namespace);
+    this.caches = new Caches(() -> locator.locate(Service.CACHE), namespace);
     this.events = new LazyEventLog(() -> locator.locate(Service.EVENTS));
     this.diagnostics = new Diagnostics(locator, store, session, events, namespace);
     locator.onStoreMoved(moved -> store.refresh());
@@ -73,7 +76,7 @@ final class ClusterClient implements Trimaran {
   @Override
   public <K, V> DistributedCache<K, V> cache(
       String name, Codec<K> keys, Codec<V> values, CacheOptions options) {
-    throw new UnsupportedOperationException("cache");
+    return caches.open(name, keys, values, options);
   }
 
   @Override
@@ -102,6 +105,7 @@ final class ClusterClient implements Trimaran {
     workers.close(); // First, so that tasks stop while they still hold their locks.
     session.close();
     store.close();
+    caches.close();
     events.shutDown();
     locator.close();
   }

@@ -16,7 +16,7 @@ import java.util.Objects;
 public record CacheOptions(
     Reads reads, long nearCacheSize, Duration nearCacheMaxAge, Duration loadLease) {
   private static final Duration MIN_DURATION = Duration.ofMillis(1);
-  private static final Duration MAX_DURATION = Duration.ofDays(1);
+  private static final Duration MAX_DURATION = Duration.ofHours(1);
 
   /** The consistency of reads. */
   public enum Reads {
@@ -58,14 +58,14 @@ public record CacheOptions(
    * Returns a copy that keeps recently read values in this process. A change normally invalidates
    * an entry within milliseconds, but only the maximum age and the key's TTL are guaranteed.
    *
-   * @param maxAge from 1 millisecond to 1 day, counted from when the read was sent
+   * @param maxAge from 1 millisecond to 1 hour, counted from when the read was sent
    */
   public CacheOptions withNearCache(long maxEntries, Duration maxAge) {
     return new CacheOptions(reads, maxEntries, maxAge, loadLease);
   }
 
   /**
-   * Returns a copy with another load lease, from 1 millisecond to 1 day. The result of a loader
+   * Returns a copy with another load lease, from 1 millisecond to 1 hour. The result of a loader
    * that takes longer is not stored, and a client that crashes while it loads delays the others for
    * this long.
    */
@@ -76,7 +76,7 @@ public record CacheOptions(
   private static void checkRange(String name, Duration value) {
     if (value.compareTo(MIN_DURATION) < 0 || value.compareTo(MAX_DURATION) > 0) {
       throw TrimaranException.usage(
-          name + " " + value + " is out of range", "use 1 millisecond to 1 day");
+          name + " " + value + " is out of range", "use 1 millisecond to 1 hour");
     }
   }
 }

@@ -76,24 +76,26 @@ public final class CacheConnection {
       return work.get();
 
     } catch (JedisDataException e) {
-      String text = String.valueOf(e.getMessage());
-      throw config.advise(
-          switch (RedisError.of(text)) {
-            case TLS_REQUIRED -> TransportErrors.tlsRequired(address);
-            case DENIED ->
-                TrimaranException.denied(
-                    "DENIED", text, "check the password and the permissions of the user");
-            case OUTCOME_UNKNOWN ->
-                TrimaranException.outcomeUnknown(
-                    "INDEFINITE", text, "check whether the write was applied before you retry it");
-            case UNKNOWN_COMMAND ->
-                new TrimaranException.Rejected(
-                    TrimaranException.Rejected.Reason.UNSUPPORTED, "REFUSED", text, "");
-            default -> TrimaranException.failed("REFUSED", text, "");
-          });
+      throw config.advise(errorReply(address, String.valueOf(e.getMessage())));
     } catch (JedisConnectionException e) {
       throw error(e, address);
     }
+  }
+
+  static TrimaranException errorReply(String address, String text) {
+    return switch (RedisError.of(text)) {
+      case TLS_REQUIRED -> TransportErrors.tlsRequired(address);
+      case DENIED ->
+          TrimaranException.denied(
+              "DENIED", text, "check the password and the permissions of the user");
+      case OUTCOME_UNKNOWN ->
+          TrimaranException.outcomeUnknown(
+              "INDEFINITE", text, "check whether the write was applied before you retry it");
+      case UNKNOWN_COMMAND ->
+          new TrimaranException.Rejected(
+              TrimaranException.Rejected.Reason.UNSUPPORTED, "REFUSED", text, "");
+      default -> TrimaranException.failed("REFUSED", text, "");
+    };
   }
 
   /** Describes a failure to connect to a node. */

@@ -5,15 +5,19 @@ import java.util.stream.Stream;
 
 /** The kinds of error replies in the Redis protocol. The first constant that matches applies. */
 public enum RedisError {
+  /** This comes first, because the reply repeats arguments, which may contain any text. */
+  UNKNOWN_COMMAND("^ERR unknown command"),
   /** The primary applied a write, but too few replicas confirmed it. */
   OUTCOME_UNKNOWN("may or may not last"),
   DENIED("^(NOAUTH|WRONGPASS|NOPERM)"),
   /** The request had no effect, and may succeed later or on another node. */
-  TEMPORARY("^(CLUSTERDOWN|TRYAGAIN|MOVED|ASK|LOADING|BUSY|MASTERDOWN|NOREPLICAS) "),
+  TEMPORARY(
+      "^(EXECABORT Transaction discarded because of: )?"
+          + "(CLUSTERDOWN|TRYAGAIN|MOVED|ASK|LOADING|BUSY|MASTERDOWN|NOREPLICAS) "),
   OUT_OF_MEMORY("^OOM"),
   WRONG_TYPE("^WRONGTYPE"),
   TLS_REQUIRED("^ERR this port requires TLS"),
-  UNKNOWN_COMMAND("^ERR unknown command"),
+  READ_ONLY("^READONLY "),
   /** Any other reply with the general prefix {@code ERR}. */
   GENERAL("^ERR"),
   OTHER("");

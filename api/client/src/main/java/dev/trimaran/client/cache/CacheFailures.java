@@ -1,0 +1,111 @@
+package dev.trimaran.client.cache;
+
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.Phrase;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Rejected;
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import dev.trimaran.client.transport.TransportErrors;
+import java.io.StreamCorruptedException;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.List;
+
+/** The failures of long-lived connections to the cache. */
+final class CacheFailures {
+  private CacheFailures() {}
+
+  static TrimaranException ofReply(String address, String text) {
+    return switch (RedisError.of(text)) {
+      case TEMPORARY ->
+          TrimaranException.unavailable(text, "check the cluster with trimaran status");
+      case READ_ONLY ->
+          TrimaranException.unavailable(text, "connect to the primary instead of a replica");
+      case OUT_OF_MEMORY ->
+          TrimaranException.failed(
+              "CACHE_FULL", text, "raise the cache's memory limit, or enable eviction");
+      default -> CacheConnection.errorReply(address, text);
+    };
+  }
+
+  /** Checks one reply to {@link Lane#greeting}. */
+  static void checkGreeting(String address, Object reply, boolean requestsQuorum) {
+    if (reply instanceof Resp.Failure(String text)) {
+      RedisError kind = RedisError.of(text);
+      if (kind
+          == RedisError
+              .UNKNOWN_COMMAND) { // This reply repeats the arguments, including the password.
+        throw unsupported(
+            address + " does not support HELLO or CLIENT",
+            "use Trimaran, Valkey, or Redis 6 or later");
+      }
+      throw requestsQuorum && kind == RedisError.GENERAL
+          ? unsupported(
+              address + " does not support quorum reads", "use Reads.ONE with Redis and Valkey")
+          : ofReply(address, text);
+    }
+    if (RingReply.of(Resp.toText(reply)).text("mode").equals("cluster")) {
+      throw unsupported(
+          address + " uses the Redis Cluster protocol",
+          "connect to Trimaran's plain port, or to a server without cluster mode");
+    }
+  }
+
+  static TrimaranException ofConnect(String address, ServiceConfig config, Throwable cause) {
+    if (cause instanceof TrimaranException known) {
+      return known;
+    }
+    return TransportErrors.of(List.of(address), config.credentials(), cause)
+        .orElseGet(() ->
+            cause instanceof StreamCorruptedException
+                ? Service.CACHE.wrongProtocolError(address)
+                : unreachable(address, cause))
+        .causedBy(cause);
+  }
+
+  /** Returns whether a failure may pass by itself, unlike a wrong setting. */
+  static boolean mayPass(TrimaranException failure) {
+    if (failure instanceof Unreachable e) {
+      // A node that stops during the handshake resets the connection, as a rejection of the
+      // certificate can.
+      return e.reason() == Unreachable.Reason.UNREACHABLE
+          || e.getCause() instanceof SocketException
+              && e.reason() == Unreachable.Reason.CLIENT_CERTIFICATE;
+    }
+    return failure.isTransient();
+  }
+
+  static TrimaranException unreachable(String address, Throwable cause) {
+    return TrimaranException.unreachable(
+            "cannot reach the cache at " + address + ": " + Failures.reason(cause), "")
+        .withHint(Phrase.CHECK_CACHE)
+        .causedBy(cause);
+  }
+
+  static TrimaranException timedOut(String address, Duration timeout) {
+    return TrimaranException.unreachable(
+            "no reply from the cache at " + address + " within " + timeout.toMillis() + " ms", "")
+        .withHint(Phrase.CHECK_CACHE);
+  }
+
+  static TrimaranException outcomeUnknown(TrimaranException cause) {
+    return TrimaranException.outcomeUnknown(
+        "INDEFINITE",
+        cause.message() + "; the write may or may not take effect",
+        "check whether the write was applied before you retry it");
+  }
+
+  static TrimaranException unsupported(String message, String hint) {
+    return new Rejected(Rejected.Reason.UNSUPPORTED, "UNSUPPORTED", message, hint);
+  }
+
+  static TrimaranException interrupted() {
+    return TrimaranException.interrupted("interrupted while waiting for the cache", "");
+  }
+
+  static TrimaranException closed() {
+    return TrimaranException.wrongState("CLOSED", "the client is closed", "create a new client");
+  }
+}

@@ -1,0 +1,107 @@
+package dev.trimaran.client.cache;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.client.api.CacheOptions;
+import dev.trimaran.client.api.Codec;
+import dev.trimaran.client.api.DistributedCache;
+import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.text.Names;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The named caches of one client, which share their connections. This class is thread-safe. */
+public final class Caches implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Caches.class);
+  private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long CLOSE_TIMEOUT_MS = 500;
+
+  final Nodes nodes;
+  final Flights flights = new Flights();
+
+  /** False once the server has turned out not to know {@code GETLEASE}. */
+  volatile boolean hasLeases = true;
+
+  private final String prefix;
+  private final int prefixBytes;
+  private final Map<Key, Region> regions = new ConcurrentHashMap<>();
+  private final ExecutorService background =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("trimaran-cache-load").factory());
+  private volatile long warnedNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
+
+  /** Creates the caches, without a connection or a thread. */
+  public Caches(Supplier<ServiceConfig> config, String namespace) {
+    prefix = namespace + "caches/";
+    prefixBytes = prefix.getBytes(UTF_8).length;
+    nodes = new Nodes(config, new Invalidations());
+  }
+
+  /** Returns a view of a named cache. */
+  public <K, V> DistributedCache<K, V> open(
+      String name, Codec<K> keys, Codec<V> values, CacheOptions options) {
+    nodes.checkOpen();
+    // A brace would start a hash tag, which puts all keys of the cache into one shard.
+    String own = prefix + Names.escape(name).replace("{", "%7B") + "/";
+    Region region = regions.computeIfAbsent(new Key(own.getBytes(UTF_8)), Region::new);
+    return new TypedCache<>(this, new Entries(nodes, region, options), keys, values);
+  }
+
+  private final class Invalidations implements Link.Invalidations {
+    @Override
+    public void invalidate(byte[] name) {
+      int slash = prefixBytes;
+      while (slash < name.length && name[slash] != '/') {
+        slash++;
+      }
+      Region region = regions.get(new Key(Arrays.copyOf(name, slash + 1)));
+      if (region != null) {
+        region.invalidate(region.key(name));
+      }
+    }
+
+    @Override
+    public void invalidateAll() {
+      regions.values().forEach(Region::invalidateAll);
+    }
+  }
+
+  void inBackground(Runnable task) {
+    try {
+      background.execute(task);
+    } catch (RejectedExecutionException ignored) {
+      // The client was closed, and the task's lease will expire.
+    }
+  }
+
+  void warnNotStored(TrimaranException cause) {
+    long now = System.nanoTime();
+    if (now - warnedNanos >= WARNING_INTERVAL_NANOS) {
+      warnedNanos = now;
+      LOG.warn("A loaded value is returned, but may not be cached: {}", cause.getMessage());
+    }
+  }
+
+  /** Waits briefly for leases that are being released, and then fails all calls. */
+  @Override
+  public void close() {
+    background.shutdown();
+    try {
+      var unused = background.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    nodes.close();
+    background.shutdownNow();
+    flights.close();
+    regions.values().forEach(Region::invalidateAll);
+  }
+}

@@ -1,0 +1,293 @@
+package dev.trimaran.client.cache;
+
+import dev.trimaran.client.api.CacheStatistics;
+import dev.trimaran.client.api.Codec;
+import dev.trimaran.client.api.DistributedCache;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Rejected;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A view of a named cache with codecs and options. */
+final class TypedCache<K, V> implements DistributedCache<K, V> {
+  private static final Duration MAX_TTL = ChronoUnit.MILLENNIA.getDuration().multipliedBy(1000);
+  private static final List<?> NONE = List.of();
+
+  private final Caches caches;
+  private final Entries entries;
+  private final Region region;
+  private final Codec<K> keys;
+  private final Codec<V> values;
+
+  TypedCache(Caches caches, Entries entries, Codec<K> keys, Codec<V> values) {
+    this.caches = caches;
+    this.entries = entries;
+    this.region = entries.region;
+    this.keys = Objects.requireNonNull(keys, "keys");
+    this.values = Objects.requireNonNull(values, "values");
+  }
+
+  private Key key(K key) {
+    return new Key(keys.encode(Objects.requireNonNull(key, "the key must not be null")));
+  }
+
+  private byte[] encode(V value) {
+    return values.encode(Objects.requireNonNull(value, "the value must not be null"));
+  }
+
+  private Optional<V> decode(Object reply) {
+    return reply instanceof byte[] bytes ? Optional.of(values.decode(bytes)) : Optional.empty();
+  }
+
+  private static long millis(Duration ttl) {
+    if (!ttl.isPositive()) {
+      throw TrimaranException.usage(
+          "the time to live must be positive, not " + ttl,
+          "omit it for a value that does not expire");
+    }
+    return Math.max(1, (ttl.compareTo(MAX_TTL) > 0 ? MAX_TTL : ttl).toMillis());
+  }
+
+  private static List<?> expiry(Duration ttl) {
+    return List.of("PX", millis(ttl));
+  }
+
+  @Override
+  public Optional<V> get(K key) {
+    V near = near(key);
+    return near != null ? Optional.of(near) : counted(entries.fetch(List.of(key(key))).getFirst());
+  }
+
+  private @Nullable V near(K key) {
+    V value = entries.near == null ? null : entries.near.get(key(key), values);
+    if (value != null) {
+      region.nearHits.increment();
+    }
+    return value;
+  }
+
+  private Optional<V> counted(Object reply) {
+    (reply instanceof byte[] ? region.remoteHits : region.misses).increment();
+    return decode(reply);
+  }
+
+  @Override
+  public V getOrLoad(K key, Function<? super K, ? extends V> loader) {
+    return readThrough(key, NONE, loader);
+  }
+
+  @Override
+  public V getOrLoad(K key, Duration ttl, Function<? super K, ? extends V> loader) {
+    return readThrough(key, expiry(ttl), loader);
+  }
+
+  private V readThrough(K key, List<?> expiry, Function<? super K, ? extends V> loader) {
+    Objects.requireNonNull(loader, "loader");
+    return get(key).orElseGet(() -> values.decode(load(key, expiry, loader).getOrLoad()));
+  }
+
+  @Override
+  public V getOrRefresh(
+      K key, Duration softTtl, Duration ttl, Function<? super K, ? extends V> loader) {
+    Objects.requireNonNull(loader, "loader");
+    if (millis(softTtl) >= millis(ttl)) {
+      throw TrimaranException.usage(
+          "the soft TTL " + softTtl + " is not shorter than the TTL " + ttl,
+          "shorten the soft TTL");
+    }
+    return values.decode(
+        load(key, List.of("PX", millis(ttl), "SOFT", millis(softTtl)), loader).getOrRefresh());
+  }
+
+  private Load load(K key, List<?> expiry, Function<? super K, ? extends V> loader) {
+    return new Load(
+        caches,
+        entries,
+        key(key),
+        expiry,
+        () -> {
+          region.loads.increment();
+          return encode(
+              Objects.requireNonNull(loader.apply(key), "the loader must not return null"));
+        });
+  }
+
+  @Override
+  public void put(K key, V value) {
+    set(key(key), List.of(encode(value)), NONE);
+  }
+
+  @Override
+  public void put(K key, V value, Duration ttl) {
+    set(key(key), List.of(encode(value)), expiry(ttl));
+  }
+
+  @Override
+  public boolean putIfAbsent(K key, V value) {
+    return set(key(key), List.of(encode(value), "NX"), NONE);
+  }
+
+  @Override
+  public boolean putIfAbsent(K key, V value, Duration ttl) {
+    return set(key(key), List.of(encode(value), "NX"), expiry(ttl));
+  }
+
+  private boolean set(Key key, List<?> arguments, List<?> expiry) {
+    boolean stored = entries.write("SET", key, arguments, expiry);
+    region.puts.add(stored ? 1 : 0);
+    return stored;
+  }
+
+  @Override
+  public Optional<V> compute(K key, UnaryOperator<Optional<V>> change) {
+    return update(key(key), NONE, change);
+  }
+
+  @Override
+  public Optional<V> compute(K key, Duration ttl, UnaryOperator<Optional<V>> change) {
+    return update(key(key), expiry(ttl), change);
+  }
+
+  private Optional<V> update(Key key, List<?> expiry, UnaryOperator<Optional<V>> change) {
+    long deadline = System.nanoTime() + caches.nodes.config().timeout().toNanos();
+    for (var backoff = new Backoff(); ; backoff.pause()) {
+      byte[] old = entries.read("GET", region.name(key)) instanceof byte[] bytes ? bytes : null;
+      Optional<V> next = change.apply(old == null ? Optional.empty() : decode(old.clone()));
+      if (replace(key, old, next.map(this::encode).orElse(null), expiry)) {
+        return next;
+      }
+      if (deadline - System.nanoTime() <= 0) {
+        throw TrimaranException.unavailable(
+            "compute had no effect, because other callers kept changing the key until the timeout",
+            "retry, or spread the updates over more keys");
+      }
+    }
+  }
+
+  /**
+   * Compares values instead of using {@code WATCH}, which would need a connection for each caller.
+   */
+  private boolean replace(Key key, byte @Nullable [] old, byte @Nullable [] next, List<?> expiry) {
+    if (next != null) {
+      return set(key, old == null ? List.of(next, "NX") : List.of(next, "IFEQ", old), expiry);
+    }
+    if (old == null) {
+      region.invalidate(key);
+      return true;
+    }
+    try {
+      return delete("DELIFEQ", key, List.of(old));
+    } catch (Rejected e) {
+      if (!e.is(Rejected.Reason.UNSUPPORTED)) {
+        throw e;
+      }
+      return delete("DELEX", key, List.of("IFEQ", old)); // Redis's name for the same command.
+    }
+  }
+
+  @Override
+  public boolean remove(K key) {
+    return delete("DEL", key(key), NONE);
+  }
+
+  private boolean delete(String command, Key key, List<?> arguments) {
+    boolean removed = entries.write(command, key, arguments, NONE);
+    region.removals.add(removed ? 1 : 0);
+    return removed;
+  }
+
+  @Override
+  public boolean contains(K key) {
+    return entries.read("EXISTS", region.name(key(key))).equals(1L);
+  }
+
+  @Override
+  public boolean expire(K key, Duration ttl) {
+    return entries.write("PEXPIRE", key(key), List.of(millis(ttl)), NONE);
+  }
+
+  @Override
+  public Optional<Duration> timeToLive(K key) {
+    long ms = (Long) entries.read("PTTL", region.name(key(key)));
+    return ms < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ms));
+  }
+
+  @Override
+  public Map<K, V> getAll(Collection<? extends K> all) {
+    Map<K, Optional<V>> results = new LinkedHashMap<>();
+    Map<Key, List<K>> missing = new HashMap<>();
+    for (K key : all) {
+      if (results.computeIfAbsent(key, each -> Optional.ofNullable(near(each))).isEmpty()) {
+        missing.computeIfAbsent(key(key), unused -> new ArrayList<>(1)).add(key);
+      }
+    }
+    for (List<Key> page : entries.pages(missing.keySet())) {
+      List<Object> replies = entries.fetch(page);
+      for (int i = 0; i < page.size(); i++) {
+        Optional<V> value = counted(replies.get(i));
+        Objects.requireNonNull(missing.get(page.get(i))).forEach(key -> results.put(key, value));
+      }
+    }
+    Map<K, V> found = new LinkedHashMap<>();
+    results.forEach((key, result) -> result.ifPresent(value -> found.put(key, value)));
+    return found;
+  }
+
+  @Override
+  public void putAll(Map<? extends K, ? extends V> all) {
+    setAll(all, NONE);
+  }
+
+  @Override
+  public void putAll(Map<? extends K, ? extends V> all, Duration ttl) {
+    setAll(all, expiry(ttl));
+  }
+
+  private void setAll(Map<? extends K, ? extends V> all, List<?> expiry) {
+    Map<Key, byte[]> commands = new HashMap<>();
+    all.forEach((key, value) -> {
+      Key encoded = key(key);
+      commands.put(encoded, entries.command("SET", encoded, List.of(encode(value)), expiry));
+    });
+    for (List<Key> page : entries.pages(commands.keySet())) {
+      region.puts.add(entries.write(page, key -> Objects.requireNonNull(commands.get(key))));
+    }
+  }
+
+  @Override
+  public void clear() {
+    try {
+      entries.scan(found -> {
+        for (List<Key> page : entries.pages(found)) {
+          region.removals.add(entries.write(page, key -> entries.command("DEL", key, NONE, NONE)));
+        }
+      });
+    } finally {
+      region.invalidateAll();
+    }
+  }
+
+  @Override
+  public long size() {
+    var count = new LongAdder();
+    entries.scan(found -> count.add(found.size()));
+    return count.sum();
+  }
+
+  @Override
+  public CacheStatistics stats() {
+    return region.statistics();
+  }
+}
