@@ -86,6 +86,7 @@ record SharedSetting(Setting setting, Rule rule, String value) {
 
   private static String retention(ServerConfig config) {
     return switch (config.store().retention()) {
+      case HistoryRetention.Bounded(var period) -> "at most " + period.duration().toSeconds() + "s";
       case HistoryRetention.All ignored -> "0";
       case HistoryRetention.Revisions(long count) -> count + " revisions";
       case HistoryRetention.Period(Duration period) -> period.toSeconds() + "s";

@@ -429,12 +429,10 @@ public final class ConfigReader {
    * the compaction mode is "revision", and a number of hours if the mode is "periodic".
    */
   private HistoryRetention retention() {
-    boolean revisions =
-        parser
-            .oneOf(Setting.STORE_AUTO_COMPACTION_MODE, Set.of("periodic", "revision"))
-            .equals("revision");
+    String mode =
+        parser.oneOf(Setting.STORE_AUTO_COMPACTION_MODE, Set.of("periodic", "revision", "bounded"));
     Setting setting = Setting.STORE_AUTO_COMPACTION_RETENTION;
-    if (revisions) {
+    if (mode.equals("revision")) {
       long count = parser.number(setting, 0, Long.MAX_VALUE);
       return count == 0 ? new HistoryRetention.All() : new HistoryRetention.Revisions(count);
     }
@@ -442,6 +440,12 @@ public final class ConfigReader {
         COUNT.matcher(settings.text(setting)).matches()
             ? Duration.ofHours(parser.number(setting, 0, MAX_RETENTION_HOURS))
             : parser.duration(setting);
+    if (mode.equals("bounded")) {
+      if (period.isZero()) {
+        throw settings.invalid(setting, "the compaction mode 'bounded' needs a time, such as 5m");
+      }
+      return new HistoryRetention.Bounded(new HistoryRetention.Period(period));
+    }
     return period.isZero() ? new HistoryRetention.All() : new HistoryRetention.Period(period);
   }
 

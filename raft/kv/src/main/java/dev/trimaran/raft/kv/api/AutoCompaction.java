@@ -32,8 +32,16 @@ final class AutoCompaction {
   private final HistoryRetention retention;
   private final long intervalNanos;
   private final Deque<Sample> samples = new ArrayDeque<>();
+  private final boolean isBounded;
+
+  /**
+   * The smallest size since the last early compaction, which estimates the size without history.
+   */
+  private long floorBytes;
+
   private long nextSample;
   private long nextCompaction;
+  private long earlyTarget = NOTHING;
 
   /** The revision that was current one retention period ago. */
   private long revisionOnePeriodAgo = NOTHING;
@@ -44,8 +52,9 @@ final class AutoCompaction {
    */
   private long requestedRevision = NOTHING;
 
-  AutoCompaction(HistoryRetention retention, long now) {
-    this.retention = retention;
+  AutoCompaction(HistoryRetention policy, long now) {
+    this.isBounded = policy instanceof HistoryRetention.Bounded;
+    this.retention = policy instanceof HistoryRetention.Bounded(var period) ? period : policy;
     Duration first =
         retention instanceof HistoryRetention.Period(var period) ? period : REVISION_MODE_INTERVAL;
     Duration pause = first.compareTo(MAX_INTERVAL) < 0 ? first : MAX_INTERVAL;
@@ -70,6 +79,8 @@ final class AutoCompaction {
     long target =
         switch (retention) {
           case HistoryRetention.All ignored -> NOTHING;
+          case HistoryRetention.Bounded ignored ->
+              throw new AssertionError("replaced by its period");
           case HistoryRetention.Revisions(long count) -> revision - count;
           case HistoryRetention.Period(Duration period) -> sample(now, revision, period.toNanos());
         };
@@ -82,6 +93,24 @@ final class AutoCompaction {
       requestedRevision = target;
     }
     return requestedRevision > compactedUpTo ? requestedRevision : NOTHING;
+  }
+
+  /**
+   * Returns the revision up to which the leader should compact to stay below the quota, or {@link
+   * #NOTHING}. Three quarters of the history are discarded when half of the free space has been
+   * used. A fixed threshold would leave no history at all once the current values exceeded it.
+   */
+  long earlyRevision(long revision, long compacted, long sizeBytes, long quotaBytes) {
+    if (!isBounded) {
+      return NOTHING;
+    }
+    long compactedUpTo = Math.max(NOTHING, compacted);
+    floorBytes = Math.min(floorBytes, sizeBytes);
+    if (sizeBytes - floorBytes > (quotaBytes - floorBytes) / 2) {
+      floorBytes = sizeBytes;
+      earlyTarget = revision - (revision - compactedUpTo) / 4;
+    }
+    return earlyTarget > compactedUpTo ? earlyTarget : NOTHING;
   }
 
   private long sample(long now, long revision, long periodNanos) {

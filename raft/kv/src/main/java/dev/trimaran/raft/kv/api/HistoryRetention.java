@@ -18,6 +18,9 @@ public sealed interface HistoryRetention {
     }
   }
 
+  /** Like {@link Period}, but discards history early when the store approaches its quota. */
+  record Bounded(Period period) implements HistoryRetention {}
+
   /** Keeps every revision that was current at some point during the last {@code duration}. */
   record Period(Duration duration) implements HistoryRetention {
     public Period {

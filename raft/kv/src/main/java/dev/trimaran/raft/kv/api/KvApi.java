@@ -105,6 +105,14 @@ public final class KvApi implements AutoCloseable {
         services.node().view().role() == Role.LEADER && services.alarmError() == null;
     long revision =
         compaction.dueRevision(now, reader.revision(), reader.compactedRevision(), isLeader);
+    if (isLeader && revision == AutoCompaction.NOTHING) {
+      revision =
+          compaction.earlyRevision(
+              reader.revision(),
+              reader.compactedRevision(),
+              reader.sizeBytes(),
+              services.limits().quotaBytes());
+    }
     if (revision != AutoCompaction.NOTHING) {
       LOG.info("automatic compaction: removing history before revision {}", revision);
       byte[] compact =

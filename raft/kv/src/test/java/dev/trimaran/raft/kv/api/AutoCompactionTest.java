@@ -40,6 +40,24 @@ class AutoCompactionTest {
   }
 
   @Test
+  void boundedRetentionStaysBelowTheQuotaAndKeepsSomeHistory() {
+    var period = new HistoryRetention.Period(Duration.ofMinutes(5));
+    var bounded = new HistoryRetention.Bounded(period);
+    assertThat(run(bounded, 20)).isEqualTo(run(period, 20));
+    assertThat(new AutoCompaction(period, 0).earlyRevision(999, -1, 999, 1_000)).isZero();
+    for (long currentBytes : List.of(0L, 500L, 900L)) {
+      var compaction = new AutoCompaction(bounded, 0);
+      long compacted = 0;
+      for (long revision = 5; revision < 10_000; revision += 5) { // Each revision has one byte.
+        long size = currentBytes + revision - compacted;
+        assertThat(size).isLessThan(1_000);
+        compacted = Math.max(compacted, compaction.earlyRevision(revision, compacted, size, 1_000));
+        assertThat(revision - compacted).isGreaterThan(revision < 100 ? 0 : 10);
+      }
+    }
+  }
+
+  @Test
   void withoutRetentionNothingIsCut() {
     assertThat(run(new HistoryRetention.All(), 600)).isEmpty();
   }
