@@ -15,15 +15,15 @@
     <module.name>dev.trimaran.serverjars</module.name>
   </properties>
 
+  <!-- The dependencies with the scope "provided" are nested in the jar, and are not on a user's class path. -->
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-server</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
-            
       <exclusions>
-        <!-- The nodes have no TLS, so they issue no certificates. -->
+        <!-- The nodes read certificates, but issue none. -->
         <exclusion>
           <groupId>dev.trimaran</groupId>
           <artifactId>trimaran-pki</artifactId>
@@ -49,11 +49,7 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>*</artifactId>
         </exclusion>
-        <!-- The nodes use Java's own transport, log to memory, and have no dashboard. -->
-        <exclusion>
-          <groupId>org.commonmark</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
+        <!-- The nodes use Java's own transport, and the logging backend of their program. -->
         <exclusion>
           <groupId>io.netty</groupId>
           <artifactId>netty-transport-native-epoll</artifactId>
@@ -88,6 +84,22 @@
               <overWriteReleases>true</overWriteReleases>
               <silent>true</silent>
               <outputDirectory>${project.build.outputDirectory}/META-INF/trimaran/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- ServerLoader reads this list, because a class loader cannot list a directory. -->
+          <execution>
+            <id>list-servers</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <stripVersion>true</stripVersion>
+              <prefix>META-INF/trimaran/lib</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
+              <outputFile>${project.build.outputDirectory}/META-INF/trimaran/server.classpath</outputFile>
             </configuration>
           </execution>
         </executions>

@@ -16,8 +16,13 @@
     <javadoc.sources>testcluster.(model.)?[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
-  <!-- The dependencies with the scope "provided" are nested in the jar, and are not on a user's class path. -->
+  <!-- The server is "provided", because users get it nested in trimaran-server-jars. -->
   <dependencies>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-base</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-linearizability</artifactId>
@@ -29,45 +34,6 @@
       <version>${project.version}</version>
       <scope>provided</scope>
       <exclusions>
-        <!-- The nodes have no TLS, so they issue no certificates. -->
-        <exclusion>
-          <groupId>dev.trimaran</groupId>
-          <artifactId>trimaran-pki</artifactId>
-        </exclusion>
-        <!-- Messages and annotations that gRPC depends on, but the nodes never load. -->
-        <exclusion>
-          <groupId>com.google.api.grpc</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.google.android</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.google.code.findbugs</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.google.errorprone</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <!-- The nodes use Java's own transport, log to memory, and have no dashboard. -->
-        <exclusion>
-          <groupId>org.commonmark</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-transport-native-epoll</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-transport-native-io_uring</artifactId>
-        </exclusion>
         <exclusion>
           <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
@@ -112,29 +78,4 @@
       <scope>runtime</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>nest-servers</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>provided</includeScope>
-              <stripVersion>true</stripVersion>
-              <overWriteReleases>true</overWriteReleases>
-              <silent>true</silent>
-              <outputDirectory>${project.build.outputDirectory}/META-INF/trimaran/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -1,5 +1,6 @@
 package dev.trimaran.server.cache;
 
+import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.base.tls.ClientAuth;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.TlsMode;
@@ -105,7 +106,7 @@ public final class CacheServer implements AutoCloseable {
       if (table == null || !table.isDeparting()) {
         stopped.complete(null);
       }
-    } else if (isOnlyRole || fault instanceof RefusedByClusterException) {
+    } else if (isOnlyRole || Hosting.isGuest() || fault instanceof RefusedByClusterException) {
       stopped.completeExceptionally(fault);
     } else {
       LOG.error(
@@ -134,7 +135,7 @@ public final class CacheServer implements AutoCloseable {
       throws IOException {
     boolean isOnlyRole = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
 
-    long heap = Runtime.getRuntime().maxMemory();
+    long heap = Hosting.heapBytes();
     long share = isOnlyRole ? heap : heap / HEAP_PARTS * 2;
     ServerConfig.Ring ring = config.cache().ring().orElse(null);
     var encryption = new CacheNode.Encryption(tls.cache().orElse(null), busTls(tls));
@@ -340,7 +341,7 @@ public final class CacheServer implements AutoCloseable {
    * completes exceptionally and the process exits:
    *
    * <ul>
-   *   <li>The cache has a fatal error and is the server's only role.
+   *   <li>The cache has a fatal error and is the server's only role, or the server is a guest.
    *   <li>The cluster rejects this node.
    *   <li>The Raft group of the cluster table fails.
    * </ul>

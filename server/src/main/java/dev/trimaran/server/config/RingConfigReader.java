@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.RingRules;
@@ -131,7 +132,7 @@ final class RingConfigReader {
   }
 
   private long backlogBytes() {
-    long heap = Runtime.getRuntime().maxMemory();
+    long heap = Hosting.heapBytes();
     if (settings.text(Setting.CACHE_BACKLOG).equalsIgnoreCase("auto")) {
       return Math.min(RingRules.DEFAULT.backlogBytes(), heap / DEFAULT_HEAP_DIVISOR);
     }

@@ -1,5 +1,6 @@
 package dev.trimaran.server.host;
 
+import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.server.config.ServerConfig;
@@ -22,6 +23,9 @@ final class CustomConsensus {
    * course, which is not on a server's class path.
    */
   private static List<URL> otherModules() throws IOException {
+    if (Hosting.isGuest()) {
+      return List.of();
+    }
     URL self = CustomConsensus.class.getProtectionDomain().getCodeSource().getLocation();
     List<URL> urls = new ArrayList<>();
     Path directory = Path.of(URI.create(self.toString()).resolve("."));

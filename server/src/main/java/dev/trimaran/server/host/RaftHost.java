@@ -1,5 +1,6 @@
 package dev.trimaran.server.host;
 
+import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
@@ -465,7 +466,7 @@ public final class RaftHost implements AutoCloseable {
             defaults.maxUncommittedBytes(),
             defaults.snapshotChunkBytes());
     SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
-    long logBytes = Runtime.getRuntime().maxMemory() / LOG_HEAP_DIVISOR;
+    long logBytes = Hosting.heapBytes() / LOG_HEAP_DIVISOR;
     return configured
         .getOrDefault(group, hosted.founded(group))
         .withRaft(tick, limits)

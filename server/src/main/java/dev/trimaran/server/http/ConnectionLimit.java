@@ -1,6 +1,7 @@
 package dev.trimaran.server.http;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.trimaran.base.hosting.Hosting;
 import io.netty.channel.Channel;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +64,7 @@ final class ConnectionLimit {
   }
 
   private static ConnectionLimit ofProcess() {
-    long byMemory = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / BYTES_PER_CONNECTION;
+    long byMemory = Hosting.heapBytes() / HEAP_DIVISOR / BYTES_PER_CONNECTION;
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         ? new ConnectionLimit(
             system.getMaxFileDescriptorCount(),

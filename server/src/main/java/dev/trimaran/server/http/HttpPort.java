@@ -1,5 +1,6 @@
 package dev.trimaran.server.http;
 
+import dev.trimaran.base.hosting.Hosting;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -30,7 +31,7 @@ public final class HttpPort implements AutoCloseable {
   private final ServerSocketChannel socket = ServerSocketChannel.open();
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("http"), NioIoHandler.newFactory());
+          1, new DefaultThreadFactory("http", Hosting.isGuest()), NioIoHandler.newFactory());
   private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
   private final Channel listener;
 

@@ -2,6 +2,7 @@ package dev.trimaran.server.kv;
 
 import static io.grpc.protobuf.services.HealthStatusManager.SERVICE_NAME_ALL_SERVICES;
 
+import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.api.ApiLimits;
@@ -217,16 +218,19 @@ public final class KvServer implements AutoCloseable {
    * store the same data.
    */
   public static long quotaBytes(ServerConfig config) {
-    long heap = Runtime.getRuntime().maxMemory();
+    long heap = Hosting.heapBytes();
     long heapShare =
         heap / (config.roles().size() == 1 ? HEAP_DIVISOR_ALONE : HEAP_DIVISOR_WITH_OTHER_ROLES);
     long quota = config.store().quotaBytes();
     if (quota > heapShare) {
       LOG.info(
           "the key-value store is limited to {} MiB by the heap size of {} MiB; to raise the limit,"
-              + " enlarge the heap with TRIMARAN_JAVA_OPTS=-Xmx...",
+              + " {}",
           heapShare >> 20,
-          heap >> 20);
+          heap >> 20,
+          Hosting.isGuest()
+              ? "raise the memory budget"
+              : "enlarge the heap with TRIMARAN_JAVA_OPTS=-Xmx...");
     }
     return Math.min(quota, heapShare);
   }

@@ -1,5 +1,6 @@
 package dev.trimaran.server.port;
 
+import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.cache.node.listener.BusyPolling;
 import dev.trimaran.events.node.model.CallThreads;
 import dev.trimaran.io.loop.EventLoopThreads;
@@ -38,7 +39,7 @@ public record ClientLoops(
     implements CallThreads, AutoCloseable {
 
   public static ClientLoops start() {
-    boolean epoll = Epoll.isAvailable();
+    boolean epoll = !Hosting.isGuest() && Epoll.isAvailable();
     IoHandlerFactory handlers =
         epoll ? EpollIoHandler.newFactory(0, BusyPolling.factory()) : NioIoHandler.newFactory();
     // Use half of the processors, and leave the rest for replicating and applying the log.
@@ -49,7 +50,7 @@ public record ClientLoops(
     var acceptor =
         new MultiThreadIoEventLoopGroup(
             1,
-            new DefaultThreadFactory("acceptor"),
+            new DefaultThreadFactory("acceptor", Hosting.isGuest()),
             epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     return new ClientLoops(
         group,

@@ -73,7 +73,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     lock.lock();
     try {
       if (engine == null) {
-        engine = ServerLoader.newEngine(plan, faults);
+        engine = Engines.create(plan, faults);
       }
       if (exitHook == null) {
         engine.start();

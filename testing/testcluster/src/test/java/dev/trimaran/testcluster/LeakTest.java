@@ -3,6 +3,7 @@ package dev.trimaran.testcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.trimaran.base.hosting.ServerLoader;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.Soak;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,9 +73,7 @@ class LeakTest {
 
   /** {@code FreePorts} keeps a socket for each of its newest blocks of ports, which is no leak. */
   private static void fillPortReservations() throws ReflectiveOperationException {
-    var instance = ServerLoader.class.getDeclaredMethod("instance");
-    instance.setAccessible(true);
-    var loader = (ClassLoader) Objects.requireNonNull(instance.invoke(null));
+    ClassLoader loader = Engines.loader();
     loader.loadClass(FreePorts.class.getName()).getMethod("pick", int.class).invoke(null, 500);
   }
 

@@ -1,5 +1,6 @@
 package dev.trimaran.io.loop;
 
+import dev.trimaran.base.hosting.Hosting;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
@@ -21,7 +22,7 @@ public final class EventLoopThreads extends DefaultThreadFactory {
    * @param name the name prefix for the threads
    */
   public EventLoopThreads(String name) {
-    super(name);
+    super(name, Hosting.isGuest());
   }
 
   /** Sets the event loop group to which these threads belong. */

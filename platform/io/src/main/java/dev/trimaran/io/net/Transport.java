@@ -1,5 +1,6 @@
 package dev.trimaran.io.net;
 
+import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.io.loop.EventLoopThreads;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
@@ -27,7 +28,7 @@ record Transport(
 
   @SuppressWarnings("deprecation") // Applications may have Netty 4.1, which has only these groups.
   private static Transport start(EventLoopThreads threads) {
-    return Epoll.isAvailable()
+    return !Hosting.isGuest() && Epoll.isAvailable()
         ? new Transport(
             new EpollEventLoopGroup(1, threads),
             EpollServerSocketChannel.class,

@@ -1,15 +1,11 @@
 package dev.trimaran.testcluster.engine;
 
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.uring.IoUring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Logger;
 
 /** Keeps the servers' libraries from printing to the test's console. */
 final class QuietLibraries {
-
-  private static final String NO_NATIVE = "io.netty.transport.noNative";
 
   /** Holds the loggers, which would lose their settings if they were garbage collected. */
   private static final List<Logger> LOGGERS = new ArrayList<>();
@@ -25,18 +21,6 @@ final class QuietLibraries {
       Logger logger = Logger.getLogger("io.grpc.netty." + name);
       logger.setUseParentHandlers(false);
       LOGGERS.add(logger);
-    }
-    // The JVM warns when native code is loaded. Each copy of Netty reads this property only once.
-    String previous = System.setProperty(NO_NATIVE, "true");
-    try {
-      Epoll.isAvailable();
-      IoUring.isAvailable();
-    } finally {
-      if (previous == null) {
-        System.clearProperty(NO_NATIVE);
-      } else {
-        System.setProperty(NO_NATIVE, previous);
-      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
+import dev.trimaran.base.hosting.Hosting;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -34,13 +35,16 @@ public enum Transport {
     if (this != AUTO) {
       return this;
     }
-    return Epoll.isAvailable() ? EPOLL : NIO;
+    return !Hosting.isGuest() && Epoll.isAvailable() ? EPOLL : NIO;
   }
 
   /**
    * Returns the reason why this transport is unavailable, or an empty string if it is available.
    */
   public String unavailableReason() {
+    if (Hosting.isGuest() && resolved() != NIO) {
+      return "a server inside another program supports only nio";
+    }
     Throwable cause =
         switch (resolved()) {
           case EPOLL -> Epoll.unavailabilityCause();
@@ -63,7 +67,7 @@ public enum Transport {
           case IO_URING -> IoUringIoHandler.newFactory();
           case AUTO, NIO -> NioIoHandler.newFactory();
         };
-    return new SocketLoop(factory, name, daemon);
+    return new SocketLoop(factory, name, daemon || Hosting.isGuest());
   }
 
   public Class<? extends SocketChannel> channel() {

@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.api;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.events.core.model.EventLimits;
 import java.time.Duration;
 
@@ -33,7 +34,7 @@ public record ApiConfig(
           Duration.ofSeconds(10),
           512,
           1 << 20,
-          Math.max(Runtime.getRuntime().maxMemory() / 8, 2L * EventLimits.DEFAULTS.appendBytes()),
+          Math.max(Hosting.heapBytes() / 8, 2L * EventLimits.DEFAULTS.appendBytes()),
           PackMark.NONE);
 
   public ApiConfig {

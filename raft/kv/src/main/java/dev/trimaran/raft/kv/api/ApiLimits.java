@@ -1,6 +1,7 @@
 package dev.trimaran.raft.kv.api;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.hosting.Hosting;
 import java.time.Duration;
 
 /**
@@ -59,7 +60,7 @@ public record ApiLimits(
    * by the error {@code too many requests}.
    */
   static long maxPendingReplyBytes() {
-    return Runtime.getRuntime().maxMemory() / 4;
+    return Hosting.heapBytes() / 4;
   }
 
   /** Returns the size of the largest gRPC message that the server accepts. */
