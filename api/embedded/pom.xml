@@ -32,7 +32,7 @@
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-server</artifactId>
       <version>${project.version}</version>
-      <scope>provided</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>

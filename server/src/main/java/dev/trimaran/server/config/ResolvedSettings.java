@@ -86,6 +86,26 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
   }
 
   /**
+   * Resolves the settings of an embedded member, which have the keys of a configuration file.
+   *
+   * @throws ConfigException if a key is unknown
+   */
+  public static ResolvedSettings ofKeys(Map<String, String> given) {
+    Map<Setting, Value> values = new EnumMap<>(of(Dialect.TRIMARAN, List.of(), Map.of()).values());
+    List<String> keys = Stream.of(Setting.values()).map(Setting::key).toList();
+    given.forEach((key, text) -> {
+      Setting setting =
+          Setting.ofKey(key)
+              .orElseThrow(() ->
+                  new ConfigException(
+                      "unknown setting '%s'; did you mean %s?"
+                          .formatted(key, NearestWord.find(key, keys))));
+      values.put(setting, new Value(text, new SettingSource.File("the member's settings")));
+    });
+    return new ResolvedSettings(Dialect.TRIMARAN, values, List.of());
+  }
+
+  /**
    * Clients read the variables of these passwords too, so an operator's shell may have them,
    * possibly for another user or cluster. They must neither stop nor reconfigure a server that has
    * a password file.

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -200,19 +201,22 @@ public final class ServerTls {
         .collect(Collectors.joining("; "));
   }
 
-  /** Starts a daemon thread that reloads changed files for the rest of this process's life. */
-  public void startReloading() {
-    if (sets.isEmpty()) {
-      return;
-    }
-    var unused =
+  /**
+   * Starts a daemon thread that reloads changed files, until the returned executor is shut down.
+   */
+  public ScheduledExecutorService startReloading() {
+    ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("trimaran-tls-reload").factory())
-            .scheduleWithFixedDelay(
-                () -> reload(Instant.now()),
-                0,
-                Tls.RELOAD_INTERVAL.toMillis(),
-                TimeUnit.MILLISECONDS);
+            Thread.ofPlatform().daemon().name("trimaran-tls-reload").factory());
+    if (!sets.isEmpty()) {
+      var unused =
+          timer.scheduleWithFixedDelay(
+              () -> reload(Instant.now()),
+              0,
+              Tls.RELOAD_INTERVAL.toMillis(),
+              TimeUnit.MILLISECONDS);
+    }
+    return timer;
   }
 
   /** Reloads the files that have changed. */

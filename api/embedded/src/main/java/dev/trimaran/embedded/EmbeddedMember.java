@@ -1,0 +1,106 @@
+package dev.trimaran.embedded;
+
+import dev.trimaran.client.Trimaran;
+import dev.trimaran.client.failure.TrimaranException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * A cluster member that runs inside this JVM, with a client of its cluster. This class is
+ * thread-safe.
+ *
+ * {@snippet :
+ * try (EmbeddedMember member = EmbeddedMember.start()) {
+ *   member.client().map("settings", String.class, String.class).put("theme", "dark");
+ * }
+ * }
+ *
+ * <p>The member does not keep the JVM running, and installs no shutdown hook. If the JVM exits
+ * before {@link #close}, the other members treat the exit as a crash.
+ */
+public final class EmbeddedMember implements AutoCloseable {
+
+  private final Trimaran client;
+  private final String uri;
+  private final Optional<ServerThread> server;
+  private final Lock closing = new ReentrantLock();
+  private volatile boolean isClosed;
+
+  EmbeddedMember(Trimaran client, String uri, Optional<ServerThread> server) {
+    this.client = client;
+    this.uri = uri;
+    this.server = server;
+  }
+
+  /** Starts a single node for development, on free loopback ports. Closing it deletes its data. */
+  public static EmbeddedMember start() {
+    return builder().start();
+  }
+
+  /** Returns a builder, for a member that keeps its data or belongs to a cluster. */
+  public static MemberBuilder builder() {
+    return new MemberBuilder();
+  }
+
+  /**
+   * Returns the client, which is closed with this member. It uses the other members if this member
+   * fails.
+   */
+  public Trimaran client() {
+    return client;
+  }
+
+  /** Returns the cluster's URI for {@link Trimaran#connect}, with this member's address first. */
+  public String uri() {
+    return uri;
+  }
+
+  /** Returns this member's name, or empty if this instance is only a client. */
+  public Optional<String> name() {
+    return server.map(ServerThread::name);
+  }
+
+  /** Returns the current state, without blocking. */
+  public MemberState state() {
+    return isClosed
+        ? new MemberState.Closed()
+        : server.map(ServerThread::state).orElseGet(MemberState.ClientOnly::new);
+  }
+
+  /**
+   * Waits until this member has joined its cluster with all three systems. A new cluster needs all
+   * of its members for that. Returns at once if this instance is only a client.
+   *
+   * @throws TrimaranException if the timeout elapses, the thread is interrupted, or the member has
+   *     failed or is closed
+   */
+  public void awaitReady(Duration timeout) {
+    boolean isReady = isClosed || server.map(running -> running.awaitReady(timeout)).orElse(true);
+    if (isClosed) {
+      throw TrimaranException.wrongState("CLOSED", "the member is closed", "start a new member");
+    }
+    if (!isReady) {
+      throw TrimaranException.unavailable(
+          "the member " + name().orElseThrow() + " is not ready after " + timeout,
+          "check the log, and that all members of " + uri + " are running");
+    }
+  }
+
+  /**
+   * Closes the client, hands leadership and cache data over to the other members, and releases the
+   * ports and files. An interrupt does not shorten the wait.
+   */
+  @Override
+  public void close() {
+    closing.lock();
+    try {
+      isClosed = true;
+      client.close(); // First, because releasing the client's locks may need this member's vote.
+    } finally {
+      closing.unlock();
+      server.ifPresent(ServerThread::close);
+    }
+  }
+}

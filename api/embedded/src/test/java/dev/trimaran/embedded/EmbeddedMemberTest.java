@@ -1,0 +1,164 @@
+package dev.trimaran.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.trimaran.client.Trimaran;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.pki.CertificateAuthority;
+import dev.trimaran.pki.CertificateRequest;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.testsupport.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+@Tag("slow")
+@Timeout(600)
+class EmbeddedMemberTest {
+
+  @TempDir Path directory;
+
+  private static MemberBuilder builder() {
+    return EmbeddedMember.builder().client(client -> client.timeout(Await.TIMEOUT));
+  }
+
+  @Test
+  void aTemporaryNodeIsAGuest() {
+    var log = new ListAppender<ILoggingEvent>();
+    log.list = new CopyOnWriteArrayList<>();
+    log.start();
+    var logger =
+        ((LoggerContext) LoggerFactory.getILoggerFactory()).getLogger("dev.trimaran.server");
+    logger.setLevel(Level.INFO);
+    logger.addAppender(log);
+    Set<String> properties = System.getProperties().stringPropertyNames();
+    EmbeddedMember member = builder().memoryBudget(36 << 20).start();
+    try (member) {
+      assertThat(member.state()).isEqualTo(new MemberState.Running());
+      assertThat(Leftovers.serverThreads())
+          .filteredOn(thread -> !thread.getName().startsWith("globalEventExecutor"))
+          .isNotEmpty()
+          .allMatch(Thread::isDaemon);
+      assertThat(log.list)
+          .anyMatch(line -> line.getFormattedMessage().contains("limited to 6 MiB"));
+      assertThat(System.getProperties().stringPropertyNames())
+          .filteredOn(name -> !name.matches("(user|sun|jdk|java)\\..*"))
+          .isSubsetOf(properties);
+
+      // The history of these writes is larger than the quota. Only a compaction lets a wait end.
+      var map = member.client().map("m", String.class, String.class);
+      try (var store = KvClient.connect(List.of(URI.create(member.uri()).getAuthority()))) {
+        for (int i = 0; i < 16; i++) {
+          map.put("key", "x".repeat(500_000));
+          Await.until(
+              "the store has room", () -> KvClient.join(store.status()).getDbSize() < 5 << 20);
+        }
+      }
+    } finally {
+      logger.detachAppender(log);
+    }
+    member.close();
+    assertThat(member.state()).isEqualTo(new MemberState.Closed());
+    assertThatThrownBy(() -> member.awaitReady(Duration.ZERO)).hasMessageContaining("closed");
+    Await.asserted(() -> assertThat(Leftovers.serverThreads()).isEmpty());
+  }
+
+  @Test
+  void requiresClientCertificatesWithTls() throws IOException {
+    var clients = CertificateAuthority.create("clients");
+    var peers = CertificateAuthority.create("peers");
+    clients.writeCertificate(directory.resolve("ca.crt"));
+    peers.writeCertificate(directory.resolve("peer-ca.crt"));
+    clients.issue(CertificateRequest.node("a", "127.0.0.1")).write(directory, "a");
+    peers.issue(CertificateRequest.node("a", "127.0.0.1")).write(directory, "a-peer");
+    try (EmbeddedMember member =
+            builder()
+                .members("a=127.0.0.1:" + FreePorts.pickBase())
+                .directory(directory)
+                .tls(directory)
+                .start();
+        Trimaran anonymous =
+            Trimaran.builder()
+                .uri(member.uri())
+                .trustedCertificates(directory.resolve("ca.crt"))
+                .timeout(Duration.ofSeconds(1))
+                .build()) {
+      assertThat(member.client().counter("n").incrementAndGet()).isEqualTo(1);
+      assertThatThrownBy(() -> anonymous.counter("n").get()).isInstanceOf(TrimaranException.class);
+    }
+    Await.asserted(() -> assertThat(Leftovers.serverThreads()).isEmpty());
+  }
+
+  @Test
+  void aFailedStartReleasesEverything() throws IOException {
+    String list = "127.0.0.1:" + FreePorts.pickBase();
+    ListedMember self = ListedMember.parseAll(list).getFirst();
+    MemberBuilder builder = builder().members(list).directory(directory);
+    for (Port port : List.of(Port.PEER, Port.CACHE, Port.EVENTS, Port.KV)) {
+      try (var taken =
+          new ServerSocket(
+              Objects.requireNonNull(self.ports().get(port)),
+              1,
+              InetAddress.getLoopbackAddress())) {
+        assertThatThrownBy(builder::start)
+            .hasMessageContaining(":" + taken.getLocalPort())
+            .isInstanceOfSatisfying(
+                TrimaranException.class,
+                e -> assertThat(e.code()).as(port.name()).isEqualTo(ServerThread.PORT_IN_USE));
+      }
+      Leftovers.assertPortsAreFree(self);
+    }
+    Await.asserted(() -> assertThat(Leftovers.serverThreads()).isEmpty());
+  }
+
+  @Test
+  void rejectsInvalidSettings() {
+    assertThatThrownBy(() -> builder().members("a,,b")).hasMessageContaining("not a valid member");
+    assertThatThrownBy(() -> builder().members("../a=b"))
+        .hasMessageContaining("not a valid member");
+    assertThatThrownBy(() -> builder().members("a", "a")).hasMessageContaining("twice");
+    assertThatThrownBy(() -> builder().members("a:3000,a:3001"))
+        .hasMessageContaining("listen on a:3001");
+    assertThatThrownBy(() -> builder().members("a:65000")).hasMessageContaining("no room");
+    assertThatThrownBy(() -> builder().memoryBudget(64)).hasMessageContaining("out of range");
+    assertThatThrownBy(() -> builder().setting("log.level", "warn"))
+        .hasMessageContaining("not support");
+    assertThatThrownBy(builder().members("a")::start).hasMessageContaining("no directory");
+    assertThatThrownBy(builder().setting("cache.copys", "3")::start)
+        .hasMessageContaining("did you mean cache.copies");
+    assertThatThrownBy(
+            builder().members("a=127.0.0.1:" + FreePorts.pickBase()).name("b").directory(directory)
+                ::start)
+        .hasMessageContaining("b is not in the member list");
+  }
+
+  @Test
+  void deletesOnlyAbandonedTemporaryDirectories() throws IOException {
+    Path abandoned = Files.createDirectories(directory.resolve("trimaran-member-999999999-1/data"));
+    try (var first = MemberDirectory.temporary(directory);
+        var second = MemberDirectory.temporary(directory)) {
+      assertThat(abandoned).doesNotExist();
+      assertThat(first.path().getParent()).exists().isNotEqualTo(second.path().getParent());
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+}
