@@ -6,7 +6,8 @@ public interface LockHandle extends AutoCloseable {
   long token();
 
   /**
-   * Returns the key of this acquisition in the key-value store. Its create revision is the token.
+   * Returns the key in the key-value store. The name can recur, so a fenced transaction must
+   * compare the key's create revision with the token.
    */
   String key();
 

@@ -42,6 +42,12 @@ final class Claims {
     this.lockPrefix = KvClient.bytes(prefix + "/lock/");
   }
 
+  /** Opens the session first, so that a slow start does not claim a period that has ended. */
+  Last prepare() {
+    session.lease();
+    return last();
+  }
+
   Last last() {
     RangeResponse read = store.get(periodKey);
     if (read.getKvsCount() == 0) {

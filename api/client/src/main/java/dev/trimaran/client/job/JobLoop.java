@@ -42,7 +42,7 @@ final class JobLoop implements Worker.Step {
       worker.pause(period.isAfter(now.plus(MAX_SLEEP)) ? MAX_SLEEP : Duration.between(now, period));
       return;
     }
-    Claims.Last last = claims.last();
+    Claims.Last last = claims.prepare();
     Optional<String> problem = claims.problem(last, clock.instant());
     if (problem.isPresent() && !wasBlocked) {
       LOG.error("{}", problem.get());

@@ -21,7 +21,8 @@ final class Timetable {
     }
     if (!next(now.plus(Duration.between(now, planned).dividedBy(2))).equals(planned)) {
       throw TrimaranException.usage(
-          "the schedule's times depend on when it is asked, as with a fixed delay, so instances cannot agree on periods",
+          "the schedule's times depend on when it is asked, as with a fixed delay,"
+              + " so instances cannot agree on periods",
           "use a fixed period or a cron expression");
     }
   }

@@ -106,13 +106,16 @@ final class LockQueue {
       if (remaining <= 0 || !key.isHeld()) {
         return false;
       }
-      ByteString predecessor = ahead.contenders.getFirst().getKey();
+      KeyValue predecessor = ahead.contenders.getFirst();
       Optional<OwnedKey> local = key.lease().owner(predecessor);
       if (local.isPresent()) {
         Store.completes(CompletableFuture.anyOf(local.get().disowned(), key.disowned()), remaining);
       } else {
         KeyChange.await(
-            store, KeyChange.after(ahead.revision, predecessor), key.disowned(), remaining);
+            store,
+            KeyChange.after(ahead.revision, predecessor.getKey()),
+            key.disowned(),
+            remaining);
       }
       ahead = readAhead(key);
     }

@@ -6,6 +6,7 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.client.kv.Requests;
 import dev.trimaran.client.kv.Store;
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
@@ -13,6 +14,8 @@ import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,7 @@ public final class OwnedKey implements LockHandle {
   private final Store store;
   private final SessionLease lease;
   private final ByteString key;
+  private final long number;
   private final long reservedNanos = System.nanoTime();
   private final CompletableFuture<End> end = new CompletableFuture<>();
   private final CompletableFuture<Boolean> disowned = new CompletableFuture<>();
@@ -35,10 +39,14 @@ public final class OwnedKey implements LockHandle {
   /** The key's create revision, or 0 until its put is acknowledged. */
   private volatile long token;
 
-  OwnedKey(Store store, SessionLease lease, ByteString key) {
+  /** The writes that were sent without a reply, and so may still be applied. */
+  private final AtomicInteger unanswered = new AtomicInteger();
+
+  OwnedKey(Store store, SessionLease lease, ByteString prefix, long number) {
     this.store = store;
     this.lease = lease;
-    this.key = key;
+    this.key = prefix.concat(KvClient.bytes(lease + "-" + number));
+    this.number = number;
   }
 
   public ByteString bytes() {
@@ -66,7 +74,7 @@ public final class OwnedKey implements LockHandle {
             .build();
     TxnResponse response;
     try {
-      response = store.writeIdempotent(key, client -> client.txn(request));
+      response = write(client -> client.txn(request));
     } catch (TrimaranException e) {
       if (Store.is(e, EtcdError.LEASE_NOT_FOUND)) {
         lease.lose();
@@ -132,7 +140,7 @@ public final class OwnedKey implements LockHandle {
 
   void lose() {
     if (end.complete(End.LOST)) {
-      disown();
+      disown(false);
     }
   }
 
@@ -150,30 +158,47 @@ public final class OwnedKey implements LockHandle {
       lose();
     } else if (end.complete(End.RELEASED)) {
       if (token == 0) {
-        disown();
+        disown(true);
       } else {
         delete();
       }
     }
   }
 
+  private <R> R write(Function<KvClient, CompletableFuture<R>> request) {
+    R reply =
+        store.writeIdempotent(
+            key,
+            client -> {
+              unanswered.incrementAndGet();
+              return request.apply(client);
+            });
+    unanswered.decrementAndGet();
+    return reply;
+  }
+
   private void delete() {
+    boolean isDeleted = false;
     boolean wasInterrupted = Thread.interrupted();
     try {
       var request = DeleteRangeRequest.newBuilder().setKey(key).build();
-      store.writeIdempotent(key, client -> client.delete(request));
+      write(client -> client.delete(request));
+      isDeleted = true;
     } catch (TrimaranException e) {
       LOG.debug("The removal of {} is left to the sweep", this, e);
     } finally {
-      disown();
+      disown(isDeleted);
       if (wasInterrupted) {
         Thread.currentThread().interrupt();
       }
     }
   }
 
-  private void disown() {
+  private void disown(boolean isAbsent) {
     lease.owned.remove(key);
+    if (isAbsent && unanswered.get() == 0) {
+      lease.reusable.add(number);
+    }
     disowned.complete(true);
   }
 

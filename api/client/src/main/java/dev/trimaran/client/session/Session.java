@@ -55,7 +55,8 @@ public final class Session implements AutoCloseable {
     if (lease != null && lease.isValid()) {
       return lease;
     }
-    Retry.Attempts attempts = Retry.BACKOFF.within(store.timeout()).start();
+    // A grant that fails has used nearly the whole timeout, and must not start a second one.
+    Retry.Attempts attempts = Retry.BACKOFF.within(store.timeout().dividedBy(2)).start();
     try {
       while (true) {
         try {
@@ -181,7 +182,7 @@ public final class Session implements AutoCloseable {
     if (lease != null) {
       lease.lose();
     }
-    Workers.join(renewers, store.timeout());
+    Workers.join(renewers, ttl.compareTo(store.timeout()) < 0 ? ttl : store.timeout());
     renewers.forEach(Thread::interrupt);
     renewals.close();
   }

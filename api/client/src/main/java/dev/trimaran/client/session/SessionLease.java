@@ -3,13 +3,15 @@ package dev.trimaran.client.session;
 import com.google.protobuf.ByteString;
 import dev.trimaran.client.kv.Requests;
 import dev.trimaran.client.kv.Store;
-import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One lease of a session, and the owners of its keys. This class is thread-safe. */
@@ -20,7 +22,13 @@ public final class SessionLease {
   private final AtomicLong sequence = new AtomicLong();
   private final CompletableFuture<Boolean> lost = new CompletableFuture<>();
 
-  /** The keys of acquisitions, whose names are never reused. */
+  /**
+   * The numbers of deleted keys for which no write can still arrive. Reading a queue visits every
+   * deleted name until compaction, so with a new name each time a busy lock would get ever slower.
+   */
+  final NavigableSet<Long> reusable = new ConcurrentSkipListSet<>();
+
+  /** The keys of acquisitions. Each has exactly one owner. */
   final Map<ByteString, OwnedKey> owned = new ConcurrentHashMap<>();
 
   /** The number of owners, at least 1, of each key that the user has named. */
@@ -61,11 +69,12 @@ public final class SessionLease {
     lost.complete(true); // Last, because this starts the revocation.
   }
 
-  /** Reserves a unique key under a prefix. The caller writes the key, and must close the result. */
+  /**
+   * Reserves an unused key under a prefix. The caller writes the key, and must close the result.
+   */
   public OwnedKey newKey(ByteString prefix) {
-    var key =
-        new OwnedKey(
-            store, this, prefix.concat(KvClient.bytes(this + "-" + sequence.incrementAndGet())));
+    long number = Objects.requireNonNullElseGet(reusable.pollFirst(), sequence::incrementAndGet);
+    var key = new OwnedKey(store, this, prefix, number);
     owned.put(key.bytes(), key);
     if (!isValid()) {
       key.lose();
@@ -74,8 +83,9 @@ public final class SessionLease {
   }
 
   /** Returns the owner of a key that {@link #newKey} has reserved and that is still in use. */
-  public Optional<OwnedKey> owner(ByteString key) {
-    return Optional.ofNullable(owned.get(key));
+  public Optional<OwnedKey> owner(KeyValue found) {
+    return Optional.ofNullable(owned.get(found.getKey()))
+        .filter(key -> key.token() == found.getCreateRevision());
   }
 
   /** Protects a key from the sweep. Call this before attaching the key to the lease. */
