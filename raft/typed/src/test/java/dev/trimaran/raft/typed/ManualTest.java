@@ -1,0 +1,38 @@
+package dev.trimaran.raft.typed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.raft.typed.Bank.Deposit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class ManualTest {
+
+  /** Only compiled, because its ports are fixed. {@link TypedNodeTest} runs the same calls. */
+  static void startANode(int id, Path directory) throws IOException {
+    var founders = List.of("127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003");
+    try (var node = TypedNode.start(Bank.class, NodeOptions.of(id, founders, directory))) {
+      Bank.Result result = node.execute(new Deposit("ann", 100));
+      long balance = node.query(bank -> bank.balance("ann"));
+      System.out.println(result + ", " + balance);
+    }
+  }
+
+  @Test
+  void theManualShowsCompiledCode() throws IOException {
+    var code = new StringBuilder();
+    for (String name : List.of("Bank", "ManualTest", "MachineSimulatorTest")) {
+      code.append(
+          Files.readString(Path.of("src/test/java/dev/trimaran/raft/typed", name + ".java")));
+    }
+    String page = Files.readString(Path.of("../../docs/raft/library.md"));
+    String typedPart = page.substring(0, page.indexOf("## The byte-level API"));
+    assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(typedPart).results())
+        .hasSize(3)
+        .allSatisfy(block -> assertThat(code).containsIgnoringWhitespaces(block.group(1)));
+  }
+}
