@@ -44,6 +44,7 @@ final class PublicApi {
           "dev/trimaran/("
               // The libraries' root packages with their models
               + "(base|io|simulation|linearizability|raft/node|raft/client|cache/node)(/model)?/[^/]+"
+              + "|raft/typed/[^/]+"
               + "|testcluster(/model)?/[^/]+"
               + "|client(/api)?/[^/]+|client/failure/TrimaranException[^/]*"
               // The toolkit for events and the Spring Boot starter
