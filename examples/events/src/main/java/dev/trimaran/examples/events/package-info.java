@@ -1,0 +1,5 @@
+/** Event sourcing on the event log. */
+@NullMarked
+package dev.trimaran.examples.events;
+
+import org.jspecify.annotations.NullMarked;

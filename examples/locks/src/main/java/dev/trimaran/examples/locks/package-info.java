@@ -1,0 +1,5 @@
+/** A lock and a map in the Raft key-value store. */
+@NullMarked
+package dev.trimaran.examples.locks;
+
+import org.jspecify.annotations.NullMarked;
