@@ -10,6 +10,7 @@ dependencies {
     implementation(platform("dev.trimaran:trimaran-bom:0.4.0"))
     implementation(enforcedPlatform("io.netty:netty-bom:4.2.15.Final"))
     implementation("dev.trimaran:trimaran-cache-node")
+    implementation("dev.trimaran:trimaran-embedded")
     implementation("dev.trimaran:trimaran-event-sourcing-embedded")
     implementation("dev.trimaran:trimaran-io")
     implementation("dev.trimaran:trimaran-raft-client")

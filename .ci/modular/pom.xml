@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-event-sourcing-embedded</artifactId>
     </dependency>
     <dependency>

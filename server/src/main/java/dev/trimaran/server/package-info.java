@@ -19,8 +19,9 @@
  * <p>During shutdown, a store first fails its readiness check and stops accepting calls, so that
  * clients move to other nodes. It then transfers leadership and closes its files.
  *
- * <p>If any role fails, during startup or later, the whole process exits. No other module depends
- * on this module. See {@code docs/reference/configuration.md} for the settings.
+ * <p>If any role fails, during startup or later, the whole process exits. {@code GuestServer}
+ * replaces {@code Main} and {@code Lifecycle} in an embedded member, where a failure stops only the
+ * roles. See {@code docs/reference/configuration.md} for the settings.
  */
 @NullMarked
 package dev.trimaran.server;

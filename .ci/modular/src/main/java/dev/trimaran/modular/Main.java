@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.cache.node.Cache;
 import dev.trimaran.cache.node.CacheSettings;
+import dev.trimaran.embedded.EmbeddedMember;
 import dev.trimaran.events.embedded.EmbeddedEvents;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
@@ -35,6 +36,10 @@ public final class Main {
     }
     System.out.println(
         "embedded balance " + deposit(EmbeddedEvents.start(Path.of(args[0], "events"))));
+
+    try (var member = EmbeddedMember.start()) {
+      System.out.println("member visits " + member.client().counter("visits").incrementAndGet());
+    }
 
     try (var cluster =
             TrimaranCluster.builder().nodes(3).cache().keyValueStore().eventStore().build();

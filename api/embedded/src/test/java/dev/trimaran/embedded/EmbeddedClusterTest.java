@@ -51,6 +51,7 @@ class EmbeddedClusterTest {
         .containsExactly("a", "b", "c");
     assertThatThrownBy(this::start).hasMessageContaining("already run [a, b, c]");
     write(a, 1);
+    useCache(a);
     try (EmbeddedMember fourth = builder().clientIfUnlisted().start()) {
       assertThat(fourth.state()).isEqualTo(new MemberState.ClientOnly());
       assertThat(fourth.client().counter("n").get()).isEqualTo(1);
@@ -73,6 +74,7 @@ class EmbeddedClusterTest {
     assertThatThrownBy(() -> a.awaitReady(Duration.ZERO)).hasMessageContaining("a has stopped");
     Leftovers.assertPortsAreFree(first);
     write(a, 3); // The quorum now includes the replaced member.
+    useCache(a);
 
     // This time, no member is running that could report the lost directory at the start.
     closeAll();
@@ -80,6 +82,7 @@ class EmbeddedClusterTest {
     List<EmbeddedMember> restarted = List.of(start(), start(), start());
     restarted.forEach(member -> member.awaitReady(Await.TIMEOUT));
     assertThat(restarted.getFirst().client().counter("n").get()).isEqualTo(3);
+    useCache(restarted.getFirst());
 
     closeAll();
     ListedMember.parseAll(list).forEach(Leftovers::assertPortsAreFree);
@@ -113,12 +116,26 @@ class EmbeddedClusterTest {
         .untilAsserted(() -> member.client().counter("n").set(value));
   }
 
+  private static void useCache(EmbeddedMember member) {
+    var cache = member.client().cache("c", String.class, String.class);
+    Await.that("the cache works")
+        .ignoreExceptionsInstanceOf(TrimaranException.class)
+        .untilAsserted(() -> {
+          cache.put("key", member.uri());
+          assertThat(cache.get("key")).contains(member.uri());
+        });
+  }
+
   private static void failDisk(ListedMember member) {
-    URI route = URI.create("http://" + member.address(Port.DASHBOARD) + "/api/disk?fault=failing");
+    URI route = URI.create("http://" + member.address(Port.DASHBOARD) + "/api/disk");
     try (var http = HttpClient.newHttpClient()) {
-      var request = HttpRequest.newBuilder(route).POST(HttpRequest.BodyPublishers.noBody()).build();
-      assertThat(http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().body())
-          .contains("failing");
+      var request =
+          HttpRequest.newBuilder(route)
+              .header("Content-Type", "application/json")
+              .POST(HttpRequest.BodyPublishers.ofString("{\"fault\":\"failing\"}"))
+              .build();
+      assertThat(http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().statusCode())
+          .isEqualTo(200);
     }
   }
 }

@@ -64,14 +64,15 @@ class EmbeddedMemberTest {
           .filteredOn(name -> !name.matches("(user|sun|jdk|java)\\..*"))
           .isSubsetOf(properties);
 
-      // The history of these writes is larger than the quota. Only a compaction lets a wait end.
+      // The last write fills half of the quota, long before the retention time has elapsed.
       var map = member.client().map("m", String.class, String.class);
       try (var store = KvClient.connect(List.of(URI.create(member.uri()).getAuthority()))) {
-        for (int i = 0; i < 16; i++) {
+        for (int i = 0; i < 7; i++) {
           map.put("key", "x".repeat(500_000));
-          Await.until(
-              "the store has room", () -> KvClient.join(store.status()).getDbSize() < 5 << 20);
         }
+        Await.until(
+            "the history is compacted",
+            () -> KvClient.join(store.status()).getDbSize() < 2_600_000);
       }
     } finally {
       logger.detachAppender(log);
@@ -103,6 +104,7 @@ class EmbeddedMemberTest {
                 .timeout(Duration.ofSeconds(1))
                 .build()) {
       assertThat(member.client().counter("n").incrementAndGet()).isEqualTo(1);
+      assertThat(member.client().cache("c", String.class, String.class).get("key")).isEmpty();
       assertThatThrownBy(() -> anonymous.counter("n").get()).isInstanceOf(TrimaranException.class);
     }
     Await.asserted(() -> assertThat(Leftovers.serverThreads()).isEmpty());

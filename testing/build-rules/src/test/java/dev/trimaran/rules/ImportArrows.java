@@ -126,7 +126,9 @@ final class ImportArrows {
                   "events.client",
                   "events.core",
                   "events.node")),
-          Map.entry("testcluster", Set.of()),
+          Map.entry("embedded", Set.of("base", "client")),
+          Map.entry("serverjars", Set.of()),
+          Map.entry("testcluster", Set.of("base")),
           Map.entry(
               "testcluster.engine",
               Set.of(

@@ -45,7 +45,7 @@ final class PublicApi {
               // The libraries' root packages with their models
               + "(base|io|simulation|linearizability|raft/node|raft/client|cache/node)(/model)?/[^/]+"
               + "|raft/typed/[^/]+"
-              + "|testcluster(/model)?/[^/]+"
+              + "|testcluster(/model)?/[^/]+|embedded/[^/]+"
               + "|client(/api)?/[^/]+|client/failure/TrimaranException[^/]*"
               // The toolkit for events and the Spring Boot starter
               + "|(events/(toolkit|embedded|testkit)|spring)/.+"
