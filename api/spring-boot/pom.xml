@@ -9,7 +9,7 @@
   </parent>
   <artifactId>trimaran-spring-boot-starter</artifactId>
   <name>Trimaran Spring Boot Starter</name>
-  <description>Spring Boot auto-configuration for the event store and the cache</description>
+  <description>Spring Boot auto-configuration for clusters, jobs, locks, the event store and the cache</description>
 
   <properties>
     <module.name>dev.trimaran.spring</module.name>

@@ -1,5 +1,6 @@
 package dev.trimaran.spring;
 
+import dev.trimaran.spring.selection.ClusterSelection;
 import java.util.Map;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -67,6 +68,9 @@ class MissingLibraryAutoConfiguration {
               .bind("trimaran", Bindable.mapOf(String.class, String.class))
               .orElse(Map.of());
       for (Library library : Library.values()) {
+        if (library == Library.CACHE && ClusterSelection.distributesCache(environment)) {
+          continue;
+        }
         if (!ClassUtils.isPresent(library.type, factory.getBeanClassLoader())) {
           properties.forEach(library::reject);
         }

@@ -1,8 +1,10 @@
 /**
- * Spring Boot auto-configuration for Trimaran. Two groups of properties control which beans are
+ * Spring Boot auto-configuration for Trimaran. Three groups of properties control which beans are
  * created:
  *
  * <ul>
+ *   <li>{@code trimaran.cluster.*} configures the {@code Trimaran} client or an embedded member,
+ *       with jobs, a lock registry, a health indicator and metrics.
  *   <li>{@code trimaran.events.*} configures the event store: {@code EventLog}, {@code EventStore},
  *       {@code Projector}, the beans that run projections and process managers, a health indicator,
  *       and metrics.

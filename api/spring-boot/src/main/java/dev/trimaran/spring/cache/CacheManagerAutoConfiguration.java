@@ -17,7 +17,6 @@ import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.ApplicationContext;
@@ -52,11 +51,18 @@ class CacheManagerAutoConfiguration {
   TrimaranCaches cacheManager(
       CacheProperties properties, ObjectProvider<Codec<Object>> values, ApplicationContext context)
       throws IOException {
+    properties.checkTimesToLive();
     Map<String, Duration> ttls = new HashMap<>();
     properties
         .caches()
         .forEach((name, settings) -> {
-          Duration ttl = checked("caches." + name + ".time-to-live", settings.timeToLive());
+          if (settings.type() != null || settings.nearCache() != null || settings.quorumReads()) {
+            throw CacheProperties.invalid(
+                "caches." + name,
+                settings,
+                "type, near-cache and quorum-reads need the distributed cache: set trimaran.cluster.uri");
+          }
+          Duration ttl = settings.timeToLive();
           if (ttl != null) {
             ttls.put(name, ttl);
           }
@@ -65,7 +71,7 @@ class CacheManagerAutoConfiguration {
         new TrimaranCaches(
             values.getIfAvailable(() -> new ValueCodec(context.getClassLoader())),
             maxBytes(properties.maxSize()),
-            checked("time-to-live", properties.timeToLive()),
+            properties.timeToLive(),
             ttls);
     try {
       properties.caches().keySet().forEach(manager::getCache);
@@ -84,23 +90,9 @@ class CacheManagerAutoConfiguration {
       return Runtime.getRuntime().maxMemory() / 4;
     }
     if (configured.toBytes() <= 0) {
-      throw invalid("max-size", configured, "the size must be positive, for example 64MB");
+      throw CacheProperties.invalid(
+          "max-size", configured, "the size must be positive, for example 64MB");
     }
     return configured.toBytes();
-  }
-
-  private static @Nullable Duration checked(String property, @Nullable Duration ttl) {
-    if (ttl != null && !ttl.isPositive()) {
-      throw invalid(
-          property,
-          ttl,
-          "the time to live must be positive; omit it for entries that never expire");
-    }
-    return ttl;
-  }
-
-  private static RuntimeException invalid(String property, Object value, String reason) {
-    return new InvalidConfigurationPropertyValueException(
-        "trimaran.cache." + property, value, reason);
   }
 }

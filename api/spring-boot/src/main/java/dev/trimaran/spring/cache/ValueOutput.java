@@ -42,7 +42,7 @@ final class ValueOutput extends ObjectOutputStream {
   protected Object replaceObject(Object value) {
     return switch (value) {
       case Serializable ignored -> value;
-      case Record record -> new RecordParts(record.getClass(), KeyCodec.components(record));
+      case Record record -> new RecordParts(record.getClass(), KeyText.components(record));
       case Optional<?> optional -> optional(optional.orElse(null));
       case OptionalInt optional -> {
         int[] held = optional.stream().toArray();

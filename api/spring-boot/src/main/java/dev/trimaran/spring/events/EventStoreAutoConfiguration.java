@@ -32,6 +32,7 @@ import org.springframework.context.annotation.Conditional;
  * ProcessDefinition} beans are started and stopped with the application.
  */
 @AutoConfiguration(
+    after = ClusterEventLogAutoConfiguration.class,
     afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnClass(EventLog.class)
 @EnableConfigurationProperties(EventStoreProperties.class)

@@ -1,0 +1,145 @@
+package dev.trimaran.spring.cache;
+
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheEvictOperation;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds the value type of each cache in the return types of the methods that fill it. Spring passes
+ * no type to a cache, and the stored data must never select a class.
+ */
+final class CacheTypes {
+  /** Ends the recursion for a type such as {@code T extends Comparable<T>}. */
+  private static final int MAX_DEPTH = 16;
+
+  /** A cache's type, and the method or property that declares it. */
+  record Declared(ResolvableType type, String origin) {}
+
+  private final ConfigurableListableBeanFactory beans;
+  private final Map<String, Declared> types = new ConcurrentHashMap<>();
+
+  CacheTypes(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  void declare(String cache, ResolvableType type, String origin) {
+    Declared added = new Declared(resolve(type, 0), origin);
+    Declared first = types.putIfAbsent(cache, added);
+    if (first != null && !first.type().getType().equals(added.type().getType())) {
+      throw new IllegalStateException(
+          "the cache '%s' has two value types, %s from %s and %s from %s: use one cache for each type"
+              .formatted(cache, first.type(), first.origin(), added.type(), origin));
+    }
+  }
+
+  Declared of(String cache) {
+    if (!types.containsKey(cache)) {
+      scan(); // The class of a lazy bean may have been unknown at startup.
+    }
+    Declared declared = types.get(cache);
+    if (declared == null) {
+      throw new IllegalStateException(
+          "the value type of the cache '"
+              + cache
+              + "' is unknown, because no @Cacheable or @CachePut method names the cache:"
+              + " set trimaran.cache.caches."
+              + cache
+              + ".type to a class name");
+    }
+    return declared;
+  }
+
+  /**
+   * Inspects all beans without creating any, and returns the names of the caches that have a type.
+   */
+  Set<String> scan() {
+    List<CacheOperationSource> sources =
+        beans.getBeanProvider(CacheAspectSupport.class).stream()
+            .map(CacheAspectSupport::getCacheOperationSource)
+            .filter(Objects::nonNull)
+            .toList();
+    for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+      Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
+      Class<?> type = beans.getType(name, false);
+      if (bean != null && AopUtils.isJdkDynamicProxy(bean)) {
+        type = AopProxyUtils.ultimateTargetClass(bean);
+      }
+      for (CacheOperationSource source : sources) {
+        if (type != null && source.isCandidateClass(type)) {
+          scan(ClassUtils.getUserClass(type), source);
+        }
+      }
+    }
+    return Set.copyOf(types.keySet());
+  }
+
+  private void scan(Class<?> type, CacheOperationSource source) {
+    MethodIntrospector.MetadataLookup<Collection<CacheOperation>> lookup =
+        method ->
+            method.getReturnType() == void.class
+                    || Modifier.isStatic(method.getModifiers())
+                    || ReflectionUtils.isObjectMethod(method)
+                ? null
+                : source.getCacheOperations(method, type);
+    MethodIntrospector.selectMethods(type, lookup)
+        .forEach((method, operations) ->
+            operations.stream()
+                .filter(operation -> !(operation instanceof CacheEvictOperation))
+                .filter(operation -> operation.getCacheResolver().isEmpty())
+                .flatMap(operation -> operation.getCacheNames().stream())
+                .forEach(cache ->
+                    declare(
+                        cache,
+                        stored(ResolvableType.forMethodReturnType(method, type)),
+                        ClassUtils.getQualifiedMethodName(method, type))));
+  }
+
+  /** Removes the one wrapper that Spring removes before it stores a result. */
+  private static ResolvableType stored(ResolvableType returned) {
+    if (returned.toClass() == Optional.class || returned.toClass() == CompletableFuture.class) {
+      return returned.getGeneric();
+    }
+    ReactiveAdapter reactive =
+        ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned.toClass());
+    if (reactive == null) {
+      return returned;
+    }
+    return reactive.isMultiValue()
+        ? ResolvableType.forClassWithGenerics(List.class, resolve(returned.getGeneric(), 0))
+        : returned.getGeneric();
+  }
+
+  /**
+   * Replaces type variables, wildcards and primitives with classes. An unknown part becomes {@code
+   * Object}.
+   */
+  private static ResolvableType resolve(ResolvableType type, int depth) {
+    Class<?> raw =
+        depth > MAX_DEPTH ? Object.class : ClassUtils.resolvePrimitiveIfNecessary(type.toClass());
+    ResolvableType[] arguments = new ResolvableType[raw.getTypeParameters().length];
+    Arrays.setAll(arguments, i -> resolve(type.getGeneric(i), depth + 1));
+    return arguments.length == 0
+        ? ResolvableType.forClass(raw)
+        : ResolvableType.forClassWithGenerics(raw, arguments);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.trimaran.spring.cache;
+
+import dev.trimaran.client.Trimaran;
+import dev.trimaran.client.api.CacheOptions;
+import dev.trimaran.client.api.Codec;
+import dev.trimaran.client.failure.TrimaranException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.CacheManager;
+import org.springframework.core.ResolvableType;
+
+/** The cache manager for the distributed cache. It checks all types and settings at startup. */
+final class ClusterCaches implements CacheManager, SmartInitializingSingleton {
+  private static final long DEFAULT_NEAR_CACHE_SIZE = 10_000;
+
+  private record Opened(ClusterCache cache, ClusterValues values) {}
+
+  private final Trimaran trimaran;
+  private final CacheProperties properties;
+  private final ConfigurableListableBeanFactory beans;
+  private final CacheTypes types;
+  private final Map<String, Opened> caches = new ConcurrentHashMap<>();
+
+  ClusterCaches(
+      Trimaran trimaran, CacheProperties properties, ConfigurableListableBeanFactory beans) {
+    this.trimaran = trimaran;
+    this.properties = properties;
+    this.beans = beans;
+    types = new CacheTypes(beans);
+    properties
+        .caches()
+        .forEach((name, settings) -> {
+          if (settings.type() != null) {
+            types.declare(
+                name,
+                ResolvableType.forClass(settings.type()),
+                "trimaran.cache.caches." + name + ".type");
+          }
+          getCache(name);
+        });
+    // Spring Boot registers meters only for the caches that exist when this bean is created.
+    types.scan().forEach(this::getCache);
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    types.scan().forEach(name -> caches.computeIfAbsent(name, this::open).values().codec());
+  }
+
+  @Override
+  public ClusterCache getCache(String name) {
+    return caches.computeIfAbsent(name, this::open).cache();
+  }
+
+  @Override
+  public Collection<String> getCacheNames() {
+    return List.copyOf(caches.keySet());
+  }
+
+  private Opened open(String name) {
+    CacheProperties.One settings = properties.caches().get(name);
+    var values = new ClusterValues(name, types, beans);
+    CacheOptions options = settings == null ? CacheOptions.defaults() : options(name, settings);
+    Duration ttl =
+        settings == null || settings.timeToLive() == null
+            ? properties.timeToLive()
+            : settings.timeToLive();
+    return new Opened(
+        new ClusterCache(name, trimaran.cache(name, Codec.of(String.class), values, options), ttl),
+        values);
+  }
+
+  private static CacheOptions options(String name, CacheProperties.One settings) {
+    CacheOptions options =
+        CacheOptions.defaults()
+            .withReads(settings.quorumReads() ? CacheOptions.Reads.QUORUM : CacheOptions.Reads.ONE);
+    CacheProperties.Near near = settings.nearCache();
+    if (near == null) {
+      return options;
+    }
+    String property = "caches." + name + ".near-cache";
+    if (near.maxAge() == null) {
+      throw CacheProperties.invalid(
+          property, near, "set near-cache.max-age, which limits how stale a value can be");
+    }
+    try {
+      return options.withNearCache(
+          Objects.requireNonNullElse(near.maxEntries(), DEFAULT_NEAR_CACHE_SIZE), near.maxAge());
+    } catch (TrimaranException e) {
+      throw CacheProperties.invalid(property, near, String.valueOf(e.getMessage()));
+    }
+  }
+}

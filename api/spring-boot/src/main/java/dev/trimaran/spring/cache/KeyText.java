@@ -1,0 +1,111 @@
+package dev.trimaran.spring.cache;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.util.ObjectUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Encodes cache keys as text. Two keys must have the same text only if they are equal. Otherwise a
+ * {@code @Cacheable} method could return a result that was cached for different arguments. {@code
+ * toString} is not sufficient: {@code ("a, b", "c")} and {@code ("a", "b, c")} produce the same
+ * string.
+ *
+ * <p>A simple value, such as a string or a number, is encoded as its type, length and text: 42
+ * becomes {@code Integer2:42}. Argument lists, records, lists and arrays are encoded as the number
+ * of elements followed by each element. The distributed cache stores this text, so it must not
+ * change between releases.
+ */
+final class KeyText {
+  /**
+   * Types whose values are equal exactly when their {@code toString} results are equal. The classes
+   * in {@code java.time} also have this property, but are not listed.
+   */
+  private static final Set<Class<?>> SIMPLE_TYPES =
+      Set.of(
+          String.class,
+          Boolean.class,
+          Character.class,
+          Byte.class,
+          Short.class,
+          Integer.class,
+          Long.class,
+          Float.class,
+          Double.class,
+          BigInteger.class,
+          BigDecimal.class,
+          UUID.class,
+          Locale.class);
+
+  /** The field that holds the arguments of a {@code SimpleKey}. Spring has no accessor for it. */
+  private static final Field ARGUMENTS =
+      Objects.requireNonNull(
+          ReflectionUtils.findField(SimpleKey.class, "params"), "SimpleKey has no field params");
+
+  static {
+    ReflectionUtils.makeAccessible(ARGUMENTS);
+  }
+
+  private final Function<Object, String> otherTypes;
+
+  /** The function encodes the objects whose types this class does not know. */
+  KeyText(Function<Object, String> otherTypes) {
+    this.otherTypes = otherTypes;
+  }
+
+  String of(@Nullable Object key) {
+    StringBuilder text = new StringBuilder();
+    append(text, key);
+    return text.toString();
+  }
+
+  private void append(StringBuilder text, @Nullable Object part) {
+    switch (part) {
+      case null -> text.append('-');
+      case SimpleKey key -> appendAll(text, "", ReflectionUtils.getField(ARGUMENTS, key));
+      case Enum<?> constant ->
+          appendText(text, constant.getDeclaringClass().getName(), constant.name());
+      case Record row -> appendAll(text, row.getClass().getName(), components(row));
+      case List<?> list -> appendAll(text, "List", list.toArray());
+      case Object array when array.getClass().isArray() -> appendAll(text, "Array", array);
+      case Object value when isSimpleType(value.getClass()) ->
+          appendText(text, value.getClass().getSimpleName(), value.toString());
+      default -> text.append(otherTypes.apply(part));
+    }
+  }
+
+  private static boolean isSimpleType(Class<?> type) {
+    return SIMPLE_TYPES.contains(type) || type.getPackageName().equals("java.time");
+  }
+
+  private static void appendText(StringBuilder text, String type, String value) {
+    text.append(type).append(value.length()).append(':').append(value);
+  }
+
+  private void appendAll(StringBuilder text, String type, @Nullable Object array) {
+    Object[] parts = ObjectUtils.toObjectArray(array);
+    text.append(type).append('(').append(parts.length).append(' ');
+    for (Object part : parts) {
+      append(text, part);
+    }
+  }
+
+  static Object[] components(Record row) {
+    return Arrays.stream(row.getClass().getRecordComponents())
+        .map(RecordComponent::getAccessor)
+        .peek(ReflectionUtils::makeAccessible)
+        .map(accessor -> ReflectionUtils.invokeMethod(accessor, row))
+        .toArray();
+  }
+}

@@ -1,0 +1,112 @@
+package dev.trimaran.spring.cluster;
+
+import dev.trimaran.client.Trimaran;
+import dev.trimaran.embedded.EmbeddedMember;
+import dev.trimaran.spring.selection.ClusterSelection;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Creates the client if a property selects a cluster. Only the nested classes need optional
+ * libraries.
+ */
+@AutoConfiguration
+class ClusterAutoConfiguration {
+
+  /**
+   * Runs before any bean is created, so that the error names the mistake instead of a missing bean.
+   */
+  @Bean
+  static BeanFactoryPostProcessor trimaranClusterCheck(Environment environment) {
+    return factory -> {
+      boolean hasClient = ClusterSelection.hasClient(environment);
+      boolean isEmbedded = ClusterSelection.isEmbedded(environment);
+      var strict =
+          new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter());
+      Binder.get(environment)
+          .bind("trimaran.cluster", Bindable.of(ClusterProperties.class), strict)
+          .ifBound(properties -> {
+            Assert.state(
+                hasClient,
+                "trimaran.cluster properties are set, but they select no cluster:"
+                    + " set trimaran.cluster.uri to embedded or to trimaran://HOST");
+            properties.check(isEmbedded);
+          });
+      ClassLoader loader = factory.getBeanClassLoader();
+      if (isEmbedded) {
+        require("dev.trimaran.embedded.EmbeddedMember", "trimaran-embedded", loader);
+      } else if (hasClient || ClusterSelection.distributesCache(environment)) {
+        require("dev.trimaran.client.Trimaran", "trimaran-client", loader);
+      }
+    };
+  }
+
+  private static void require(String type, String artifact, @Nullable ClassLoader loader) {
+    Assert.state(
+        ClassUtils.isPresent(type, loader),
+        "the trimaran properties select a cluster, but its library is not on the class path:"
+            + " add the dependency dev.trimaran:"
+            + artifact);
+  }
+
+  static final class Remote implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return ClusterSelection.hasClient(context.getEnvironment())
+          && !ClusterSelection.isEmbedded(context.getEnvironment());
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(Trimaran.class)
+  @Conditional(Remote.class)
+  @EnableConfigurationProperties(ClusterProperties.class)
+  static class WithClient {
+    @Bean
+    @ConditionalOnMissingBean
+    Trimaran trimaran(ClusterProperties properties) {
+      return Clients.connect(properties);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(EmbeddedMember.class)
+  @ConditionalOnProperty(name = "trimaran.cluster.uri", havingValue = "embedded")
+  @EnableConfigurationProperties(ClusterProperties.class)
+  static class WithMember {
+    /** The member is never lazy, because the other members need it for their quorum. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnMissingBean
+    EmbeddedMember trimaranMember(ClusterProperties properties) {
+      return Clients.Embedded.start(properties);
+    }
+
+    /** The member closes its client. */
+    @Bean(destroyMethod = "")
+    @ConditionalOnMissingBean
+    Trimaran trimaran(EmbeddedMember member) {
+      return member.client();
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.trimaran.spring.events;
+
+import dev.trimaran.client.Trimaran;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.spring.selection.ClusterSelection;
+import java.util.List;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * Stores the application's events in its cluster, unless the properties name another event store.
+ */
+@AutoConfiguration
+@ConditionalOnClass({Trimaran.class, EventLog.class})
+@ConditionalOnBean(EventSerializer.class)
+@Conditional(ClusterEventLogAutoConfiguration.Selected.class)
+class ClusterEventLogAutoConfiguration {
+  static final class Selected implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return ClusterSelection.hasCluster(context.getEnvironment())
+          && !new OnEventLogProperties().getMatchOutcome(context, metadata).isMatch();
+    }
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  EventLog eventLog(Trimaran trimaran, Environment environment) {
+    for (String name :
+        List.of(
+            "username", "password", "tls", "tls-ca", "tls-cert", "tls-key", "tls-crl", "timeout")) {
+      if (Binder.get(environment).bind("trimaran.events." + name, String.class).isBound()) {
+        throw new IllegalStateException(
+            "trimaran.events."
+                + name
+                + " has no effect without trimaran.events.endpoints:"
+                + " use the trimaran.cluster properties to configure the connection");
+      }
+    }
+    return trimaran.events();
+  }
+}

@@ -1,0 +1,96 @@
+package dev.trimaran.spring.job;
+
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Rejects a {@link OncePerCluster} method that would run on every instance, never, or outside its
+ * lock. This class also runs without the client library.
+ */
+final class JobMethodCheck implements BeanPostProcessor {
+  private final ConfigurableListableBeanFactory beans;
+  private final Map<Class<?>, Set<Method>> methods = new ConcurrentHashMap<>();
+
+  JobMethodCheck(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    // Without @EnableScheduling, which tests often omit, no scheduled method runs.
+    if (beans.containsLocalBean(JobAutoConfiguration.PROCESSOR)
+        && !(bean instanceof AopInfrastructureBean)) {
+      Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+      for (Method method : methods.computeIfAbsent(type, JobMethodCheck::annotated)) {
+        String problem = problem(name, type, method);
+        if (problem != null) {
+          throw new IllegalStateException(describe(method, problem));
+        }
+      }
+    }
+    return bean;
+  }
+
+  static String describe(Method method, @Nullable String problem) {
+    return "cannot schedule the @OncePerCluster method "
+        + ClassUtils.getQualifiedMethodName(method)
+        + ": "
+        + problem;
+  }
+
+  private static Set<Method> annotated(Class<?> type) {
+    if (type.getName().startsWith("org.springframework.")
+        || !AnnotationUtils.isCandidateClass(type, OncePerCluster.class)) {
+      return Set.of();
+    }
+    ReflectionUtils.MethodFilter filter =
+        method -> AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class);
+    return MethodIntrospector.selectMethods(type, filter);
+  }
+
+  private @Nullable String problem(String name, Class<?> type, Method method) {
+    if (AnnotatedElementUtils.getMergedRepeatableAnnotations(
+                method, Scheduled.class, Schedules.class)
+            .size()
+        != 1) {
+      return "it needs exactly one @Scheduled annotation; use one method for each schedule";
+    }
+    if (isAsynchronous(type, method)) {
+      return "it is asynchronous, so its work would continue without the lock; remove @Async and return void";
+    }
+    if (beans.containsBeanDefinition(name) && !beans.getMergedBeanDefinition(name).isSingleton()) {
+      return "its bean is not a singleton; move the method to a singleton bean";
+    }
+    if (!beans.containsLocalBean(JobAutoConfiguration.JOBS)) {
+      return "the application has no cluster; set trimaran.cluster.uri to embedded or to trimaran://HOST";
+    }
+    return null;
+  }
+
+  private static boolean isAsynchronous(Class<?> type, Method method) {
+    Class<?> result = method.getReturnType();
+    return AnnotatedElementUtils.hasAnnotation(method, Async.class)
+        || AnnotatedElementUtils.hasAnnotation(type, Async.class)
+        || Future.class.isAssignableFrom(result)
+        || CompletionStage.class.isAssignableFrom(result)
+        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null;
+  }
+}

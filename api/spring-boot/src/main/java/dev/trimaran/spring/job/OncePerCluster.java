@@ -1,0 +1,27 @@
+package dev.trimaran.spring.job;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Makes a {@code @Scheduled} method of a singleton bean start at most once for each period in the
+ * cluster, instead of on every instance.
+ *
+ * <p>The method needs exactly one {@code fixedRate} or {@code cron} schedule, and must finish its
+ * work before it returns. It runs on the job's own thread, through the bean's proxy. {@link
+ * JobRun#current()} returns its lock. A direct call of the method is an ordinary call, without a
+ * lock.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+public @interface OncePerCluster {
+  /**
+   * The job's name, which may contain {@code ${...}} placeholders. It is not derived from the
+   * method, because a renamed method would then run twice during a deployment.
+   */
+  String value();
+}

@@ -1,0 +1,155 @@
+package dev.trimaran.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.client.Trimaran;
+import dev.trimaran.embedded.EmbeddedMember;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.spring.cache.TrimaranCaches;
+import dev.trimaran.spring.job.OncePerCluster;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** What the properties select, and the mistakes that fail at startup. No server runs. */
+class ClusterStartupTest {
+  private final String uri = Applications.unusedUri();
+  private final ApplicationContextRunner remote =
+      Applications.runner().withPropertyValues("trimaran.cluster.uri=" + uri);
+
+  private static void fails(ApplicationContextRunner runner, String text) {
+    runner.run(context -> assertThat(context).getFailure().hasStackTraceContaining(text));
+  }
+
+  @Test
+  void keepsTheLocalCacheWithoutThePropertyOrOnRequest() {
+    Applications.runner()
+        .run(context ->
+            assertThat(context)
+                .doesNotHaveBean(Trimaran.class)
+                .hasSingleBean(TrimaranCaches.class));
+    remote
+        .withPropertyValues("trimaran.cache.distributed=false")
+        .run(context ->
+            assertThat(context).hasSingleBean(Trimaran.class).hasSingleBean(TrimaranCaches.class));
+  }
+
+  @Test
+  void startsWithoutAServerAndReportsThatInHealth() {
+    remote
+        .withPropertyValues("trimaran.cluster.timeout=50ms")
+        .run(context -> {
+          assertThat(context).doesNotHaveBean(TrimaranCaches.class).doesNotHaveBean(EventLog.class);
+          assertThat(context.getBean(HealthIndicator.class).health())
+              .hasFieldOrPropertyWithValue("status", Status.DOWN);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cluster.url=x, trimaran.cluster.url",
+    "cluster.uri=embeded, must be embedded",
+    "cluster.directory=x, only one of",
+    "cluster.embedded.directory=x, uri=embedded",
+    "cluster.username=x, set together",
+    "cluster.tls-key=x, set together",
+    "cluster.session-ttl=10ms, trimaran.cluster.session-ttl",
+    "cache.max-size=1MB, distributed=false",
+    "cache.caches.a.time-to-live=0s, must be positive",
+    "cache.caches.a.near-cache.max-entries=5, set near-cache.max-age"
+  })
+  void rejectsAWrongProperty(String property, String error) {
+    fails(remote.withPropertyValues("trimaran." + property), error);
+  }
+
+  @Test
+  void rejectsWhatNeedsAClusterWithoutOne() {
+    fails(
+        Applications.runner().withPropertyValues("trimaran.cluster.namespace=a"),
+        "select no cluster");
+    fails(
+        Applications.runner().withPropertyValues("trimaran.cache.caches.a.near-cache.max-age=1s"),
+        "need the distributed cache");
+    fails(Applications.runner().withBean(SameName.class), "has no cluster");
+  }
+
+  @Test
+  void namesTheMissingLibrary() {
+    var bare =
+        remote.withClassLoader(new FilteredClassLoader(Trimaran.class, EmbeddedMember.class));
+    fails(bare, "dev.trimaran:trimaran-client");
+    fails(
+        bare.withPropertyValues("trimaran.cluster.uri=embedded"), "dev.trimaran:trimaran-embedded");
+  }
+
+  static class TwoTypes {
+    @Cacheable("a")
+    public List<String> names() {
+      return List.of();
+    }
+
+    @CachePut("a")
+    public List<Long> numbers() {
+      return List.of();
+    }
+  }
+
+  static class NoType {
+    @Cacheable("a")
+    public Map<String, Object> row() {
+      return Map.of();
+    }
+  }
+
+  @Test
+  void rejectsConflictingAndUnknownValueTypes() {
+    fails(remote.withBean(TwoTypes.class), "has two value types");
+    fails(remote.withBean(NoType.class), "does not say which class");
+  }
+
+  static class Delay {
+    @OncePerCluster("a")
+    @Scheduled(fixedDelay = 1)
+    void run() {}
+  }
+
+  static class Unscheduled {
+    @OncePerCluster("a")
+    void run() {}
+  }
+
+  static class Asynchronous {
+    @OncePerCluster("a")
+    @Scheduled(fixedRate = 1)
+    @Async
+    void run() {}
+  }
+
+  static class SameName {
+    @OncePerCluster("a")
+    @Scheduled(fixedRate = 1)
+    void first() {}
+
+    @OncePerCluster("a")
+    @Scheduled(fixedRate = 1)
+    void second() {}
+  }
+
+  @Test
+  void rejectsJobsThatCannotRunOnce() {
+    fails(remote.withBean(Delay.class), "a fixed delay has no periods");
+    fails(remote.withBean(Unscheduled.class), "exactly one @Scheduled");
+    fails(remote.withBean(Asynchronous.class), "it is asynchronous");
+    fails(remote.withBean(SameName.class), "its own name");
+  }
+}
