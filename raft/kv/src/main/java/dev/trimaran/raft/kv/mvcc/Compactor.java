@@ -1,6 +1,9 @@
 package dev.trimaran.raft.kv.mvcc;
 
+import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * versions after the compacted revision. It also keeps the newest version at or before that
  * revision, unless that version is a tombstone (a deletion marker).
  *
- * <p>The compactor finds these versions by walking the revision log from its oldest entry, so the
- * cost depends only on the number of compacted changes. Changes made exactly at the compacted
- * revision stay in the log, because a watch may start at that revision and must receive all of its
- * changes, including deletes.
+ * <p>The compactor finds these versions by walking the revision log from its oldest entry, so it
+ * never visits an unchanged key. Changes made exactly at the compacted revision stay in the log,
+ * because a watch may start at that revision and must receive all of its changes, including
+ * deletes.
  */
 final class Compactor {
 
@@ -45,8 +48,13 @@ final class Compactor {
   void compact(long upTo, int limit) {
     long position = Math.max(log.start(), next);
     long stop = Math.min(log.end(), position + limit);
+    // Compacting a key walks all its retained versions, of which a lock or a counter has many.
+    Set<ByteBuffer> done = new HashSet<>();
     while (position < stop && log.get(position).modRevision() <= upTo) {
-      compactKey(log.get(position).key(), upTo);
+      byte[] key = log.get(position).key();
+      if (done.add(ByteBuffer.wrap(key))) {
+        compactKey(key, upTo);
+      }
       position++;
     }
     next = position;
