@@ -9,6 +9,7 @@ import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.Names;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -99,9 +100,16 @@ public final class Caches implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    nodes.close();
+    List<Thread> stopping = nodes.close();
     background.shutdownNow();
     flights.close();
     regions.values().forEach(Region::invalidateAll);
+    try {
+      for (Thread thread : stopping) {
+        thread.join(CLOSE_TIMEOUT_MS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -46,6 +46,11 @@ final class Entries {
     return nodes.call(reads, words);
   }
 
+  /** Sends {@code GETLEASE} or {@code DELLEASE}. */
+  Object lease(Object... words) {
+    return nodes.call(new Lane(Lane.Kind.LEASE, reads.quorum()), words);
+  }
+
   /** Returns the server's value or {@link Resp#NIL} for each key of a page. */
   List<Object> fetch(List<Key> page) {
     if (near != null) {

@@ -19,12 +19,22 @@ record Lane(Kind kind, boolean quorum) {
     READ,
     /** Reads whose keys the server invalidates. */
     TRACKED_READ,
+    /**
+     * Requests for leases. They may be repeated, but a lease whose reply is discarded must first
+     * expire.
+     */
+    LEASE,
     /** Commands that must run at most once. */
     WRITE
   }
 
   boolean writes() {
     return kind == Kind.WRITE;
+  }
+
+  /** Returns whether a caller may discard a slow reply, and ask another node. */
+  boolean isReadOnly() {
+    return kind == Kind.READ || tracks();
   }
 
   boolean tracks() {

@@ -8,6 +8,7 @@ import java.nio.channels.CancelledKeyException;
 import java.nio.channels.Selector;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -117,6 +118,10 @@ final class Link {
     return exchange.isOpen()
         && until - System.nanoTime() > 0
         && !Thread.currentThread().isInterrupted();
+  }
+
+  Optional<Thread> listener() {
+    return Optional.ofNullable(listener);
   }
 
   void leave(Exchange exchange) {

@@ -98,7 +98,7 @@ final class Load {
     }
     try {
       List<?> reply =
-          (List<?>) entries.read("GETLEASE", name, entries.options.loadLease().toMillis());
+          (List<?>) entries.lease("GETLEASE", name, entries.options.loadLease().toMillis());
       return new Lease(reply.get(1), reply.get(2));
     } catch (Rejected e) {
       switch (e.reason()) {
@@ -154,7 +154,7 @@ final class Load {
 
   private void release(byte[] token) {
     try {
-      entries.read("DELLEASE", name, token);
+      entries.lease("DELLEASE", name, token);
     } catch (TrimaranException e) {
       LOG.debug("Cannot release a load lease; it will expire", e);
     }

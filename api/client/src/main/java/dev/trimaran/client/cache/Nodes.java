@@ -166,7 +166,7 @@ final class Nodes {
       boolean hasMoved = !best.equals(address) && !routes.hasFailed(best);
       if (deadline - System.nanoTime() <= 0
           || Thread.currentThread().isInterrupted()
-          || hasMoved && (!call.lane.writes() || exchange.withdraw())) {
+          || hasMoved && (call.lane.isReadOnly() || exchange.withdraw())) {
         link.leave(exchange);
       }
     }
@@ -263,12 +263,19 @@ final class Nodes {
     }
   }
 
-  void close() {
+  /** Closes the connections, and returns the threads that are now stopping. */
+  List<Thread> close() {
     closed = true;
-    links.values().forEach(link -> link.close(CacheFailures.closed()));
+    List<Thread> stopping = new ArrayList<>();
+    for (Link link : links.values()) {
+      link.close(CacheFailures.closed());
+      link.listener().ifPresent(stopping::add);
+    }
     Thread thread = prober.get();
     if (thread != null) {
       thread.interrupt();
+      stopping.add(thread);
     }
+    return stopping;
   }
 }

@@ -181,7 +181,13 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
    */
   private boolean replace(Key key, byte @Nullable [] old, byte @Nullable [] next, List<?> expiry) {
     if (next != null) {
-      return set(key, old == null ? List.of(next, "NX") : List.of(next, "IFEQ", old), expiry);
+      try {
+        return set(key, old == null ? List.of(next, "NX") : List.of(next, "IFEQ", old), expiry);
+      } catch (Rejected e) {
+        throw RedisError.of(e.message()) == RedisError.GENERAL
+            ? e.withHint("compute needs Trimaran, or at least Valkey 9 or Redis 8.4")
+            : e;
+      }
     }
     if (old == null) {
       region.invalidate(key);
