@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.RedisProtocol;
 
 /**
  * Converts {@link Credentials} to the configuration of each client library. All methods throw a
@@ -58,7 +59,9 @@ public final class ClientConfigs {
 
   /** Returns the start of a configuration for the cache, which uses RESP2. */
   public static DefaultJedisClientConfig.Builder jedis(Credentials credentials) {
-    DefaultJedisClientConfig.Builder config = DefaultJedisClientConfig.builder().resp2();
+    // Spring Boot selects Jedis 7, which has no resp2().
+    DefaultJedisClientConfig.Builder config =
+        DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP2);
     if (credentials.usesTls()) {
       config.ssl(true).sslSocketFactory(sslContext(credentials).getSocketFactory());
     }
