@@ -58,11 +58,11 @@ final class CacheFailures {
       return known;
     }
     return TransportErrors.of(List.of(address), config.credentials(), cause)
+        .map(diagnosed -> diagnosed.causedBy(cause))
         .orElseGet(() ->
             cause instanceof StreamCorruptedException
                 ? Service.CACHE.wrongProtocolError(address)
-                : unreachable(address, cause))
-        .causedBy(cause);
+                : unreachable(address, cause));
   }
 
   /** Returns whether a failure may pass by itself, unlike a wrong setting. */

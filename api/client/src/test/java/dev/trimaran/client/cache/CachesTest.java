@@ -93,6 +93,23 @@ class CachesTest {
   }
 
   @Test
+  void skipsNodesThatRefuseOrNeverReply() throws IOException {
+    try (var silent = new ServerSocket(FreePorts.pick(), 50, InetAddress.getLoopbackAddress())) {
+      var all =
+          config.withAddresses(
+              List.of(
+                  "127.0.0.1:" + FreePorts.pick(),
+                  "127.0.0.1:" + silent.getLocalPort(),
+                  config.addresses().getFirst()));
+      script.add(":1");
+      try (var client = new Caches(() -> all, "")) {
+        Codec<String> text = Codec.of(String.class);
+        assertThat(client.open("c", text, text, CacheOptions.defaults()).remove("a")).isTrue();
+      }
+    }
+  }
+
+  @Test
   void retriesAReadButNotAWriteAfterALostReply() {
     Collections.addAll(
         script, HANG_UP, "$1\r\nv", HANG_UP, "-ERR the write may or may not last", "+OK");
