@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Collects the libraries that `trimaran bench embedded` and `trimaran bench raft` compare Trimaran with, and builds
+<!-- Collects the libraries that the `embedded`, `raft` and `api` benchmarks compare Trimaran with, and builds
      their adapters. Not part of the main build. It has no parent, so that each library keeps its own dependency
      versions. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -15,7 +15,7 @@
   </properties>
 
   <dependencies>
-    <!-- Prints the warnings of both Raft libraries. Listed first, so that its version of slf4j-api is used. -->
+    <!-- Prints the warnings of the libraries. Listed first, so that its version of slf4j-api is used. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
@@ -47,6 +47,34 @@
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
       <version>${ratis.version}</version>
+    </dependency>
+    <!-- The competitors of the Java API. Hazelcast 5.3 is a release whose FencedLock is free. -->
+    <dependency>
+      <groupId>com.hazelcast</groupId>
+      <artifactId>hazelcast</artifactId>
+      <version>5.3.8</version>
+    </dependency>
+    <!-- Includes the ZooKeeper server. Its optional Netty and Logback would affect the other competitors. -->
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-recipes</artifactId>
+      <version>5.9.0</version>
+      <exclusions>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The ZooKeeper server needs this library, but does not declare it for its users. -->
+    <dependency>
+      <groupId>org.xerial.snappy</groupId>
+      <artifactId>snappy-java</artifactId>
+      <version>1.1.10.5</version>
     </dependency>
   </dependencies>
 

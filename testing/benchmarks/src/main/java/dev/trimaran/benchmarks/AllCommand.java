@@ -11,6 +11,7 @@ import dev.trimaran.benchmarks.harness.Suite;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
 import dev.trimaran.benchmarks.kv.RestartCommand;
+import dev.trimaran.benchmarks.library.ApiCommand;
 import dev.trimaran.benchmarks.library.EmbeddedCommand;
 import dev.trimaran.benchmarks.library.RaftCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
@@ -39,8 +40,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Runs every benchmark against the competitors that are installed.",
       "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
-          + " are memory, expiry, events-bulk, cache-cluster and projections. Unless --suites"
-          + " names them, the additional suites run one round, without the earlier release."
+          + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
+          + " --suites names them, the additional suites run one round, without the earlier release."
     },
     footer = {
       "",
@@ -102,6 +103,7 @@ final class AllCommand implements Callable<Integer> {
               ""),
           new Preset(
               "cache-cluster", ClusterCommand::new, "--copies=2", "--first=12;--seconds=1", ""),
+          new Preset("api", ApiCommand::new, "", "--first=24;--seconds=1.5", "--threads=16"),
           new Preset(
               "projections", ProjectionsCommand::new, "--loop-events=2000", "--events=500000", ""));
 

@@ -4,6 +4,7 @@ import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
 import dev.trimaran.benchmarks.kv.RestartCommand;
+import dev.trimaran.benchmarks.library.ApiCommand;
 import dev.trimaran.benchmarks.library.EmbeddedCommand;
 import dev.trimaran.benchmarks.library.RaftCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
@@ -28,7 +29,8 @@ import picocli.CommandLine.Command;
       EmbeddedCommand.class,
       EventsCommand.class,
       ProjectionsCommand.class,
-      RaftCommand.class
+      RaftCommand.class,
+      ApiCommand.class
     })
 public final class Main {
 

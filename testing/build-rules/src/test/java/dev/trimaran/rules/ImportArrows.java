@@ -162,6 +162,8 @@ final class ImportArrows {
                   "events.core",
                   "events.node",
                   "events.toolkit",
+                  "client",
+                  "embedded",
                   "chaos")));
 
   private ImportArrows() {}

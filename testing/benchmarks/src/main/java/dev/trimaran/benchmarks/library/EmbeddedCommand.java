@@ -1,9 +1,11 @@
 package dev.trimaran.benchmarks.library;
 
+import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.library.child.Child;
 import dev.trimaran.benchmarks.library.child.TrimaranCache;
 import dev.trimaran.benchmarks.report.Metric;
 import dev.trimaran.benchmarks.report.Row;
+import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,13 +31,18 @@ public final class EmbeddedCommand extends LibraryCommand {
   }
 
   @Override
-  List<Integer> concurrencies() {
+  protected List<Row> rows() {
     requireRange("--threads", threads, 1, 1_000);
-    return threads;
+    return threads.stream().map(this::row).toList();
   }
 
   @Override
-  Row row(int concurrency) {
+  void measure(String program, ChildJvm child, Turn turn) throws IOException, InterruptedException {
+    turn.markReady();
+    turn.measure(threads, this::row, child::measure);
+  }
+
+  private Row row(int concurrency) {
     return Row.of("hit, " + Row.count(concurrency, "thread"), Metric.PER_SECOND);
   }
 

@@ -1,7 +1,6 @@
 package dev.trimaran.benchmarks.library;
 
 import dev.trimaran.benchmarks.harness.Contender;
-import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
@@ -9,43 +8,28 @@ import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.library.child.Child;
 import dev.trimaran.benchmarks.process.Executables;
 import dev.trimaran.benchmarks.process.Launcher;
-import dev.trimaran.benchmarks.report.Row;
-import dev.trimaran.chaos.process.cluster.Program;
-import dev.trimaran.chaos.process.cluster.ServerGroup;
-import dev.trimaran.chaos.process.cluster.ServerProcess;
-import dev.trimaran.io.loopback.FreePorts;
-import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Starts a library in a child JVM, and requests each measurement through its standard input. */
+/** A suite that runs each library in a child JVM. */
 abstract class LibraryCommand extends SuiteCommand {
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(45);
-  private static final int PORTS = 3;
-
-  private static final List<String> JVM_FLAGS =
-      List.of(
-          "-XX:+UseG1GC",
-          "-Xmx2g",
-          "--enable-native-access=ALL-UNNAMED",
-          "--sun-misc-unsafe-memory-access=allow");
 
   /**
    * A competitor.
    *
    * @param jar the name of its main jar, without the version
    * @param adapter the simple name of its adapter class
+   * @param flags the JVM flags that it needs
    */
-  record Library(String name, String jar, String adapter) {}
+  record Library(String name, String jar, String adapter, List<String> flags) {
+    Library(String name, String jar, String adapter) {
+      this(name, jar, adapter, List.of());
+    }
+  }
 
   @Mixin private final ScheduleOptions durations = new ScheduleOptions();
 
@@ -56,6 +40,13 @@ abstract class LibraryCommand extends SuiteCommand {
           "Directory of the competitors' jars (default: testing/benchmarks/competitors/target/lib).")
   private Path jars = Launcher.inCheckout("testing/benchmarks/competitors/target/lib");
 
+  @Option(
+      names = "--jvm-option",
+      paramLabel = "FLAG",
+      description =
+          "Additional flag for the JVM of every library, for example to record a profile. May be repeated.")
+  private List<String> jvmOptions = List.of();
+
   private final Class<?> ownAdapter;
   private final List<Library> libraries;
 
@@ -64,10 +55,9 @@ abstract class LibraryCommand extends SuiteCommand {
     this.libraries = libraries;
   }
 
-  /** Returns the numbers of threads or of requests in flight. */
-  abstract List<Integer> concurrencies();
-
-  abstract Row row(int concurrency);
+  /** Measures the rows of a library that has just become ready. */
+  abstract void measure(String program, ChildJvm child, Turn turn)
+      throws IOException, InterruptedException;
 
   /** Returns the load that the child runs. */
   abstract Child.Kind kind();
@@ -83,11 +73,6 @@ abstract class LibraryCommand extends SuiteCommand {
   }
 
   @Override
-  protected List<Row> rows() {
-    return concurrencies().stream().map(this::row).toList();
-  }
-
-  @Override
   protected Schedule schedule() {
     return durations.schedule(isQuick(), null, 0.1);
   }
@@ -96,86 +81,36 @@ abstract class LibraryCommand extends SuiteCommand {
   protected Contender contender(String name) throws IOException {
     for (Library library : libraries) {
       if (library.name().equals(name)) {
-        String version =
-            Executables.jarVersion(
-                jars,
-                library.jar() + "-",
-                "build it with ./build -q -f testing/benchmarks/competitors/pom.xml package, or specify"
-                    + " --libraries DIR");
         String adapter = "dev.trimaran.benchmarks.competitors." + library.adapter();
-        return new Contender(
-            version, true, turn -> measure(jars.resolve("*").toString(), adapter, turn));
+        return contender(
+            name,
+            jarVersion(library.jar()),
+            jars.resolve("*").toString(),
+            adapter,
+            library.flags());
       }
     }
     Launcher launcher = launcher(name);
+    return contender(
+        name, launcher.version(), launcher.classPath(), ownAdapter.getName(), List.of());
+  }
+
+  private Contender contender(
+      String name, String version, String classPath, String adapter, List<String> ownFlags) {
+    List<String> flags = Stream.concat(ownFlags.stream(), jvmOptions.stream()).toList();
     return new Contender(
-        launcher.version(),
+        (version + " " + String.join(" ", jvmOptions)).strip(),
         true,
-        turn -> measure(launcher.classPath(), ownAdapter.getName(), turn));
+        turn ->
+            measure(name, new ChildJvm(turn.newGroup(), kind(), classPath, adapter, flags), turn));
   }
 
-  private void measure(String classPath, String adapter, Turn turn)
-      throws IOException, InterruptedException {
-    ServerGroup group = turn.newGroup();
-    String directory = group.directory().toString();
-    ServerProcess child = group.server("child");
-    // The competitors unpack native libraries and write logs, which must be deleted with the group.
-    child.start(
-        Program.of("child", List.of(Executables.java()))
-            .with(JVM_FLAGS)
-            .with(
-                "-Djava.io.tmpdir=" + directory,
-                "-Duser.home=" + directory,
-                "-Dtrimaran.log.level=warn")
-            .with("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
-            .with(
-                "-cp",
-                String.join(
-                    File.pathSeparator,
-                    classPath,
-                    location(Child.class),
-                    location(Histogram.class)))
-            .with(Child.class.getName(), kind().name(), adapter, directory)
-            .with(FreePorts.pick(PORTS).stream().map(String::valueOf).toList()));
-    group.await("the library is ready", TIMEOUT, () -> !replies(child).isEmpty());
-    turn.markReady();
-    turn.measure(
-        concurrencies(),
-        this::row,
-        (concurrency, ramp, window, probe) -> {
-          int earlier = replies(child).size();
-          child.writeLine(concurrency + " " + ramp.toMillis() + " " + window.toMillis());
-          Thread.sleep(ramp);
-          probe.opened();
-          Thread.sleep(window);
-          probe.closed();
-          group.await(
-              "the measurement has ended",
-              TIMEOUT,
-              Duration.ofMillis(10),
-              () -> replies(child).size() > earlier);
-          double[] values =
-              Stream.of(replies(child).getLast().split(" "))
-                  .mapToDouble(Double::parseDouble)
-                  .toArray();
-          return new Reading(values[0], values[1], values[2], 0, "");
-        });
-  }
-
-  /** Returns the complete replies among the lines that the child and its libraries have printed. */
-  private static List<String> replies(ServerProcess child) throws IOException {
-    return child.log().stream()
-        .map(Child.REPLY::matcher)
-        .filter(Matcher::find)
-        .map(reply -> reply.group(1))
-        .toList();
-  }
-
-  private static String location(Class<?> type) throws IOException {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
-    } catch (URISyntaxException e) {
-      throw new IOException("cannot locate the jar of " + type, e);
-    }
+  /** Returns the name and version of a competitor's jar. */
+  final String jarVersion(String jar) throws IOException {
+    return Executables.jarVersion(
+        jars,
+        jar + "-",
+        "build it with ./build -q -f testing/benchmarks/competitors/pom.xml package, or specify"
+            + " --libraries DIR");
   }
 }

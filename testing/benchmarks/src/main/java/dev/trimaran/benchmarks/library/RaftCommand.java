@@ -1,9 +1,11 @@
 package dev.trimaran.benchmarks.library;
 
+import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.library.child.Child;
 import dev.trimaran.benchmarks.library.child.TrimaranRaft;
 import dev.trimaran.benchmarks.report.Metric;
 import dev.trimaran.benchmarks.report.Row;
+import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,13 +37,18 @@ public final class RaftCommand extends LibraryCommand {
   }
 
   @Override
-  List<Integer> concurrencies() {
+  protected List<Row> rows() {
     requireRange("--in-flight", inFlight, 1, 4_000);
-    return inFlight;
+    return inFlight.stream().map(this::row).toList();
   }
 
   @Override
-  Row row(int concurrency) {
+  void measure(String program, ChildJvm child, Turn turn) throws IOException, InterruptedException {
+    turn.markReady();
+    turn.measure(inFlight, this::row, child::measure);
+  }
+
+  private Row row(int concurrency) {
     return Row.of(Row.count(concurrency, "proposal") + " in flight", Metric.PER_SECOND);
   }
 

@@ -20,6 +20,8 @@ public enum Metric {
   START_SECONDS("startSeconds", "time until ready", "s"),
   NODE_CPU_SECONDS("nodeCpuSeconds", "CPU per node", "s"),
   RESTART_SECONDS("restartSeconds", "restart", "s"),
+  /** The live objects after a full garbage collection. */
+  HEAP("heapBytes", "heap", "MiB"),
   RESIDENT("resident", "memory", "MiB"),
   RESIDENT_EMPTY("residentEmpty", "memory when empty", "MiB"),
   RESIDENT_LOADED("residentLoaded", "memory after loading", "MiB"),

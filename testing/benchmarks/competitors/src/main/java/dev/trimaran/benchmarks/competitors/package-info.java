@@ -1,6 +1,6 @@
 /**
- * Adapters for the libraries that {@code trimaran bench embedded} and {@code trimaran bench raft}
- * compare Trimaran with. {@code Child.Kind} in the benchmarks module describes their form.
+ * Adapters for the libraries that the suites {@code embedded}, {@code raft} and {@code api} compare
+ * Trimaran with. {@code Child.Kind} in the benchmarks module describes their form.
  */
 @NullMarked
 package dev.trimaran.benchmarks.competitors;

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The main class of a child JVM. Each input line, {@code concurrency rampMillis windowMillis},
- * requests a measurement. The reply is {@code <reply perSecond p50Ms p99Ms>}.
+ * The main class of a child JVM. The input line {@code concurrency rampMillis windowMillis}
+ * requests a measurement. The reply is {@code <reply perSecond p50Ms p99Ms>}. A single word is a
+ * request that the load defines.
  */
 public final class Child {
 
@@ -21,17 +22,38 @@ public final class Child {
   /** The load, which determines the form of the adapter. */
   public enum Kind {
     /** The constructor takes a map of entries and their TTL. The function returns a key's value. */
-    CACHE,
+    CACHE(0),
     /**
      * The constructor takes a directory and three ports, and returns when a leader is elected. The
      * function proposes a command, and returns a future.
      */
-    RAFT
+    RAFT(3),
+    /**
+     * The constructor takes a directory and ports, and starts three members. The adapter has the
+     * public methods of {@link TrimaranApi}, or only its method {@code lock}.
+     */
+    API(9);
+
+    private final int ports;
+
+    Kind(int ports) {
+      this.ports = ports;
+    }
+
+    /** Returns the number of free ports that the adapter receives. */
+    public int ports() {
+      return ports;
+    }
   }
 
   /** Runs one measurement, and returns the content of the reply. */
   interface Load {
-    String run(int concurrency, Duration ramp, Duration window) throws InterruptedException;
+    String run(int concurrency, Duration ramp, Duration window) throws Exception;
+
+    /** Handles a request other than a measurement. */
+    default String answer(String request) throws Exception {
+      throw new IllegalArgumentException("unknown request " + request);
+    }
   }
 
   private Child() {}
@@ -49,15 +71,23 @@ public final class Child {
         switch (Kind.valueOf(args[0])) {
           case CACHE -> new Hits(adapter);
           case RAFT -> new Proposals(adapter, Path.of(args[2]), ports);
+          case API ->
+              new ApiCalls(
+                  adapter
+                      .getConstructor(Path.class, List.class)
+                      .newInstance(Path.of(args[2]), ports));
         };
     System.out.println("<reply ready>");
     var requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
     for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-      int[] numbers = Stream.of(line.split(" ")).mapToInt(Integer::parseInt).toArray();
-      String result =
-          load.run(numbers[0], Duration.ofMillis(numbers[1]), Duration.ofMillis(numbers[2]));
+      String result = line.contains(" ") ? measure(load, line) : load.answer(line);
       System.out.println("<reply " + result + ">");
     }
     Runtime.getRuntime().halt(0);
+  }
+
+  private static String measure(Load load, String request) throws Exception {
+    int[] numbers = Stream.of(request.split(" ")).mapToInt(Integer::parseInt).toArray();
+    return load.run(numbers[0], Duration.ofMillis(numbers[1]), Duration.ofMillis(numbers[2]));
   }
 }
