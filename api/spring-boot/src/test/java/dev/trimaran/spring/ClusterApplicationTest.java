@@ -28,10 +28,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -157,7 +159,7 @@ class ClusterApplicationTest {
   @Test
   void instancesShareTypedResults() {
     twoInstances(
-        remote.withBean(Books.class),
+        remote.withBean(Books.class).withUserConfiguration(Custom.class),
         (first, second) -> {
           for (Books books : List.of(first.getBean(Books.class), second.getBean(Books.class))) {
             assertThat(books.find("a")).contains(BOOK);
@@ -233,6 +235,29 @@ class ClusterApplicationTest {
           Supplier<?> hidden = context.getBean("hidden", Supplier.class);
           assertThat(hidden.get()).isEqualTo(7);
           assertThat(hidden.get()).isEqualTo((byte) 7);
+        });
+  }
+
+  interface Repository<T> {
+    @Cacheable("rows")
+    List<T> all();
+  }
+
+  interface BookRepository extends Repository<Book> {}
+
+  @Test
+  void findsTheTypeOfAnInterfaceWithoutAnImplementation() {
+    AtomicInteger calls = new AtomicInteger();
+    var proxy =
+        new ProxyFactory(
+            BookRepository.class,
+            (MethodInterceptor) call -> calls.incrementAndGet() == 1 ? List.of(BOOK) : List.of());
+    proxy.setTarget(new Object());
+    remote
+        .withBean(BookRepository.class, () -> (BookRepository) proxy.getProxy())
+        .run(context -> {
+          assertThat(context.getBean(BookRepository.class).all()).containsExactly(BOOK);
+          assertThat(context.getBean(BookRepository.class).all()).containsExactly(BOOK);
         });
   }
 

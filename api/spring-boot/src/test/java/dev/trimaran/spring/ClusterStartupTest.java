@@ -9,6 +9,7 @@ import dev.trimaran.spring.cache.TrimaranCaches;
 import dev.trimaran.spring.job.OncePerCluster;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,10 +19,14 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.CachingConfigurer;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** What the properties select, and the mistakes that fail at startup. No server runs. */
+@Tag("slow")
 class ClusterStartupTest {
   private final String uri = Applications.unusedUri();
   private final ApplicationContextRunner remote =
@@ -115,6 +120,28 @@ class ClusterStartupTest {
   void rejectsConflictingAndUnknownValueTypes() {
     fails(remote.withBean(TwoTypes.class), "has two value types");
     fails(remote.withBean(NoType.class), "does not say which class");
+  }
+
+  static class Fallback implements CachingConfigurer {
+    @Override
+    public CacheErrorHandler errorHandler() {
+      return new LoggingCacheErrorHandler();
+    }
+  }
+
+  @Test
+  void anErrorHandlerLetsMethodsRunWithoutTheCache() {
+    remote
+        .withPropertyValues("trimaran.cluster.timeout=20ms")
+        .withBean(Fallback.class)
+        .withBean(ClusterApplicationTest.Books.class)
+        .run(context -> {
+          var books = context.getBean(ClusterApplicationTest.Books.class);
+          assertThat(books.find("a"))
+              .contains(books.sync("a"))
+              .contains(books.future("a").get())
+              .contains(books.syncFuture("a").get());
+        });
   }
 
   static class Delay {

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -73,27 +75,45 @@ final class CacheTypes {
    * Inspects all beans without creating any, and returns the names of the caches that have a type.
    */
   Set<String> scan() {
+    visit((cache, declared) -> declare(cache, declared.type(), declared.origin()));
+    return Set.copyOf(types.keySet());
+  }
+
+  /**
+   * Reports the caches of annotated methods. Until a bean exists, only its declared class is known.
+   */
+  void visit(BiConsumer<String, Declared> visitor) {
     List<CacheOperationSource> sources =
         beans.getBeanProvider(CacheAspectSupport.class).stream()
             .map(CacheAspectSupport::getCacheOperationSource)
             .filter(Objects::nonNull)
             .toList();
     for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
-      Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
-      Class<?> type = beans.getType(name, false);
-      if (bean != null && AopUtils.isJdkDynamicProxy(bean)) {
-        type = AopProxyUtils.ultimateTargetClass(bean);
-      }
-      for (CacheOperationSource source : sources) {
-        if (type != null && source.isCandidateClass(type)) {
-          scan(ClassUtils.getUserClass(type), source);
-        }
+      for (Class<?> type : classesOf(name)) {
+        sources.stream()
+            .filter(source -> source.isCandidateClass(type))
+            .forEach(source -> visit(type, source, visitor));
       }
     }
-    return Set.copyOf(types.keySet());
   }
 
-  private void scan(Class<?> type, CacheOperationSource source) {
+  private List<Class<?>> classesOf(String name) {
+    Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
+    if (bean == null || !AopUtils.isJdkDynamicProxy(bean)) {
+      Class<?> type = beans.getType(name, false);
+      return type == null ? List.of() : List.of(ClassUtils.getUserClass(type));
+    }
+    // A proxy, such as an HTTP service client, can have interfaces that no target implements.
+    Class<?> target = AopProxyUtils.ultimateTargetClass(bean);
+    return Stream.concat(
+            Stream.of(target),
+            Stream.of(bean.getClass().getInterfaces())
+                .filter(type -> !type.isAssignableFrom(target)))
+        .toList();
+  }
+
+  private void visit(
+      Class<?> type, CacheOperationSource source, BiConsumer<String, Declared> visitor) {
     MethodIntrospector.MetadataLookup<Collection<CacheOperation>> lookup =
         method ->
             method.getReturnType() == void.class
@@ -108,10 +128,11 @@ final class CacheTypes {
                 .filter(operation -> operation.getCacheResolver().isEmpty())
                 .flatMap(operation -> operation.getCacheNames().stream())
                 .forEach(cache ->
-                    declare(
+                    visitor.accept(
                         cache,
-                        stored(ResolvableType.forMethodReturnType(method, type)),
-                        ClassUtils.getQualifiedMethodName(method, type))));
+                        new Declared(
+                            stored(ResolvableType.forMethodReturnType(method, type)),
+                            ClassUtils.getQualifiedMethodName(method, type)))));
   }
 
   /** Removes the one wrapper that Spring removes before it stores a result. */

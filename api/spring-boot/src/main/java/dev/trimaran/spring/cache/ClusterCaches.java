@@ -45,7 +45,7 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton {
           getCache(name);
         });
     // Spring Boot registers meters only for the caches that exist when this bean is created.
-    types.scan().forEach(this::getCache);
+    types.visit((name, declared) -> getCache(name));
   }
 
   @Override
