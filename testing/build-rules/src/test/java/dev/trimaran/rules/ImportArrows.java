@@ -57,6 +57,8 @@ final class ImportArrows {
               "spring",
               Set.of(
                   "base",
+                  "client",
+                  "embedded",
                   "cache.node",
                   "events.toolkit",
                   "events.toolkit.remote",
