@@ -42,6 +42,18 @@ class TrimaranBuilderTest {
   }
 
   @Test
+  void acceptsAUriWithOnlyAnEventStore() {
+    try (Trimaran client =
+        Trimaran.builder()
+            .uri("trimaran://?events=127.0.0.1:" + FreePorts.pick())
+            .namespace("billing/")
+            .build()) {
+      assertThatThrownBy(client.counter("a")::get)
+          .hasFieldOrPropertyWithValue("code", "NOT_CONFIGURED");
+    }
+  }
+
+  @Test
   void buildsWhileTheClusterIsDown() {
     Trimaran client = Trimaran.builder().uri(uri).timeout(Duration.ofMillis(100)).build();
     Counter counter = client.counter("a");

@@ -4,7 +4,6 @@ import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
-import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
@@ -147,13 +146,12 @@ public final class Locator implements AutoCloseable {
     var failure =
         new AtomicReference<TrimaranException>(
             TrimaranException.unreachable(
-                    "no response from "
-                        + String.join(", ", candidates())
-                        + " within "
-                        + timeout.toMillis()
-                        + " ms",
-                    "")
-                .withHint(Phrase.CHECK_NODES));
+                "no response from "
+                    + String.join(", ", candidates())
+                    + " within "
+                    + timeout.toMillis()
+                    + " ms",
+                "check that the nodes are running, and " + Service.KV.portHint()));
     Retry.Attempts attempts = Retry.BACKOFF.within(timeout).start();
     try {
       do {
@@ -201,7 +199,7 @@ public final class Locator implements AutoCloseable {
           }
         }
       }
-    } catch (InterruptedException | RejectedExecutionException ignored) {
+    } catch (InterruptedException | RejectedExecutionException | TrimaranException ignored) {
       // The client was closed.
     }
   }

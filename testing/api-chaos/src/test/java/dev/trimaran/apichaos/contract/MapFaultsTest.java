@@ -175,7 +175,7 @@ class MapFaultsTest {
                 .build();
         Trimaran filler = Trimaran.builder().uri(small.uri()).timeout(Backend.TIMEOUT).build()) {
       var full = filler.map(name, Integer.class, byte[].class);
-      assertThatThrownBy(() -> full.put(0, new byte[3 << 20])).isInstanceOf(Rejected.class);
+      assertThatThrownBy(() -> full.put(0, new byte[1_700_000])).isInstanceOf(Rejected.class);
       assertThatThrownBy(() -> IntStream.range(0, 50).forEach(i -> full.put(0, new byte[600_000])))
           .hasStackTraceContaining("--auto-compaction-retention");
     }
