@@ -140,17 +140,24 @@ public final class Store implements AutoCloseable {
    * @param key a key that the user may read, with which a silent node is probed
    */
   public <R> R writeIdempotent(ByteString key, Function<KvClient, CompletableFuture<R>> request) {
+    client(); // Discovery has its own timeout.
     long start = System.nanoTime();
     Retry.Attempts attempts = Retry.BACKOFF.within(timeout).start();
     TrimaranException unknown = null;
+    // The cluster may only be slow, so the reply to any attempt counts, and the attempts thin out.
+    var succeeded = new CompletableFuture<R>();
+    long silenceNanos = attemptTimeout.toNanos();
     try {
       do {
         CompletableFuture<R> reply = send(request);
-        if (!completes(reply, Math.min(attemptTimeout.toNanos(), remainingNanos(start)))) {
-          // Unlike a write, a read moves the client on to a node that responds.
-          var probe =
-              client().range(RangeRequest.newBuilder().setKey(key).setCountOnly(true).build());
-          completes(CompletableFuture.anyOf(reply, probe), remainingNanos(start));
+        var unused = reply.thenAccept(succeeded::complete);
+        var answered = CompletableFuture.anyOf(reply, succeeded);
+        if (!completes(answered, Math.min(silenceNanos, remainingNanos(start)))) {
+          awaitReplyOrAnotherNode(answered, key, remainingNanos(start));
+          silenceNanos *= 2;
+        }
+        if (succeeded.isDone()) {
+          return succeeded.resultNow();
         }
         if (!reply.isDone()) {
           unknown =
@@ -171,6 +178,22 @@ public final class Store implements AutoCloseable {
       throw interrupted();
     }
     throw unknown;
+  }
+
+  /** Unlike a write, a read moves the client on to a node that responds. */
+  private void awaitReplyOrAnotherNode(CompletableFuture<?> reply, ByteString key, long nanos)
+      throws InterruptedException {
+    var responded = new CompletableFuture<Boolean>();
+    var unused =
+        client()
+            .range(RangeRequest.newBuilder().setKey(key).setCountOnly(true).build())
+            .whenComplete((read, failure) -> {
+              if (!(failure instanceof KvException e && e.mayRetry())) {
+                responded.complete(true);
+              }
+            });
+    // The extra time lets the write report its own failure, which may be definite.
+    completes(CompletableFuture.anyOf(reply, responded), nanos + attemptTimeout.toNanos());
   }
 
   private long remainingNanos(long startNanos) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.api.FencedLock;
 import dev.trimaran.client.api.LockHandle;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import dev.trimaran.testcluster.TrimaranNode;
 import dev.trimaran.testsupport.Await;
@@ -68,6 +69,18 @@ class LockFaultTest extends LockFixture {
 
     Backend.cluster().onRequest("Txn").keyPrefix(name + "/").loseReply();
     assertThat(lock.tryAcquire(Duration.ofMillis(200))).isEmpty();
+  }
+
+  @Test
+  void reportsAWrongAddressAsUnreachable() {
+    Trimaran client =
+        closing(
+            Trimaran.builder()
+                .etcd("127.0.0.1:" + FreePorts.pick())
+                .timeout(Duration.ofMillis(500))
+                .build());
+    // On a stalled machine, an attempt times out before the connection is refused.
+    Await.asserted(() -> assertFails("UNREACHABLE", () -> client.lock(name).acquire(WAIT)));
   }
 
   @Test
