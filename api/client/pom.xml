@@ -45,6 +45,12 @@
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
     </dependency>
+    <!-- The version that gRPC and Jedis need. Maven would otherwise choose protobuf-java-util's older one. -->
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <version>2.14.0</version>
+    </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-test-support</artifactId>
