@@ -58,10 +58,12 @@ public final class Deduplication {
   private static final int ROW_LENGTH = 6;
 
   private final int capacity;
-  private final long[] rows;
+
+  /** Grows until it has {@code capacity} rows, so that an unused store needs little memory. */
+  private long[] rows = {};
 
   /** For each bucket, the number of its latest event, or {@link #NONE}. */
-  private final long[] buckets;
+  private long[] buckets = {NONE};
 
   /**
    * The total number of events added. Events numbered {@code count - capacity} or higher are still
@@ -76,9 +78,20 @@ public final class Deduplication {
    */
   public Deduplication(int capacity) {
     this.capacity = capacity;
-    rows = new long[Math.multiplyExact(capacity, ROW_LENGTH)];
-    buckets = new long[Integer.highestOneBit(capacity) * 2];
+  }
+
+  /** Doubles the table, whose rows have not wrapped around yet, and rebuilds the buckets. */
+  private void grow() {
+    int size = (int) Math.min(capacity, Math.max(1, 2 * count));
+    rows = Arrays.copyOf(rows, Math.multiplyExact(size, ROW_LENGTH));
+    buckets = new long[Integer.highestOneBit(size) * 2];
     Arrays.fill(buckets, NONE);
+    for (int number = 0; number < count; number++) {
+      int row = row(number);
+      int bucket = bucket(rows[row + STREAM], new EventId(rows[row + ID_HIGH], rows[row + ID_LOW]));
+      rows[row + PREVIOUS] = buckets[bucket];
+      buckets[bucket] = number;
+    }
   }
 
   /** Checks whether the given events are already recorded anywhere in the stream. */
@@ -191,8 +204,11 @@ public final class Deduplication {
 
   /** Adds a recorded event, and drops the oldest one when {@code capacity} is reached. */
   public void add(StreamKey key, EventId id, long revision, long position) {
-    int bucket = bucket(key.low(), id);
     int row = row(count);
+    if (row == rows.length) {
+      grow();
+    }
+    int bucket = bucket(key.low(), id);
     rows[row + ID_HIGH] = id.high();
     rows[row + ID_LOW] = id.low();
     rows[row + STREAM] = key.low();
