@@ -147,18 +147,38 @@ final class Purity {
   /**
    * The classes of {@code base} start no thread and wait for none. Its TLS package implements JDK
    * interfaces that mention sockets and that many threads call, so it may use those types and
-   * concurrent collections, but no executor.
+   * concurrent collections, but no executor. Its hosting package needs URLs and the context class
+   * loader, but may not create a thread or a socket.
    */
   static ArchRule ofBase(String base) {
     ArchRule withoutThreads =
         ArchRuleDefinition.noClasses()
             .that()
             .resideInAPackage(base + "..")
+            .and()
+            .resideOutsideOfPackage(base + ".hosting")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(
                 "java\\.lang\\.Thread|java\\.util\\.concurrent\\.(?!ConcurrentHashMap|atomic\\.).*");
-    return CompositeArchRule.of(withoutThreads).and(withoutConcurrencyOrNetwork(base));
+    ArchRule onlyLoading =
+        ArchRuleDefinition.noClasses()
+            .that()
+            .resideInAPackage(base + ".hosting")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("java\\.(util\\.concurrent\\.|nio\\.channels\\.|net\\.(?!UR[IL])).*")
+            .orShould()
+            .accessTargetWhere(
+                DescribedPredicate.<JavaAccess<?>>describe(
+                    "a thread is controlled",
+                    access ->
+                        access.getTargetOwner().isEquivalentTo(Thread.class)
+                            && !access.getName().matches("currentThread|[gs]etContextClassLoader")))
+            .allowEmptyShould(true);
+    return CompositeArchRule.of(withoutThreads)
+        .and(onlyLoading)
+        .and(withoutConcurrencyOrNetwork(base));
   }
 
   /** File channels are allowed, because the JDK has no other way to sync a directory. */
@@ -167,7 +187,7 @@ final class Purity {
         .that()
         .resideInAPackage(base + "..")
         .and()
-        .resideOutsideOfPackage(base + ".tls")
+        .resideOutsideOfPackages(base + ".tls", base + ".hosting")
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAnyPackage(
