@@ -762,6 +762,7 @@
                 <includes>
                   <include>src/*/java*/**/*.java</include>
                   <include>src/main/module/*.java</include>
+                  <include>examples/*/src/**/*.java</include>
                 </includes>
                 <googleJavaFormat>
                   <version>2.0.0</version>

@@ -19,6 +19,12 @@
       <artifactId>nullaway</artifactId>
       <version>0.14.3</version>
     </dependency>
+    <!-- The only library of the examples that no module depends on -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-web</artifactId>
+      <version>7.0.8</version>
+    </dependency>
   </dependencies>
 
   <build>
