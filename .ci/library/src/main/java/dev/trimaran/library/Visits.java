@@ -1,8 +1,8 @@
 package dev.trimaran.library;
 
-import java.nio.file.Path;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.embedded.EmbeddedMember;
+import java.nio.file.Path;
 
 /** Counts a visit in an embedded member. */
 final class Visits {
