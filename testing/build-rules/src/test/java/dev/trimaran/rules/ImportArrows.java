@@ -129,6 +129,10 @@ final class ImportArrows {
                   "events.core",
                   "events.node")),
           Map.entry("embedded", Set.of("base", "client")),
+          Map.entry(
+              "apichaos",
+              Set.of(
+                  "chaos", "client", "embedded", "io.loopback", "linearizability", "raft.client")),
           Map.entry("serverjars", Set.of()),
           Map.entry("testcluster", Set.of("base")),
           Map.entry(

@@ -20,6 +20,9 @@ public final class ClusterLayout {
 
   private static final String LOOPBACK = "127.0.0.1";
 
+  /** The standard distance of each {@link Port} from the client port. */
+  private static final List<Integer> PORT_OFFSETS = List.of(0, 1, -266, 4000, 4622, 4623, 4691);
+
   private final ServerGroup group;
   private final List<Integer> founders;
   private final Set<Role> roles;
@@ -37,6 +40,15 @@ public final class ClusterLayout {
     this.roles = Set.copyOf(roles);
   }
 
+  /** Gives the founders ports with the same distances as in {@code trimaran up}. */
+  void usePortBase() {
+    int base = FreePorts.pickBase();
+    for (int node : founders) {
+      ports.put(
+          node, PORT_OFFSETS.stream().map(offset -> base + 10 * (node - 1) + offset).toList());
+    }
+  }
+
   /** Returns the numbers of the initial members. */
   public List<Integer> founders() {
     return founders;
@@ -49,6 +61,11 @@ public final class ClusterLayout {
 
   public ServerProcess server(int node) {
     return group.server(name(node));
+  }
+
+  /** Returns a process that is not a node, but is killed together with the nodes. */
+  public ServerProcess application(String name) {
+    return group.server(name);
   }
 
   public Path dataDirectory(int node) {

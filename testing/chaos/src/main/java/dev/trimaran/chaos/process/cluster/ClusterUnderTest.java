@@ -49,6 +49,9 @@ public final class ClusterUnderTest implements AutoCloseable {
     this.spec = spec;
     this.group = group;
     this.layout = new ClusterLayout(group, spec.nodes(), spec.roles());
+    if (spec.program().flags() == Program.Flags.EMBEDDED) {
+      layout.usePortBase();
+    }
     this.faults = new ServerFaults(layout);
     this.program =
         spec.runs(Role.CACHE)

@@ -25,7 +25,9 @@ public record Program(
   public enum Flags {
     ETCD,
     /** The flags of {@code trimaran server}, with the event store enabled. */
-    EVENTS
+    EVENTS,
+    /** The same flags, for an embedded member, whose ports all follow from its client port. */
+    EMBEDDED
   }
 
   public Program {

@@ -60,7 +60,7 @@ public record Findings(List<String> violations, List<String> unchecked) {
     return new Findings(union(violations, more.violations), union(unchecked, more.unchecked));
   }
 
-  Findings prefixed(String prefix) {
+  public Findings prefixed(String prefix) {
     return new Findings(
         violations.stream().map(prefix::concat).toList(),
         unchecked.stream().map(prefix::concat).toList());
