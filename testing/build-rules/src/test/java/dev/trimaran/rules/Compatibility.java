@@ -9,6 +9,8 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiMethod;
 import japicmp.model.JApiParameter;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javassist.CannotCompileException;
 import javassist.CtClass;
 
 /** Compares two jars of class files as a program sees them that was written against the first. */
@@ -121,12 +122,13 @@ final class Compatibility {
 
   private static byte[] bytes(CtClass type) {
     try {
-      type.defrost(); // An earlier call has frozen it.
-      return type.toBytecode();
+      // toBytecode() may compact the constant pool, which corrupts the list of permitted
+      // subclasses.
+      var bytes = new ByteArrayOutputStream();
+      type.getClassFile2().write(new DataOutputStream(bytes));
+      return bytes.toByteArray();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (CannotCompileException e) {
-      throw new IllegalStateException(e);
     }
   }
 }
