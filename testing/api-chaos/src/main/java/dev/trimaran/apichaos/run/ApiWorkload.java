@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,6 +36,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class ApiWorkload implements Workload {
 
   private static final long POLL_MILLIS = 50;
+
+  /** The run lasts at least this many periods, so that a fast machine also records enough. */
+  private static final int MIN_JOB_STARTS = 10;
 
   private final ApiPlan plan;
   private final ClusterUnderTest cluster;
@@ -46,6 +50,7 @@ final class ApiWorkload implements Workload {
       Thread.ofPlatform().daemon().name("history-reader").unstarted(this::follow);
   private final Set<String> completeWatches = ConcurrentHashMap.newKeySet();
   private final Map<Guarantee, Result> results = new EnumMap<>(Guarantee.class);
+  private final AtomicInteger jobStarts = new AtomicInteger();
   private volatile boolean isClosed;
   private volatile Findings readerFailure = Findings.NONE;
   private @Nullable Instance victim;
@@ -142,6 +147,9 @@ final class ApiWorkload implements Workload {
 
   private void observe(Operation operation) {
     instances.forEach(instance -> instance.observe(operation));
+    if (operation.action() == Action.JOB) {
+      jobStarts.incrementAndGet();
+    }
     if (operation.key().equals(Fixture.END)) {
       completeWatches.add(operation.process());
     }
@@ -155,7 +163,9 @@ final class ApiWorkload implements Workload {
   /** Waits until all applications have recovered, and looks for locks that the fault has leaked. */
   void endFault() throws InterruptedException {
     victim = null;
+    int starts = jobStarts.get();
     awaitProgress();
+    cluster.await("the job starts again", () -> jobStarts.get() > starts);
     hasLeakedLock = hasLeakedLock || !store.audit(writer);
   }
 
@@ -172,6 +182,7 @@ final class ApiWorkload implements Workload {
 
   @Override
   public Findings checkNodes() throws InterruptedException {
+    cluster.await("the job has started often enough", () -> jobStarts.get() >= MIN_JOB_STARTS);
     changes = store.finish();
     cluster.await(
         "every watch delivers the last change", () -> completeWatches.size() == instances.size());
