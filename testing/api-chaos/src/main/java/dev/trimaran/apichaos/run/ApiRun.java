@@ -136,6 +136,9 @@ final class ApiRun {
       }
       case CUT -> {
         victim.proxy.partition();
+        // Let the others overwrite the victim's cached values before a failover delays their
+        // writes.
+        Thread.sleep(Fixture.MAX_AGE.multipliedBy(3));
         nemesis.inject(FaultKind.CUT, node, BEYOND_LEASE);
         victim.proxy.heal();
       }
