@@ -87,4 +87,10 @@ final class Diagnostics implements Statistics {
   public long lostSessions() {
     return session.losses();
   }
+
+  @Override
+  public String toString() {
+    return "Statistics[requests=%s, failedRequests=%s, unknownOutcomes=%s, lostSessions=%s]"
+        .formatted(requests(), failedRequests(), unknownOutcomes(), lostSessions());
+  }
 }

@@ -184,7 +184,7 @@ public abstract sealed class TrimaranException extends RuntimeException {
   /** Returns the message and the hint, so that logs and stack traces show both. */
   @Override
   public String getMessage() {
-    return hint.isEmpty() ? message() : message() + "; " + hint;
+    return hint.isEmpty() ? message() : message() + (message().endsWith("?") ? " " : "; ") + hint;
   }
 
   /** Returns what failed and why. */
