@@ -248,6 +248,7 @@ public final class MemberBuilder {
   private EmbeddedMember start(ClusterSettings cluster, ListedMember self, MemberDirectory data) {
     Runnable cleanup = data::close;
     try {
+      data.checkSpace(data.freeBytes());
       Map<String, String> settings = cluster.server(self, data.path(), directory.isEmpty());
       var server = new ServerThread(self.name(), data, budgetBytes);
       var member =

@@ -1,5 +1,6 @@
 package dev.trimaran.embedded;
 
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -30,6 +31,9 @@ final class MemberDirectory implements AutoCloseable {
   private static final String PREFIX = "trimaran-member-";
   private static final Pattern TEMPORARY = Pattern.compile(PREFIX + "(\\d{1,18})-\\d+");
   private static final String TEMPORARY_NAME = "data";
+
+  /** The server's log rejects writes below this amount of free space. */
+  static final long MIN_FREE_BYTES = 256L << 20;
 
   /**
    * The directories that this JVM uses. Closing a second channel to a lock file would release the
@@ -104,6 +108,21 @@ final class MemberDirectory implements AutoCloseable {
       LOG.debug("cannot delete abandoned directories in {}", root, e);
     }
     return directory;
+  }
+
+  /** A new node becomes ready only after a write. An existing node can still serve reads. */
+  void checkSpace(long freeBytes) {
+    if (freeBytes < MIN_FREE_BYTES && Files.notExists(path)) {
+      throw TrimaranException.failed(
+          "NO_SPACE",
+          "a new member needs %s MiB of free disk space, but %s has %s MiB"
+              .formatted(MIN_FREE_BYTES >> 20, parent, freeBytes >> 20),
+          "free some space, or set another directory");
+    }
+  }
+
+  long freeBytes() {
+    return parent.toFile().getUsableSpace();
   }
 
   Path path() {
