@@ -81,10 +81,20 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
 
   private Outcome applyOrUndo(long index, C command, byte[] encoded) {
     try {
-      byte[] result = type.apply(state, command);
-      journal.add(encoded);
-      journalBytes += encoded.length;
-      return new Outcome.Returned(result);
+      return applyAndRecord(command, encoded);
+    } catch (Exception firstFailure) {
+      state = type.states().decode(checkpoint);
+      for (byte[] earlier : journal) {
+        state.apply(type.commands().decode(earlier));
+      }
+    }
+    // Decoding makes collections mutable, so the command may succeed on a node that has restored a
+    // snapshot.
+    // A second attempt on a decoded state has the same outcome on all nodes.
+    setCheckpoint(type.states().encode(state));
+    state = type.states().decode(checkpoint);
+    try {
+      return applyAndRecord(type.commands().decode(encoded), encoded);
     } catch (Exception e) {
       LOG.error(
           "{} failed to apply the {} at index {}; undoing the command",
@@ -93,11 +103,15 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
           index,
           e);
       state = type.states().decode(checkpoint);
-      for (byte[] earlier : journal) {
-        state.apply(type.commands().decode(earlier));
-      }
       return new Outcome.Failed(e.toString(), e);
     }
+  }
+
+  private Outcome applyAndRecord(C command, byte[] encoded) {
+    byte[] result = type.apply(state, command);
+    journal.add(encoded);
+    journalBytes += encoded.length;
+    return new Outcome.Returned(result);
   }
 
   private void setCheckpoint(byte[] encoded) {

@@ -84,4 +84,25 @@ class ReplicaTest {
     assertThat(seen).isZero();
     assertThat(words()).containsExactly("later");
   }
+
+  static final class Frozen implements TypedMachine<String, Integer> {
+    private List<String> words = new ArrayList<>();
+
+    @Override
+    public Integer apply(String word) {
+      words.add(word);
+      words = List.copyOf(words);
+      return words.size();
+    }
+  }
+
+  @Test
+  void changesAnImmutableCollectionAsARestoredNodeWould() {
+    var frozenType = MachineType.of(Frozen.class);
+    var frozen = new Replica<>(frozenType, (index, state, outcome) -> {});
+    frozen.apply(1, 1, frozenType.encodeCommand("a"));
+    frozen.apply(2, 1, frozenType.encodeCommand("b"));
+    List<String> stored = frozen.query(state -> state.words);
+    assertThat(stored).containsExactly("a", "b");
+  }
 }
