@@ -1,6 +1,7 @@
 package dev.trimaran.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
@@ -74,6 +75,17 @@ class EmbeddedMemberTest {
             "the history is compacted",
             () -> KvClient.join(store.status()).getDbSize() < 2_600_000);
       }
+
+      assertThatThrownBy(
+              () -> {
+                for (int i = 0; i < 20; i++) {
+                  map.put("key" + i, "x".repeat(500_000));
+                }
+              })
+          .hasMessageContaining("quota");
+      map.clear();
+      Await.asserted(() ->
+          assertThatCode(() -> map.put("key", "x".repeat(500_000))).doesNotThrowAnyException());
     } finally {
       logger.detachAppender(log);
     }

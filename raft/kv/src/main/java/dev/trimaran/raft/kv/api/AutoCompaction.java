@@ -113,6 +113,10 @@ final class AutoCompaction {
     return earlyTarget > compactedUpTo ? earlyTarget : NOTHING;
   }
 
+  boolean isBounded() {
+    return isBounded;
+  }
+
   private long sample(long now, long revision, long periodNanos) {
     samples.add(new Sample(now, revision));
     while (!samples.isEmpty() && now - samples.getFirst().at() >= periodNanos) {

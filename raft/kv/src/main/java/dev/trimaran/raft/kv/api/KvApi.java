@@ -93,6 +93,10 @@ public final class KvApi implements AutoCloseable {
     scheduleEvery(TICK_MS, auth::tick);
     scheduleEvery(TICK_MS, physicalCompaction::tick);
     scheduleEvery(TICK_MS, quota::tick);
+    if (config.retention() instanceof HistoryRetention.Bounded) {
+      // A burst of writes can reach the quota before the next compaction.
+      scheduleEvery(TICK_MS, quota::disarmIfFreed);
+    }
     scheduleEvery(Math.min(TICK_MS, limits.progressInterval().toMillis()), watches::tick);
     scheduleEvery(TICK_MS, () -> leader.tick(clock.nanoTime()));
     AutoCompaction compaction = new AutoCompaction(config.retention(), clock.nanoTime());
@@ -112,6 +116,12 @@ public final class KvApi implements AutoCloseable {
               reader.compactedRevision(),
               reader.sizeBytes(),
               services.limits().quotaBytes());
+    }
+    if (isLeader
+        && compaction.isBounded()
+        && reader.hasNoSpaceAlarm()
+        && reader.revision() > reader.compactedRevision()) {
+      revision = reader.revision(); // Also frees the keys that were deleted to make room.
     }
     if (revision != AutoCompaction.NOTHING) {
       LOG.info("automatic compaction: removing history before revision {}", revision);

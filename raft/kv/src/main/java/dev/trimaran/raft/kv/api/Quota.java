@@ -1,10 +1,12 @@
 package dev.trimaran.raft.kv.api;
 
+import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.kv.auth.Access;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import java.util.List;
@@ -96,10 +98,27 @@ final class Quota {
     if (!shouldRaise || !alarmPending.compareAndSet(false, true)) {
       return;
     }
+    propose(AlarmRequest.AlarmAction.ACTIVATE, services.headers().self().value());
+  }
+
+  /** Disarms a NOSPACE alarm once a tenth of the quota is free. Only the leader does so. */
+  void disarmIfFreed() {
+    if (services.node().view().role() != Role.LEADER
+        || services.reader().wouldExceedQuota(services.limits().quotaBytes() / 10)) {
+      return;
+    }
+    for (AlarmMember alarm : services.reader().alarms()) {
+      if (alarm.getAlarm() == AlarmType.NOSPACE && alarmPending.compareAndSet(false, true)) {
+        propose(AlarmRequest.AlarmAction.DEACTIVATE, alarm.getMemberID());
+      }
+    }
+  }
+
+  private void propose(AlarmRequest.AlarmAction action, long member) {
     AlarmRequest request =
         AlarmRequest.newBuilder()
-            .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-            .setMemberID(services.headers().self().value())
+            .setAction(action)
+            .setMemberID(member)
             .setAlarm(AlarmType.NOSPACE)
             .build();
     services
