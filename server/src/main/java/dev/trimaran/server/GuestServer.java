@@ -124,8 +124,17 @@ public final class GuestServer implements HostedServer {
       if (stopped.isCompletedExceptionally()) {
         roles.abort();
       } else {
-        roles.close();
+        close(roles);
       }
+    }
+  }
+
+  private static void close(RunningRoles roles) {
+    try {
+      roles.close();
+    } catch (RuntimeException e) {
+      LOG.error("the member failed during shutdown", e);
+      roles.abort();
     }
   }
 

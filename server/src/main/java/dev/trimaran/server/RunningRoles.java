@@ -73,7 +73,7 @@ public final class RunningRoles implements AutoCloseable {
           running.host == null ? null : running.host.members(),
           running.tls);
       return running;
-    } catch (IOException | RuntimeException | LinkageError e) {
+    } catch (IOException | RuntimeException | Error e) {
       // If the node was stopped during its start, the exception is only a symptom of that.
       Optional<Throwable> cause = Optional.ofNullable(running.host).flatMap(RaftHost::failure);
       running.close();

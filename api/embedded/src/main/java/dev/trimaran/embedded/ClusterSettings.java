@@ -49,7 +49,7 @@ record ClusterSettings(
     settings.put("member.name", self.name());
     settings.put("member.data-dir", directory.toString());
     settings.put("cluster.initial", named(Port.PEER));
-    if (!overrides.containsKey(COMPACTION + "mode")) {
+    if (!"revision".equalsIgnoreCase(overrides.get(COMPACTION + "mode"))) {
       settings.put(COMPACTION + "mode", "bounded");
       settings.put(COMPACTION + "retention", "5m");
     }
