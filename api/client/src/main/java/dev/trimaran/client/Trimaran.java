@@ -42,7 +42,7 @@ public interface Trimaran extends AutoCloseable {
 
   /** Returns the map with a name, using the {@linkplain Codec#of(Class) default codecs}. */
   default <K, V> DistributedMap<K, V> map(String name, Class<K> keys, Class<V> values) {
-    return map(name, Codec.of(keys), Codec.of(values));
+    return map(name, KeyCodecs.of(keys), Codec.of(values));
   }
 
   /** Returns the map with a name. A map that was never written to is empty. */
@@ -56,7 +56,7 @@ public interface Trimaran extends AutoCloseable {
   /** Returns the cache with a name, using the {@linkplain Codec#of(Class) default codecs}. */
   default <K, V> DistributedCache<K, V> cache(
       String name, Class<K> keys, Class<V> values, CacheOptions options) {
-    return cache(name, Codec.of(keys), Codec.of(values), options);
+    return cache(name, KeyCodecs.of(keys), Codec.of(values), options);
   }
 
   /** Returns the cache with a name, using the default options. */

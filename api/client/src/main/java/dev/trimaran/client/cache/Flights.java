@@ -35,6 +35,8 @@ final class Flights {
   byte[] share(byte[] name, CacheOptions options, Supplier<byte[]> work) {
     var id = new Id(new Key(name), options.reads());
     var own = new Flight(Thread.currentThread(), new CompletableFuture<>());
+    // If every load outlasts its lease, only a late result ends the wait.
+    Flight overdue = null;
     for (boolean isFirst = true; ; isFirst = false) {
       Flight other = running.putIfAbsent(id, own);
       if (other == null) {
@@ -44,6 +46,16 @@ final class Flights {
       running.remove(id, other);
       if (value.isPresent() && !isFirst) {
         return value.get();
+      }
+      if (overdue != null && overdue.result().isDone()) {
+        Optional<Supplier<byte[]>> late = overdue.result().join();
+        if (late.isPresent()) {
+          return late.get().get();
+        }
+        overdue = null;
+      }
+      if (overdue == null && !isFirst) {
+        overdue = other;
       }
     }
   }

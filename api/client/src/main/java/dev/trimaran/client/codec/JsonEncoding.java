@@ -3,6 +3,7 @@ package dev.trimaran.client.codec;
 import java.lang.reflect.Type;
 import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
@@ -25,6 +26,8 @@ final class JsonEncoding {
               DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
           .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
           .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+          // Jackson would otherwise write a final collection, but read it back empty.
+          .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
           .build();
 
   private JsonEncoding() {}

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -69,5 +71,21 @@ class CodecTest {
         .hasMessageContaining("UTF-8");
     assertThatThrownBy(() -> Codec.of(Unreadable.class).encode(new Unreadable(new Task(1))))
         .hasMessageContaining("cannot encode");
+  }
+
+  static final class Cart {
+    private final List<String> items = new ArrayList<>();
+
+    public List<String> getItems() {
+      return items;
+    }
+  }
+
+  @Test
+  void readsFinalCollectionsBack() {
+    var cart = new Cart();
+    cart.getItems().add("tea");
+    Codec<Cart> codec = Codec.of(Cart.class);
+    assertThat(codec.decode(codec.encode(cart)).getItems()).containsExactly("tea");
   }
 }
