@@ -1,6 +1,7 @@
 package dev.trimaran.spring.cache;
 
 import dev.trimaran.client.api.DistributedCache;
+import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +55,9 @@ final class ClusterCache extends AbstractValueAdaptingCache {
           try {
             return toStoreValue(loader.call());
           } catch (Exception e) {
+            if (e instanceof InterruptedException || e.getCause() instanceof InterruptedException) {
+              Thread.currentThread().interrupt(); // Lets a waiting caller load the value instead.
+            }
             throw new ValueRetrievalException(key, loader, e);
           }
         };
@@ -101,10 +105,17 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 
   @Override
   public void put(Object key, @Nullable Object value) {
-    if (ttl == null) {
-      cache.put(ClusterKeys.of(key), toStoreValue(value));
-    } else {
-      cache.put(ClusterKeys.of(key), toStoreValue(value), ttl);
+    try {
+      if (ttl == null) {
+        cache.put(ClusterKeys.of(key), toStoreValue(value));
+      } else {
+        cache.put(ClusterKeys.of(key), toStoreValue(value), ttl);
+      }
+    } catch (TrimaranException e) {
+      if (!e.code().equals("CACHE_FULL")) {
+        throw e;
+      }
+      evict(key); // The cached method has succeeded, but any previous value is stale.
     }
   }
 

@@ -47,6 +47,14 @@ class ClusterEventLogAutoConfiguration {
                 + " use the trimaran.cluster properties to configure the connection");
       }
     }
+    Binder binder = Binder.get(environment);
+    if (ClusterSelection.isEmbedded(environment)
+        && !binder.bind("trimaran.cluster.embedded.directory", String.class).isBound()
+        && binder.bind("trimaran.events.in-memory", Boolean.class).isBound()) {
+      throw new IllegalStateException(
+          "trimaran.events.in-memory is false, but a temporary node loses its events:"
+              + " set trimaran.cluster.embedded.directory");
+    }
     return trimaran.events();
   }
 }
