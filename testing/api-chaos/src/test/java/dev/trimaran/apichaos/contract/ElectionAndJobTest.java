@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ElectionAndJobTest extends LockFixture {
-  private static final Duration PERIOD = Duration.ofMillis(100);
+  private static final Duration PERIOD = Duration.ofMillis(250);
 
   private final String periodKey = "trimaran/jobs/" + name + "/period";
   private final List<Instant> started = new CopyOnWriteArrayList<>();
