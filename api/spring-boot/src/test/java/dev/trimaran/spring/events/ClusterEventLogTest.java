@@ -1,0 +1,28 @@
+package dev.trimaran.spring.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.client.Trimaran;
+import dev.trimaran.io.loopback.FreePorts;
+import org.junit.jupiter.api.Test;
+import org.springframework.mock.env.MockEnvironment;
+
+class ClusterEventLogTest {
+
+  @Test
+  void aTemporaryNodeIsNotADurableStore() {
+    var configuration = new ClusterEventLogAutoConfiguration();
+    var properties =
+        new MockEnvironment()
+            .withProperty("trimaran.cluster.uri", "embedded")
+            .withProperty("trimaran.events.in-memory", "false");
+    try (var client = Trimaran.connect("trimaran://127.0.0.1:" + FreePorts.pick())) {
+      assertThatThrownBy(() -> configuration.eventLog(client, properties))
+          .hasMessageContaining("loses its events");
+
+      properties.setProperty("trimaran.cluster.embedded.directory", "data");
+      assertThat(configuration.eventLog(client, properties)).isNotNull();
+    }
+  }
+}
