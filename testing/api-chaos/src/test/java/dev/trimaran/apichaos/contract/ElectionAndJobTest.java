@@ -82,7 +82,7 @@ class ElectionAndJobTest extends LockFixture {
     assertThat(List.copyOf(started))
         .doesNotHaveDuplicates()
         .isSorted()
-        .allMatch(period -> period.toEpochMilli() % 100 == 0);
+        .allMatch(period -> period.toEpochMilli() % PERIOD.toMillis() == 0);
   }
 
   @Test
