@@ -11,6 +11,7 @@ open module dev.trimaran.events.toolkit {
   exports dev.trimaran.events.toolkit.memory;
   exports dev.trimaran.events.toolkit.process;
   exports dev.trimaran.events.toolkit.projection;
+  exports dev.trimaran.events.toolkit.reset;
   exports dev.trimaran.events.toolkit.serialization;
   exports dev.trimaran.events.toolkit.snapshot;
   exports dev.trimaran.events.toolkit.subscription;

@@ -115,6 +115,11 @@ public final class LazyEventLog implements EventLog {
     connection().log().report(report);
   }
 
+  @Override
+  public synchronized List<String> endpoints() {
+    return connections.isEmpty() ? List.of() : connections.getLast().addresses();
+  }
+
   /** Has no effect, because all users of the client share this log. */
   @Override
   public void close() {}

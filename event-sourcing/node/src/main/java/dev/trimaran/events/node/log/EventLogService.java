@@ -42,6 +42,9 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
    */
   private static final Duration CONSISTENCY_WAIT = Duration.ofSeconds(10);
 
+  /** How long a read waits for missing events before it asks the leader whether they exist. */
+  private static final Duration REPLICATION_WAIT = Duration.ofSeconds(1);
+
   private final EventLogContext context;
   private final PageReads pages;
   private final Truncations truncations;
@@ -178,11 +181,21 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   }
 
   /** Waits until this node has applied at least the given number of events. */
-  private void awaitApplied(long events) throws IOException, InterruptedException {
+  private void awaitApplied(long events)
+      throws IOException, InterruptedException, ExecutionException {
     EventReader reader = context.reader();
-    if (reader.nextPosition() < events && !reader.awaitBeyond(events - 1, CONSISTENCY_WAIT)) {
+    if (reader.nextPosition() >= events || reader.awaitBeyond(events - 1, REPLICATION_WAIT)) {
+      return;
+    }
+    awaitLatest();
+    if (reader.nextPosition() < events) {
+      // A permanent error would make process workers mark their processes as stuck.
       throw EventLogFailures.unavailable(
-          "this node has applied fewer than " + events + " events; try another node");
+          "this client has seen "
+              + events
+              + " events, but the store has only "
+              + reader.nextPosition()
+              + ", so it was restored from a backup or replaced; restart the application");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.log;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * An event store. The in-memory, embedded and remote implementations behave identically.
@@ -67,6 +68,15 @@ public interface EventLog extends AutoCloseable {
    *     the next report supersedes it
    */
   default void report(ProjectionReport report) {}
+
+  /**
+   * Returns the {@code host:port} addresses that this log connects to, or an empty list if it has
+   * none. A log that wraps another log should delegate this method, because a test cluster finds
+   * its projections and process workers by their addresses.
+   */
+  default List<String> endpoints() {
+    return List.of();
+  }
 
   /** Closes all connections. No data is lost, because acknowledged events are already durable. */
   @Override

@@ -46,6 +46,13 @@ final class Dispatcher<S, E> {
     return stuckProcesses;
   }
 
+  /** Discards all state that was derived from the log. */
+  void clear() {
+    runner.clear();
+    timers.clear();
+    stuckProcesses.replace(List.of());
+  }
+
   // ---- progress
 
   /** Restores timers and stuck processes from the saved progress, and resumes unfinished steps. */

@@ -47,7 +47,7 @@ final class ProcessRunner<S, E> {
   private final CommandHandler handler;
   private final StepLog log;
   private final JsonEvents json;
-  private final InstanceCache<S, E> instances = new InstanceCache<>();
+  private InstanceCache<S, E> instances = new InstanceCache<>();
   private long executedUpTo;
 
   ProcessRunner(ProcessDefinition<S, E> definition, EventLog log, CommandHandler handler) {
@@ -55,6 +55,12 @@ final class ProcessRunner<S, E> {
     this.handler = handler;
     this.log = new StepLog(log, definition.name());
     this.json = definition.json();
+  }
+
+  /** Discards all state that was derived from the log. */
+  void clear() {
+    instances = new InstanceCache<>();
+    executedUpTo = 0;
   }
 
   /** Returns the log that stores the steps of the processes. */

@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.events.toolkit.subscription.Subscription;
@@ -63,6 +64,10 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   private volatile @Nullable Thread thread;
   private volatile boolean closed;
 
+  private final Suspension suspension = new Suspension();
+  private volatile boolean suspended;
+  private long resetNumber = EventStoreResets.count();
+
   /**
    * Creates a worker, which does nothing until it is started.
    *
@@ -103,11 +108,20 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     try {
       Checks.argument(thread == null, "this worker has already been started");
       Checks.argument(!closed, "this worker is closed: create another with EventStore.worker");
-      thread = Thread.ofVirtual().name("process " + definition.name()).start(this::run);
+      startThread();
+      EventStoreResets.register(suspension);
       return this;
     } finally {
       lock.unlock();
     }
+  }
+
+  private void startThread() {
+    thread = Thread.ofVirtual().name("process " + definition.name()).start(this::run);
+  }
+
+  private boolean isStopping() {
+    return closed || suspended;
   }
 
   /** Returns whether {@link #start} has been called. */
@@ -122,7 +136,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
 
   private void run() {
     int failed = 0;
-    while (!closed) {
+    while (!isStopping()) {
       try {
         if (!runOnce(POLL_TIMEOUT) && !isAtWork()) {
           // Try to acquire the lease often even if the lease duration is long, because the active
@@ -136,10 +150,10 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
         return;
       } catch (RuntimeException e) {
         failure = e;
-        if (!closed) { // close() interrupts the current iteration
+        if (!isStopping()) { // stopThread() interrupts the current iteration
           failed(e);
         }
-        if (closed || !pause(Backoff.FOREVER.pause(++failed))) {
+        if (isStopping() || !pause(Backoff.FOREVER.pause(++failed))) {
           return;
         }
       } catch (Error e) {
@@ -235,6 +249,12 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    EventStoreResets.unregister(suspension);
+    stopThread();
+    release();
+  }
+
+  private void stopThread() {
     Thread running = thread;
     if (running != null) {
       running.interrupt();
@@ -250,12 +270,12 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
         Thread.currentThread().interrupt();
       }
     }
-    release();
   }
 
   private void release() {
     lock.lock();
     try {
+      clearAfterReset();
       reportEnded();
       try {
         lease.release();
@@ -264,6 +284,53 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  // ---- resets by a test cluster
+
+  private void clearAfterReset() {
+    long latest = EventStoreResets.latest(log::endpoints).number();
+    if (latest > resetNumber) {
+      resetNumber = latest;
+      lease.clear();
+      dispatcher.clear();
+      end = 0;
+      failure = null;
+    }
+  }
+
+  /** Keeps the commands of one test's processes out of the next test's store. */
+  private final class Suspension implements EventStoreResets.Worker {
+
+    @Override
+    public List<String> endpoints() {
+      return log.endpoints();
+    }
+
+    @Override
+    public void suspend() {
+      suspended = true;
+      stopThread();
+    }
+
+    @Override
+    public void resume() {
+      lock.lock();
+      try {
+        if (!closed) {
+          // The worker recovers now, so that its requests do not race with those of the test.
+          runOnce(Duration.ZERO);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (RuntimeException e) {
+        failure = e;
+      } finally {
+        suspended = false;
+        startThread();
+        lock.unlock();
+      }
     }
   }
 
@@ -280,6 +347,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   public boolean runOnce(Duration timeout) throws InterruptedException {
     lock.lock();
     try {
+      clearAfterReset();
       if (!lease.isHeld()) {
         upToDate = false;
         if (!lease.claim()) {
@@ -364,6 +432,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   public List<Stuck> stuck() {
     lock.lock();
     try {
+      clearAfterReset();
       return dispatcher.stuckProcesses().all();
     } finally {
       lock.unlock();
@@ -381,6 +450,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   public boolean retry(String key) {
     lock.lock();
     try {
+      clearAfterReset();
       if (!lease.isHeld()) {
         return false;
       }

@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,8 +67,21 @@ final class WorkerLease {
     boolean free =
         progress.owner().isEmpty()
             || progress.owner().equals(workerId)
+            || predatesReset(newest)
             || !clock.instant().isBefore(lastWriteTime.plus(lease));
     return free && write(progress);
+  }
+
+  /** A lease that a test cluster has restored may name a worker that has been closed since. */
+  private boolean predatesReset(Page newest) {
+    long kept = EventStoreResets.latest(log::endpoints).awaitEvents();
+    return newest.events().stream().anyMatch(event -> event.position() < kept);
+  }
+
+  /** Discards the lease without writing to the log. */
+  void clear() {
+    held = false;
+    revision = UNKNOWN_REVISION;
   }
 
   /** Returns the most recently saved progress. */

@@ -2,13 +2,12 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.events.toolkit.log.ProjectionReport;
+import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -36,13 +35,14 @@ public final class Projector {
   private final TableGenerations generations;
 
   /**
-   * The names of all projections that were started. The copies that {@link #onQuarantine} and
-   * {@link #reportingTo} return share this set.
+   * The names of all projections that were started, each with the {@link EventStoreResets#count} at
+   * its latest start. The copies that {@link #onQuarantine} and {@link #reportingTo} return share
+   * this map.
    */
-  private final Set<String> startedProjections;
+  private final Map<String, Long> startedProjections;
 
   private Projector(
-      ProjectionContext context, InstantSource clock, Set<String> startedProjections) {
+      ProjectionContext context, InstantSource clock, Map<String, Long> startedProjections) {
     this.startedProjections = startedProjections;
     this.context = context;
     this.clock = clock;
@@ -69,7 +69,7 @@ public final class Projector {
     return new Projector(
         new ProjectionContext(log, events, new Database(database), registry, options),
         clock,
-        ConcurrentHashMap.newKeySet());
+        new ConcurrentHashMap<>());
   }
 
   /**
@@ -100,8 +100,12 @@ public final class Projector {
    * await} tries again, and throws if creation still fails.
    */
   public RunningProjection inline(Projection projection) {
-    var run = new InlineRun(context, generations, projection);
-    return startReporting(projection, run.start(), run::status);
+    return start(
+        projection,
+        () -> {
+          var run = new InlineRun(context, generations, projection);
+          return new ReportingRun(run.start(), run::status, context.log());
+        });
   }
 
   /**
@@ -125,19 +129,39 @@ public final class Projector {
    * updates.
    */
   public RunningProjection async(Projection projection, int workers) {
-    var run = new AsyncRun(context, generations, validate(projection), validate(workers));
-    return startReporting(projection, run.start(), run::status);
+    return start(
+        projection,
+        () -> {
+          var run = new AsyncRun(context, generations, validate(projection), validate(workers));
+          return new ReportingRun(run.start(), run::status, context.log());
+        });
   }
 
-  private RunningProjection startReporting(
-      Projection projection, RunningProjection run, Supplier<Optional<ProjectionReport>> status) {
-    startedProjections.add(projection.name());
-    return new ReportingRun(run, status, context.log()).start();
+  private RunningProjection start(Projection projection, Supplier<ReportingRun> newRun) {
+    String name = projection.name();
+    return ResettableRun.start(
+        context,
+        name,
+        () -> {
+          long resets = EventStoreResets.count();
+          deleteTablesAfterReset(name);
+          RunningProjection run = newRun.get().start();
+          startedProjections.put(name, resets);
+          return run;
+        });
+  }
+
+  /** Deletes a read model that this projector built before a test cluster reset the store. */
+  private void deleteTablesAfterReset(String name) {
+    long latest = EventStoreResets.latest(context.log()::endpoints).number();
+    if (latest > startedProjections.getOrDefault(name, latest)) {
+      reset(context.database(), name);
+    }
   }
 
   /** Returns whether this projector has ever started a projection with this name, in any mode. */
   public boolean hasStarted(Projection projection) {
-    return startedProjections.contains(projection.name());
+    return startedProjections.containsKey(projection.name());
   }
 
   /** Returns whether the projection's tables were built by an older version of its definition. */
@@ -166,8 +190,12 @@ public final class Projector {
    * Every application process that starts the projection receives all of those events.
    */
   public RunningProjection live(Projection projection) {
-    var run = new LiveRun(context, projection);
-    return startReporting(projection, run.start(), run::status);
+    return start(
+        projection,
+        () -> {
+          var run = new LiveRun(context, projection);
+          return new ReportingRun(run.start(), run::status, context.log());
+        });
   }
 
   /**
@@ -274,10 +302,14 @@ public final class Projector {
    * @return false if no projection has this name
    */
   public static boolean reset(DataSource database, String projection) {
+    return reset(new Database(database), projection);
+  }
+
+  private static boolean reset(Database database, String projection) {
     try {
-      Database preparedDatabase = preparedDatabase(database);
-      return preparedDatabase.transaction(
-          db -> TableGenerations.delete(db, preparedDatabase.dialect(db), projection));
+      database.prepare();
+      return database.transaction(
+          db -> TableGenerations.delete(db, database.dialect(db), projection));
     } catch (SQLException e) {
       throw wrapFailure("reset", projection, e);
     }

@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import java.time.Duration;
 import java.util.List;
 
@@ -34,6 +35,7 @@ public final class Subscription {
   private final EventLog log;
   private final Backoff backoff;
   private Read read;
+  private long resetNumber = EventStoreResets.count();
 
   /**
    * Creates a subscription that retries indefinitely while the store is unavailable.
@@ -76,6 +78,9 @@ public final class Subscription {
       long remaining;
       try {
         Page page = advance(log.read(read));
+        if (rewindAfterReset()) {
+          continue;
+        }
         remaining = deadline - System.nanoTime();
         if (page.next() > read.from() || remaining <= 0) {
           read = read.from(page.next());
@@ -94,6 +99,17 @@ public final class Subscription {
         Thread.sleep(Duration.ofNanos(Math.min(remaining, backoff.pause(failures).toNanos())));
       }
     }
+  }
+
+  /** Moves back to the end of the kept events if a test cluster has reset the store. */
+  private boolean rewindAfterReset() {
+    var reset = EventStoreResets.latest(log::endpoints);
+    if (reset.number() <= resetNumber) {
+      return false;
+    }
+    resetNumber = reset.number();
+    read = read.from(Math.min(read.from(), reset.awaitEvents()));
+    return true;
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.trimaran.base.tls.Tls;
 import dev.trimaran.events.client.failover.CallOutcome;
 import dev.trimaran.events.client.failover.FailoverClient;
 import dev.trimaran.events.client.failover.RetryPolicy;
+import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import io.grpc.Channel;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -64,6 +65,15 @@ final class NodeChannels implements AutoCloseable {
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .maxInboundMessageSize(Integer.MAX_VALUE)
         .build();
+  }
+
+  List<String> endpoints() {
+    return channels.stream().map(Channel::authority).toList();
+  }
+
+  /** Returns the number of the latest reset of this store by a test cluster, or 0. */
+  long resetNumber() {
+    return EventStoreResets.latest(this::endpoints).number();
   }
 
   int size() {

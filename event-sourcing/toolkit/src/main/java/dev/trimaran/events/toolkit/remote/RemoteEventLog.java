@@ -23,10 +23,12 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.remote.RetryingCalls.Method;
+import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A client for the event log of a cluster. Calls go to the node that last responded. If that node
@@ -76,9 +78,17 @@ public final class RemoteEventLog implements EventLog {
 
   /**
    * The length of the longest log that any node has reported to this client, in events. A node must
-   * have applied at least this many events before it serves a read.
+   * have applied at least this many events before it serves a read. Only a reset by a test cluster
+   * starts a new history.
    */
-  private final AtomicLong applied = new AtomicLong();
+  private record History(long resetNumber, AtomicLong applied) {
+    void noteApplied(long events) {
+      applied.accumulateAndGet(events, Math::max);
+    }
+  }
+
+  private final AtomicReference<History> history =
+      new AtomicReference<>(new History(0, new AtomicLong()));
 
   private RemoteEventLog(NodeChannels nodes, Duration timeout, Duration attemptTimeout) {
     this.nodes = nodes;
@@ -119,25 +129,37 @@ public final class RemoteEventLog implements EventLog {
         NodeChannels.over(channels), timeout, timeout.dividedBy(channels.size()));
   }
 
-  private void noteApplied(long events) {
-    applied.accumulateAndGet(events, Math::max);
+  /** A call obtains the history first, so that a late response cannot affect a newer history. */
+  private History history() {
+    var reset = EventStoreResets.latest(nodes::endpoints);
+    long kept = reset.awaitEvents();
+    return history.updateAndGet(known ->
+        known.resetNumber() >= reset.number()
+            ? known
+            : new History(reset.number(), new AtomicLong(kept)));
+  }
+
+  private boolean wasReset(History known) {
+    return nodes.resetNumber() != known.resetNumber();
   }
 
   @Override
   public AppendResult append(Append append) {
+    History known = history();
     AppendResult result =
         LogMessages.result(append, calls.call(APPEND, LogMessages.request(append), timeout));
     if (result instanceof AppendResult.Written written) {
-      noteApplied(written.position() + 1);
+      known.noteApplied(written.position() + 1);
     }
     return result;
   }
 
   @Override
   public AppendResult delete(String stream, ExpectedRevision expected) {
+    History known = history();
     AppendResult result = deletions.delete(stream, expected, timeout);
     if (result instanceof AppendResult.Written written) {
-      noteApplied(written.position() + 1);
+      known.noteApplied(written.position() + 1);
     }
     return result;
   }
@@ -158,7 +180,7 @@ public final class RemoteEventLog implements EventLog {
         TruncateStreamRequest.newBuilder()
             .setStream(stream)
             .setBefore(last < before ? last + 1 : before);
-    noteApplied(calls.call(TRUNCATE, request.build(), remaining).getApplied());
+    history().noteApplied(calls.call(TRUNCATE, request.build(), remaining).getApplied());
   }
 
   @Override
@@ -168,35 +190,49 @@ public final class RemoteEventLog implements EventLog {
             .setFrom(read.from())
             .setBackwards(read.direction() == Direction.BACKWARDS)
             .setMaxEvents(read.maxEvents())
-            .setLatest(read.latest())
-            .setApplied(applied.get());
+            .setLatest(read.latest());
     switch (read.selection()) {
       case Selection.Stream(String name) -> request.setStream(name);
       case Selection.Matching(var query) -> request.setMatching(LogMessages.query(query));
     }
-    ReadEventsResponse page = calls.call(READ, request.build(), timeout);
-    noteApplied(page.getApplied());
-    return new Page(
-        LogMessages.events(page.getEventsList()), page.getNext(), page.getEnd(), page.getLast());
+    while (true) {
+      History known = history();
+      try {
+        ReadEventsResponse page =
+            calls.call(READ, request.setApplied(known.applied().get()).build(), timeout);
+        known.noteApplied(page.getApplied());
+        return new Page(
+            LogMessages.events(page.getEventsList()),
+            page.getNext(),
+            page.getEnd(),
+            page.getLast());
+      } catch (EventLogException e) {
+        if (!wasReset(known)) {
+          throw e;
+        }
+      }
+    }
   }
 
   @Override
   public boolean awaitBeyond(long position, Duration maxWait) throws InterruptedException {
     Checks.argument(!maxWait.isNegative(), "the timeout must not be negative");
     long start = System.nanoTime();
+    History known = history();
     while (true) {
       Duration remaining = maxWait.minusNanos(System.nanoTime() - start);
       Duration poll = remaining.compareTo(MAX_POLL_DURATION) < 0 ? remaining : MAX_POLL_DURATION;
-      if (awaitOnce(position, poll.isNegative() ? Duration.ZERO : poll)) {
+      if (awaitOnce(known, position, poll.isNegative() ? Duration.ZERO : poll)) {
         return true;
       }
-      if (remaining.compareTo(MAX_POLL_DURATION) <= 0) {
+      if (remaining.compareTo(MAX_POLL_DURATION) <= 0 || wasReset(known)) {
         return false;
       }
     }
   }
 
-  private boolean awaitOnce(long position, Duration poll) throws InterruptedException {
+  private boolean awaitOnce(History known, long position, Duration poll)
+      throws InterruptedException {
     var request =
         AwaitEventsRequest.newBuilder()
             .setApplied(Math.min(position, Long.MAX_VALUE - 2) + 2)
@@ -204,11 +240,14 @@ public final class RemoteEventLog implements EventLog {
             .build();
     try {
       AwaitEventsResponse response = calls.call(AWAIT, request, poll.plus(timeout));
-      noteApplied(response.getApplied());
+      known.noteApplied(response.getApplied());
       return response.getApplied() - 1 > position;
     } catch (EventLogException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while waiting for events");
+      }
+      if (wasReset(known)) {
+        return false;
       }
       throw e;
     }
@@ -226,6 +265,11 @@ public final class RemoteEventLog implements EventLog {
             .setPosition(report.position())
             .setQuarantined(report.quarantined());
     calls.callOnce(EventLogGrpc.getReportProjectionMethod(), request.build(), REPORT_TIMEOUT);
+  }
+
+  @Override
+  public List<String> endpoints() {
+    return nodes.endpoints();
   }
 
   @Override

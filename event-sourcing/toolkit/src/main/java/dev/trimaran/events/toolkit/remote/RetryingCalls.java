@@ -68,7 +68,7 @@ final class RetryingCalls {
     var backoff = new RetryPolicy.Backoff(ExponentialBackoff.FAILOVER, deadline);
     CallOutcome<R> outcome =
         channels.call(
-            RetryPolicy.repeating(retryableFailures(), backoff),
+            RetryPolicy.repeating(retryableFailures(method), backoff),
             channel ->
                 ClientCalls.blockingUnaryCall(
                     channel, method.descriptor(), options(method, deadline), request));
@@ -81,14 +81,18 @@ final class RetryingCalls {
   /**
    * Returns the retry condition for one call. Waiting does not repair a certificate, but a node
    * that is down may return with a valid one. A call therefore stops once all nodes in succession
-   * have rejected the TLS handshake.
+   * have rejected the TLS handshake. A read also stops after a reset by a test cluster, because it
+   * refers to positions of the previous log.
    */
-  private Predicate<CallFailure> retryableFailures() {
+  private Predicate<CallFailure> retryableFailures(Method<?, ?> method) {
+    long resetNumber = channels.resetNumber();
     var rejectedHandshakes = new AtomicInteger();
     return failure -> {
       boolean isRejected = channels.rejectedHandshake(failure.cause()).isPresent();
       int rejections = rejectedHandshakes.updateAndGet(count -> isRejected ? count + 1 : 0);
-      return !failure.isPermanent() && rejections < channels.size();
+      return !failure.isPermanent()
+          && rejections < channels.size()
+          && (method.isWrite() || channels.resetNumber() == resetNumber);
     };
   }
 
@@ -134,7 +138,7 @@ final class RetryingCalls {
                   "no node responded within %s after %d attempts (last error: %s); %s",
                   timeout,
                   failed.attempts(),
-                  text(cause),
+                  text(failed.mostInformative().cause()),
                   isIndefinite
                       ? method.unknownOutcomeAdvice()
                       : "the request had no effect: try again later");
