@@ -1,5 +1,6 @@
 package dev.trimaran.server.events;
 
+import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.access.Access;
@@ -383,6 +384,11 @@ public final class EventServer implements AutoCloseable {
 
   private static CompletableFuture<HttpReply> completed(HttpReply reply) {
     return CompletableFuture.completedFuture(reply);
+  }
+
+  /** Returns the wrapped encryption keys of all data subjects. This method blocks. */
+  public List<SubjectKey> subjectKeys() {
+    return vault == null ? List.of() : vault.subjectKeys();
   }
 
   public Parts parts() {

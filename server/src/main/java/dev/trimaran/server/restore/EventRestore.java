@@ -1,13 +1,17 @@
 package dev.trimaran.server.restore;
 
+import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
+import dev.trimaran.events.node.vault.KeyRestore;
+import dev.trimaran.raft.node.EntrySource;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.host.DataDirectory;
 import dev.trimaran.server.host.HostedGroups;
 import dev.trimaran.server.host.RaftHost;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
 
@@ -46,10 +50,29 @@ public final class EventRestore {
     }
   }
 
+  /** Restores a log and its encryption keys into a temporary directory, as a test cluster does. */
+  public static void run(ServerConfig config, EntrySource log, List<SubjectKey> keys)
+      throws IOException {
+    Path directory = config.member().dataDir();
+    DataDirectory.beginRestore(directory);
+    try (RaftHost host = RaftHost.openForRestore(config)) {
+      if (!keys.isEmpty()) {
+        new KeyRestore(keys, config.events().masterKeys().orElseThrow())
+            .writeTo(host.world(), host.nodeConfig(HostedGroups.SUBJECT_KEYS))
+            .join();
+      }
+      EventNode.importLog(host.world(), nodeConfig(host, config), log).join();
+    }
+    DataDirectory.endRestore(directory);
+  }
+
+  private static EventNodeConfig nodeConfig(RaftHost host, ServerConfig config) {
+    return EventNodeConfig.of(host.nodeConfig(HostedGroups.EVENTS), config.events().limits());
+  }
+
   /** Writes the event log and its index, and returns the position that the next event will get. */
   static long load(RaftHost host, ServerConfig config, RestoreSource source) throws IOException {
-    EventNodeConfig node =
-        EventNodeConfig.of(host.nodeConfig(HostedGroups.EVENTS), config.events().limits());
+    EventNodeConfig node = nodeConfig(host, config);
     long position;
     try {
       position = EventNode.importLog(host.world(), node, source).join();

@@ -134,7 +134,7 @@ final class ImportArrows {
               Set.of(
                   "chaos", "client", "embedded", "io.loopback", "linearizability", "raft.client")),
           Map.entry("serverjars", Set.of()),
-          Map.entry("testcluster", Set.of("base")),
+          Map.entry("testcluster", Set.of("base", "events.toolkit")),
           Map.entry(
               "testcluster.engine",
               Set.of(

@@ -95,15 +95,18 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
   static void send(List<Map.Entry<String, WrappedKey>> keys, FlowControlledSender<SubjectKey> out)
       throws InterruptedException {
     for (Map.Entry<String, WrappedKey> entry : keys) {
-      WrappedKey key = entry.getValue();
-      out.send(
-          SubjectKey.newBuilder()
-              .setSubject(entry.getKey())
-              .setIdMost(key.id().high())
-              .setIdLeast(key.id().low())
-              .setWrapped(ByteString.copyFrom(key.bytes()))
-              .build());
+      out.send(message(entry));
     }
+  }
+
+  static SubjectKey message(Map.Entry<String, WrappedKey> entry) {
+    WrappedKey key = entry.getValue();
+    return SubjectKey.newBuilder()
+        .setSubject(entry.getKey())
+        .setIdMost(key.id().high())
+        .setIdLeast(key.id().low())
+        .setWrapped(ByteString.copyFrom(key.bytes()))
+        .build();
   }
 
   @Override

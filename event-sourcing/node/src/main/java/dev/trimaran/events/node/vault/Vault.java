@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Disk;
+import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNode;
@@ -223,6 +224,11 @@ public final class Vault implements AutoCloseable {
   List<Map.Entry<String, WrappedKey>> export() {
     raft.readIndex().join();
     return machine.all();
+  }
+
+  /** Returns the current keys in the form that {@link KeyRestore} accepts. This method blocks. */
+  public List<SubjectKey> subjectKeys() {
+    return export().stream().map(SubjectsService::message).toList();
   }
 
   /** Returns all subjects that were ever erased, as far as this node knows. */
