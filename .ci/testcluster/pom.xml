@@ -26,12 +26,6 @@
 
   <dependencies>
     <dependency>
-      <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-testcluster</artifactId>
-      <version>0.4.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
@@ -64,7 +58,51 @@
       <artifactId>kurrentdb-client</artifactId>
       <version>1.1.0</version>
     </dependency>
+    <!-- docs/testing/findings.md describes how the next four libraries behave under faults. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-cache</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.session</groupId>
+      <artifactId>spring-session-data-redis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-provider-redis-spring</artifactId>
+      <version>7.7.0</version>
+    </dependency>
+    <dependency>
+      <groupId>com.bucket4j</groupId>
+      <artifactId>bucket4j_jdk17-lettuce</artifactId>
+      <version>8.19.0</version>
+    </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- .ci/lint omits these dependencies, because it compiles them from source. -->
+    <profile>
+      <id>trimaran</id>
+      <activation>
+        <property>
+          <name>!lint</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimaran</groupId>
+          <artifactId>trimaran-client</artifactId>
+          <version>0.4.0</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.trimaran</groupId>
+          <artifactId>trimaran-testcluster</artifactId>
+          <version>0.4.0</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 
   <build>
     <plugins>
@@ -76,8 +114,12 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
       </plugin>
     </plugins>
   </build>

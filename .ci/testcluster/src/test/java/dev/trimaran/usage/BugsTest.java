@@ -11,6 +11,7 @@ import io.kurrent.dbclient.KurrentDBConnectionString;
 import io.kurrent.dbclient.ReadStreamOptions;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +24,7 @@ import redis.clients.jedis.Jedis;
 
 /** The test of each application finds its bug and passes after the fix, in each of twenty runs. */
 @Timeout(600)
+@Tag("clients")
 class BugsTest {
 
   private static final int RUNS = 20;

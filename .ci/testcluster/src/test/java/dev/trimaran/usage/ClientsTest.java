@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,6 +34,7 @@ import redis.clients.jedis.RedisClusterClient;
 
 /** Each client connects, and reads its data with the same client object after a node is killed. */
 @Timeout(120)
+@Tag("clients")
 class ClientsTest {
 
   private static final ByteSequence KEY = ByteSequence.from("key", UTF_8);

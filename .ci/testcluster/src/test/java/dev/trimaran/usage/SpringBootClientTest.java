@@ -3,6 +3,7 @@ package dev.trimaran.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.testcluster.TrimaranCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -14,6 +15,7 @@ import org.springframework.test.annotation.DirtiesContext;
 
 @SpringBootTest
 @DirtiesContext
+@Tag("clients")
 class SpringBootClientTest {
 
   @RegisterExtension
