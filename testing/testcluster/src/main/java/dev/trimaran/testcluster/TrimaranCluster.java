@@ -349,6 +349,12 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     engine().clear();
   }
 
+  /** Like {@link #reset}, but leaves the data of an earlier moment. */
+  void restore(Engine.Data data) {
+    endFaults();
+    engine().restore(data);
+  }
+
   void endFaults() {
     faults.clear();
     engine().dropDelayedRequests();

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The servers of the cache. */
-final class CacheServers extends ServerSet {
+class CacheServers extends ServerSet {
 
   private static final List<List<String>> CLEAR =
       List.of(List.of("FLUSHALL"), List.of("SCRIPT", "FLUSH"), List.of("FUNCTION", "FLUSH"));
@@ -56,7 +56,7 @@ final class CacheServers extends ServerSet {
     return deadline.poll("a primary of the cache", () -> findPrimary(key));
   }
 
-  private Optional<Server> findPrimary(String key) throws IOException {
+  Optional<Server> findPrimary(String key) throws IOException {
     List<Server> available = available();
     if (!layout.isCacheCluster() || available.isEmpty()) {
       return available.stream().findFirst();
@@ -109,7 +109,7 @@ final class CacheServers extends ServerSet {
 
   @Override
   void clear(Deadline deadline) {
-    Server server = requireAvailable().getFirst();
+    Server server = primary(deadline, "");
     for (List<String> command : CLEAR) {
       try {
         Resp reply = Resp.call(server.port(Port.CLIENT), command);
@@ -122,6 +122,40 @@ final class CacheServers extends ServerSet {
         return;
       }
     }
+  }
+
+  @Override
+  Snapshot capture(Deadline deadline) {
+    return deadline.poll(
+        "the cache's data",
+        () -> Optional.of(new Captured(this, CacheData.capture(port(deadline)))));
+  }
+
+  private int port(Deadline deadline) {
+    return primary(deadline, "").port(Port.CLIENT);
+  }
+
+  record Captured(CacheServers servers, CacheData data) implements Snapshot {
+
+    @Override
+    public void restore(Deadline deadline) {
+      servers.restore(deadline, this);
+    }
+
+    @Override
+    public Snapshot withChanges(Snapshot before, Snapshot after) {
+      return new Captured(
+          servers, data.withChanges(((Captured) before).data, ((Captured) after).data));
+    }
+  }
+
+  void restore(Deadline deadline, Captured captured) {
+    deadline.until(
+        "the cache to accept its data",
+        () -> {
+          captured.data.withRestartedTtls().restore(port(deadline), !layout.isSharded());
+          return true;
+        });
   }
 
   @Override

@@ -97,6 +97,10 @@ final class Layout {
     return service == Service.CACHE && (nodes > 1 || userFlags.containsKey("cache-vnodes"));
   }
 
+  boolean isSharded() {
+    return !userFlags.getOrDefault("cache-vnodes", "1").equals("1");
+  }
+
   ServerConfig config(int node, Path directory) {
     Map<String, String> flags = new HashMap<>(defaults());
     flags.putAll(userFlags);

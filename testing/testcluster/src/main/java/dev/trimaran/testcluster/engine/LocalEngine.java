@@ -271,6 +271,26 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
+  public Data capture() {
+    lock.lock();
+    try {
+      return ClusterData.capture(List.copyOf(systems.values()), deadline());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void restore(Data data) {
+    lock.lock();
+    try {
+      ((ClusterData) data).restore(deadline());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
   public int leader(Service store) {
     return ((StoreServers) system(store)).leader(deadline()).node.index;
   }

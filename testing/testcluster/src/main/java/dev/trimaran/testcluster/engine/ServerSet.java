@@ -40,6 +40,11 @@ abstract class ServerSet {
   /** Deletes the system's data. */
   abstract void clear(Deadline deadline);
 
+  /** Returns the system's current data. */
+  Snapshot capture(Deadline deadline) {
+    return this::clear;
+  }
+
   /** Breaks the clients' subscriptions, and returns their number. */
   abstract int dropSubscriptions();
 

@@ -44,6 +44,19 @@ public interface Engine {
   /** Deletes the data of all systems. All nodes must be running and connected. */
   void clear();
 
+  /** The data of all systems at one moment. It stays valid when the nodes stop. */
+  interface Data {
+
+    /** Returns this data with the changes that were made between two other moments. */
+    Data withChanges(Data before, Data after);
+  }
+
+  /** Returns the current data. All nodes must be running and connected. */
+  Data capture();
+
+  /** Replaces the data of all systems. All nodes must be running and connected. */
+  void restore(Data data);
+
   /** Returns the leader of a store, and waits for one if necessary. */
   int leader(Service store);
 
