@@ -44,6 +44,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   private final Lock lock = new ReentrantLock();
   private final List<TrimaranNode> nodes;
   private @Nullable Engine engine;
+  private boolean hasStarted;
 
   /**
    * Deletes the files if the JVM exits before {@link #close}. Null unless the nodes are running.
@@ -76,7 +77,12 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
         engine = Engines.create(plan, faults);
       }
       if (exitHook == null) {
-        engine.start();
+        if (hasStarted) {
+          ToolkitClients.resetWith(plan, engine, engine::start);
+        } else {
+          engine.start();
+          hasStarted = true;
+        }
         exitHook = new Thread(engine::stop, "trimaran-test-exit");
         Runtime.getRuntime().addShutdownHook(exitHook);
       }
@@ -346,13 +352,13 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   /** Ends all faults, waits for recovery, and deletes all data. The addresses stay the same. */
   public void reset() {
     endFaults();
-    engine().clear();
+    ToolkitClients.resetWith(plan, engine(), engine()::clear);
   }
 
   /** Like {@link #reset}, but leaves the data of an earlier moment. */
   void restore(Engine.Data data) {
     endFaults();
-    engine().restore(data);
+    ToolkitClients.resetWith(plan, engine(), () -> engine().restore(data));
   }
 
   void endFaults() {

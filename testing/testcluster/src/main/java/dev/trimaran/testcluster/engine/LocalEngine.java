@@ -291,6 +291,11 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
+  public long eventCount() {
+    return ((EventServers) system(Service.EVENT_STORE)).eventCount(deadline());
+  }
+
+  @Override
   public int leader(Service store) {
     return ((StoreServers) system(store)).leader(deadline()).node.index;
   }

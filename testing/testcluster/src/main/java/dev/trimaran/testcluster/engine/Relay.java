@@ -17,8 +17,10 @@ final class Relay implements AutoCloseable {
 
   private final ServerSocket listener = new ServerSocket();
   private final Thread acceptor;
+  private volatile Consumer<Socket> handler;
 
   Relay(int port, Consumer<Socket> handler) throws IOException {
+    this.handler = handler;
     try {
       listener.setReuseAddress(true);
       listener.bind(new InetSocketAddress(LOOPBACK, port), BACKLOG);
@@ -26,10 +28,15 @@ final class Relay implements AutoCloseable {
       listener.close();
       throw new IOException("cannot listen on port " + port + ": " + e.getMessage(), e);
     }
-    acceptor = Thread.startVirtualThread(() -> accept(handler));
+    acceptor = Thread.startVirtualThread(this::accept);
   }
 
-  private void accept(Consumer<Socket> handler) {
+  /** Passes all further connections to another handler. */
+  void redirect(Consumer<Socket> next) {
+    handler = next;
+  }
+
+  private void accept() {
     try {
       while (true) {
         Socket client = listener.accept();

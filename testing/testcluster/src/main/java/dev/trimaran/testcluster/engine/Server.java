@@ -63,7 +63,9 @@ final class Server {
         started.abort();
         throw new IOException(node.name() + " was stopped while it started");
       }
-      relays.add(new Relay(port(Port.RELAY), client -> serve(client, Port.CLIENT)));
+      if (relays.isEmpty()) {
+        relays.add(new Relay(port(Port.RELAY), client -> serve(client, Port.CLIENT)));
+      }
       if (layout.isCacheCluster()) {
         relays.add(new Relay(port(Port.CLUSTER_RELAY), client -> serve(client, Port.CLUSTER)));
       }
@@ -71,6 +73,26 @@ final class Server {
       lock.unlock();
     }
     return started.ready();
+  }
+
+  /**
+   * Passes the open client port to a successor that has not started. New connections wait until the
+   * future completes.
+   */
+  void handOverPort(Server successor, CompletableFuture<?> isReady) {
+    lock.lock();
+    try {
+      if (!isDisconnected && !relays.isEmpty()) {
+        Relay relay = relays.removeFirst();
+        successor.relays.add(relay);
+        relay.redirect(client -> {
+          isReady.join();
+          successor.serve(client, Port.CLIENT);
+        });
+      }
+    } finally {
+      lock.unlock();
+    }
   }
 
   private ServerServiceDefinition instrument(

@@ -57,12 +57,16 @@ abstract class ServerSet {
 
   /** Starts all servers on new directories. The future completes when they are ready. */
   final CompletableFuture<Void> startEmpty() {
+    createDirectory();
+    return all(nodes.stream().map(node -> start(node).thenCompose(Function.identity())).toList());
+  }
+
+  private void createDirectory() {
     try {
       directory = Files.createTempDirectory("trimaran-test-" + ProcessHandle.current().pid() + "-");
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create a data directory; check java.io.tmpdir", e);
     }
-    return all(nodes.stream().map(node -> start(node).thenCompose(Function.identity())).toList());
   }
 
   /** Returns a future that completes when all futures have, or fails as soon as one fails. */
@@ -82,10 +86,17 @@ abstract class ServerSet {
    * Starts a server. The outer future completes when it listens, and the inner when it is ready.
    */
   final CompletableFuture<CompletableFuture<Void>> start(Node node) {
-    var server = new Server(node, layout, this::newConnection);
+    return start(new Server(node, layout, this::newConnection), (unused, data) -> {});
+  }
+
+  private CompletableFuture<CompletableFuture<Void>> start(Server server, InitialData initial) {
+    Node node = server.node;
     Path data = Objects.requireNonNull(directory).resolve(node.name());
     servers.put(node.index, server);
-    return inThread(() -> server.start(data, interceptor()));
+    return inThread(() -> {
+      initial.write(node, data);
+      return server.start(data, interceptor());
+    });
   }
 
   private static <T> CompletableFuture<T> inThread(Callable<T> work) {
@@ -157,11 +168,44 @@ abstract class ServerSet {
 
   /** Replaces all servers with empty ones. Their clients must reconnect. */
   final void restartEmpty(Deadline deadline) {
-    disconnect(nodes);
-    deadline.await("the servers to stop", abort(nodes));
-    deleteFiles();
-    deadline.await("the servers to start", startEmpty());
-    awaitRecovery(deadline);
+    restart(deadline, (node, data) -> {}, () -> {});
+  }
+
+  /** Fills the directory of a server that has not started. */
+  interface InitialData {
+    void write(Node node, Path directory) throws IOException;
+  }
+
+  /**
+   * Replaces all servers. Their client ports stay open, and new connections wait until the servers
+   * are ready. A client whose connection was rejected would still be backing off in the next test.
+   */
+  final void restart(Deadline deadline, InitialData initial, Runnable awaitReady) {
+    var isReady = new CompletableFuture<Boolean>();
+    List<Server> successors =
+        nodes.stream().map(node -> new Server(node, layout, this::newConnection)).toList();
+    servers.forEach((index, server) -> server.handOverPort(successors.get(index), isReady));
+    try {
+      disconnect(nodes);
+      deadline.await("the servers to stop", abort(nodes));
+      deleteFiles();
+      createDirectory();
+      deadline.await(
+          "the servers to start",
+          all(
+              successors.stream()
+                  .map(server -> start(server, initial).thenCompose(Function.identity()))
+                  .toList()));
+      awaitRecovery(deadline);
+      awaitReady.run();
+    } catch (RuntimeException e) {
+      successors.stream()
+          .filter(server -> !servers.containsValue(server))
+          .forEach(Server::disconnect);
+      throw e;
+    } finally {
+      isReady.complete(true);
+    }
   }
 
   final void deleteFiles() {

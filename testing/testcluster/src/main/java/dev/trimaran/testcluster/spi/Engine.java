@@ -57,6 +57,9 @@ public interface Engine {
   /** Replaces the data of all systems. All nodes must be running and connected. */
   void restore(Data data);
 
+  /** Returns the number of events in the event store. */
+  long eventCount();
+
   /** Returns the leader of a store, and waits for one if necessary. */
   int leader(Service store);
 
