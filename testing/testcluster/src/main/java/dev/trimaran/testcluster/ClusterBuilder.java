@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * Describes a {@link TrimaranCluster}. Every node runs all the selected systems. A system's method
@@ -19,19 +20,23 @@ public final class ClusterBuilder {
   public static final int MAX_NODES = 9;
 
   private final Map<Service, List<String>> services = new EnumMap<>(Service.class);
-  private int nodes = 1;
+  private OptionalInt nodes = OptionalInt.empty();
+  private boolean hasSentinel;
   private Duration timeout = Duration.ofSeconds(60);
   private boolean keepsData;
 
   ClusterBuilder() {}
 
-  /** Sets the number of nodes. The default is 1, and a failover needs at least 3. */
+  /**
+   * Sets the number of nodes. The default is 1, or 3 with {@link #redisWithSentinel}. A failover of
+   * Trimaran's own systems needs at least 3.
+   */
   public ClusterBuilder nodes(int count) {
     if (count < 1 || count > MAX_NODES) {
       throw new IllegalArgumentException(
           "a test cluster has 1 to " + MAX_NODES + " nodes, not " + count);
     }
-    nodes = count;
+    nodes = OptionalInt.of(count);
     return this;
   }
 
@@ -43,6 +48,16 @@ public final class ClusterBuilder {
   /** Adds the cache, with its keys divided among the nodes as in Redis Cluster. */
   public ClusterBuilder shardedCache(String... flags) {
     return cache("--cache-vnodes=256").cache(flags);
+  }
+
+  /**
+   * Adds a cache that fails as Redis with Sentinel does: a failover loses the cached scripts and
+   * the writes that have not been {@linkplain TrimaranCluster#awaitReplication replicated}, and the
+   * old primary becomes a read-only replica. It needs at least 2 nodes, and the default is 3.
+   */
+  public ClusterBuilder redisWithSentinel(String... flags) {
+    hasSentinel = true;
+    return cache(flags);
   }
 
   /** Adds the key-value store, which has etcd's API. */
@@ -88,8 +103,25 @@ public final class ClusterBuilder {
       throw new IllegalStateException(
           "the cluster has no system; call cache(), keyValueStore() or eventStore() first");
     }
-    var plan = new ClusterPlan(nodes, Map.copyOf(services), timeout);
+    int count = nodes.orElse(hasSentinel ? 3 : 1);
+    if (hasSentinel) {
+      checkSentinel(count);
+    }
+    var plan = new ClusterPlan(count, Map.copyOf(services), timeout, hasSentinel);
     return hasJUnit() ? ClusterExtension.of(plan, keepsData) : new TrimaranCluster(plan);
+  }
+
+  private void checkSentinel(int count) {
+    if (count < 2) {
+      throw new IllegalStateException(
+          "redisWithSentinel() needs at least 2 nodes, a primary and a replica; remove nodes(1)");
+    }
+    for (String flag : services.getOrDefault(Service.CACHE, List.of())) {
+      if (flag.startsWith("--cache-vnodes=")) {
+        throw new IllegalStateException(
+            "Redis with Sentinel has no shards; use either redisWithSentinel() or shardedCache()");
+      }
+    }
   }
 
   private static boolean hasJUnit() {

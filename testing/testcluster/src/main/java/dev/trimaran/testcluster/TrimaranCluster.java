@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
 
+  /** The master name that a client needs together with {@link #sentinelUri}. */
+  public static final String SENTINEL_MASTER_NAME = ClusterPlan.SENTINEL_MASTER_NAME;
+
   private static final String HOST = "127.0.0.1";
 
   final RequestFaults faults = new RequestFaults();
@@ -118,7 +121,26 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     return uri("redis", engine(Service.CACHE).redisPort());
   }
 
-  /** Returns each node's address for ordinary Redis clients. Every node serves all keys. */
+  /**
+   * Returns the address of a Sentinel, such as {@code redis://127.0.0.1:21000}, which monitors the
+   * cache as {@link #SENTINEL_MASTER_NAME}. Needs {@link ClusterBuilder#redisWithSentinel}.
+   */
+  public URI sentinelUri() {
+    return uri("redis", sentinelEngine().sentinelPort());
+  }
+
+  private Engine sentinelEngine() {
+    if (!plan.hasSentinel()) {
+      throw new IllegalStateException(
+          "this cluster does not imitate Redis with Sentinel; add redisWithSentinel() to its builder");
+    }
+    return engine();
+  }
+
+  /**
+   * Returns each node's address for ordinary Redis clients. Every node serves all keys, but with
+   * Sentinel only the primary accepts writes.
+   */
   public List<URI> redisUris() {
     return nodes.stream().map(TrimaranNode::redisUri).toList();
   }
@@ -133,7 +155,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   public String uri() {
     var parameters = new StringJoiner("&", "?", "").setEmptyValue("");
     if (runs(Service.CACHE)) {
-      parameters.add("cache=" + hosts(redisUris()));
+      parameters.add("cache=" + hosts(plan.hasSentinel() ? List.of(redisUri()) : redisUris()));
     }
     if (runs(Service.EVENT_STORE)) {
       parameters.add("events=" + String.join(",", eventStoreEndpoints()));
@@ -169,6 +191,10 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
       properties.put("spring.data.redis.url", redisUri().toString());
       properties.put("spring.data.redis.host", HOST);
       properties.put("spring.data.redis.port", Integer.toString(redisUri().getPort()));
+    }
+    if (plan.hasSentinel()) { // Spring Boot prefers the Sentinel to the address above.
+      properties.put("spring.data.redis.sentinel.master", SENTINEL_MASTER_NAME);
+      properties.put("spring.data.redis.sentinel.nodes", sentinelUri().getAuthority());
     }
     if (runs(Service.KEY_VALUE_STORE)) {
       properties.put(
@@ -215,6 +241,38 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
    */
   public TrimaranNode killCachePrimary() {
     return cachePrimary("").kill();
+  }
+
+  /**
+   * Promotes a replica without a crash, and returns the old primary. The old primary disconnects
+   * its clients, discards its unreplicated writes, and answers further writes with {@code
+   * READONLY}. Needs {@link ClusterBuilder#redisWithSentinel}.
+   *
+   * @throws IllegalStateException if no replica is connected to the primary
+   */
+  public TrimaranNode failOverCache() {
+    Engine running = sentinelEngine();
+    TrimaranNode old = cachePrimary("");
+    requireReplica(running.failOverCache());
+    return old;
+  }
+
+  /**
+   * Lets the cache's connected replicas catch up, so that all earlier writes survive a failover.
+   * Replicas also catch up before each test, in {@link #awaitRecovery}, and when a client sends
+   * {@code WAIT} or reads from them. Needs {@link ClusterBuilder#redisWithSentinel}.
+   *
+   * @throws IllegalStateException if no replica is connected to the primary
+   */
+  public void awaitReplication() {
+    requireReplica(sentinelEngine().replicate());
+  }
+
+  private static void requireReplica(boolean isConnected) {
+    if (!isConnected) {
+      throw new IllegalStateException(
+          "no replica is connected to the cache's primary; call heal() or resume() first");
+    }
   }
 
   /** Returns the leader of the key-value store, and waits for an election if necessary. */

@@ -29,7 +29,9 @@ final class Layout {
     PEER,
     CLUSTER_RELAY,
     CLUSTER,
-    BUS
+    BUS,
+    /** Lies between the relay and the server in the Sentinel mode. */
+    REPLICATION
   }
 
   /** Shorter than a server's defaults, so that a test waits less for elections. */
@@ -40,6 +42,7 @@ final class Layout {
   private static final int MAX_COPIES = 3;
 
   final Service service;
+  final boolean hasSentinel;
   private final int nodes;
   private final Map<String, String> userFlags = new LinkedHashMap<>();
   private final List<Integer> ports;
@@ -47,7 +50,8 @@ final class Layout {
   /** The nodes by the names that senders use for them: their name, or their bus address. */
   private final Map<String, Integer> peers = new HashMap<>();
 
-  Layout(Service service, int nodes, List<String> flags) throws IOException {
+  Layout(Service service, int nodes, List<String> flags, boolean hasSentinel) throws IOException {
+    this.hasSentinel = hasSentinel && service == Service.CACHE;
     this.service = service;
     this.nodes = nodes;
     this.ports = FreePorts.pick(nodes * Port.values().length);
@@ -94,7 +98,9 @@ final class Layout {
   }
 
   boolean isCacheCluster() {
-    return service == Service.CACHE && (nodes > 1 || userFlags.containsKey("cache-vnodes"));
+    return service == Service.CACHE
+        && !hasSentinel
+        && (nodes > 1 || userFlags.containsKey("cache-vnodes"));
   }
 
   boolean isSharded() {

@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
@@ -92,6 +93,9 @@ public final class LocalEngine implements Engine {
           "the nodes to start",
           ServerSet.all(systems.values().stream().map(ServerSet::startEmpty).toList()));
       systems.values().forEach(system -> system.awaitRecovery(deadline));
+      if (plan.hasSentinel()) {
+        sentinel().orElseThrow().open();
+      }
       if (systems.containsKey(Service.CACHE)) {
         redisRelay = new Relay(redisPort, cache()::serveAnywhere);
       }
@@ -104,11 +108,14 @@ public final class LocalEngine implements Engine {
     Map<Service, ServerSet> chosen = new EnumMap<>(Service.class);
     for (Map.Entry<Service, List<String>> system : plan.services().entrySet()) {
       Service service = system.getKey();
-      var layout = new Layout(service, plan.nodes(), system.getValue());
+      var layout = new Layout(service, plan.nodes(), system.getValue(), plan.hasSentinel());
       chosen.put(
           service,
           switch (service) {
-            case CACHE -> new CacheServers(layout, nodes, interceptor, delays);
+            case CACHE ->
+                layout.hasSentinel
+                    ? new SentinelServers(layout, nodes, interceptor, delays)
+                    : new CacheServers(layout, nodes, interceptor, delays);
             case KEY_VALUE_STORE ->
                 new KeyValueServers(layout, nodes, new GrpcFaults(service, interceptor, delays));
             case EVENT_STORE ->
@@ -126,6 +133,7 @@ public final class LocalEngine implements Engine {
       if (redisRelay != null) {
         redisRelay.close();
       }
+      sentinel().ifPresent(SentinelServers::close);
       delays.dropAll();
       try {
         kill(nodes);
@@ -155,6 +163,12 @@ public final class LocalEngine implements Engine {
     return (CacheServers) system(Service.CACHE);
   }
 
+  private Optional<SentinelServers> sentinel() {
+    return systems.get(Service.CACHE) instanceof SentinelServers servers
+        ? Optional.of(servers)
+        : Optional.empty();
+  }
+
   private KeyValueServers store() {
     return (KeyValueServers) system(Service.KEY_VALUE_STORE);
   }
@@ -168,7 +182,9 @@ public final class LocalEngine implements Engine {
   public int redisClusterPort(int node) {
     if (!cache().layout.isCacheCluster()) {
       throw new IllegalStateException(
-          "a standalone cache does not serve Redis Cluster clients; use nodes(3) or shardedCache()");
+          plan.hasSentinel()
+              ? "redisWithSentinel() does not serve Redis Cluster clients; use shardedCache() instead"
+              : "a standalone cache does not serve Redis Cluster clients; use nodes(3) or shardedCache()");
     }
     return cache().layout.port(node, Layout.Port.CLUSTER_RELAY);
   }
@@ -176,6 +192,21 @@ public final class LocalEngine implements Engine {
   @Override
   public int redisPort() {
     return redisPort;
+  }
+
+  @Override
+  public int sentinelPort() {
+    return sentinel().orElseThrow().sentinelPorts().getFirst();
+  }
+
+  @Override
+  public boolean failOverCache() {
+    return sentinel().orElseThrow().failOver();
+  }
+
+  @Override
+  public boolean replicate() {
+    return sentinel().orElseThrow().replicate();
   }
 
   @Override
@@ -191,6 +222,7 @@ public final class LocalEngine implements Engine {
       if (!node.isKilled) {
         MemoryLog.add("FAULT kill " + node.name());
         kill(List.of(node));
+        sentinel().ifPresent(SentinelServers::reconcile);
       }
     } finally {
       lock.unlock();
@@ -222,6 +254,7 @@ public final class LocalEngine implements Engine {
         }
         node.isKilled = false;
       }
+      sentinel().ifPresent(SentinelServers::reconcile);
     } finally {
       lock.unlock();
     }
@@ -238,6 +271,7 @@ public final class LocalEngine implements Engine {
       }
       MemoryLog.add("FAULT pause " + node.name());
       node.gate.setClosed(true);
+      sentinel().ifPresent(SentinelServers::reconcile);
     } finally {
       lock.unlock();
     }
@@ -246,6 +280,7 @@ public final class LocalEngine implements Engine {
   @Override
   public void setLink(int from, int to, int lossPercent, long delayMs) {
     nodes.get(from).setLink(to, new LinkFault(lossPercent, delayMs));
+    sentinel().ifPresent(SentinelServers::reconcile);
   }
 
   @Override

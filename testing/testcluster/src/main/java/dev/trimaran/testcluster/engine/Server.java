@@ -64,7 +64,8 @@ final class Server {
         throw new IOException(node.name() + " was stopped while it started");
       }
       if (relays.isEmpty()) {
-        relays.add(new Relay(port(Port.RELAY), client -> serve(client, Port.CLIENT)));
+        Port target = layout.hasSentinel ? Port.REPLICATION : Port.CLIENT;
+        relays.add(new Relay(port(Port.RELAY), client -> serve(client, target)));
       }
       if (layout.isCacheCluster()) {
         relays.add(new Relay(port(Port.CLUSTER_RELAY), client -> serve(client, Port.CLUSTER)));

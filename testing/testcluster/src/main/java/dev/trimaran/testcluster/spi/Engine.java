@@ -24,6 +24,14 @@ public interface Engine {
   /** Returns the port that leads to a running cache node. */
   int redisPort();
 
+  int sentinelPort();
+
+  /** Promotes a replica in the Sentinel mode. Returns false if no replica is connected. */
+  boolean failOverCache();
+
+  /** Lets the replicas catch up in the Sentinel mode. Returns false if no replica is connected. */
+  boolean replicate();
+
   boolean isRunning(int node);
 
   void kill(int node);
