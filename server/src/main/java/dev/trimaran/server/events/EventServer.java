@@ -1,6 +1,5 @@
 package dev.trimaran.server.events;
 
-import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.access.Access;
@@ -386,9 +385,14 @@ public final class EventServer implements AutoCloseable {
     return CompletableFuture.completedFuture(reply);
   }
 
-  /** Returns the wrapped encryption keys of all data subjects. This method blocks. */
-  public List<SubjectKey> subjectKeys() {
-    return vault == null ? List.of() : vault.subjectKeys();
+  /** Returns the store of the encryption keys, if a master key is configured. */
+  public Optional<Vault> keyStore() {
+    return Optional.ofNullable(vault);
+  }
+
+  /** Returns whether this node can direct clients to the leader. */
+  public boolean knowsLeaderAddress() {
+    return members.leader() != null;
   }
 
   public Parts parts() {

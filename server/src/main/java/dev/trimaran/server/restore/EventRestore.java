@@ -1,9 +1,7 @@
 package dev.trimaran.server.restore;
 
-import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
-import dev.trimaran.events.node.vault.KeyRestore;
 import dev.trimaran.raft.node.EntrySource;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.host.DataDirectory;
@@ -11,7 +9,6 @@ import dev.trimaran.server.host.HostedGroups;
 import dev.trimaran.server.host.RaftHost;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
 
@@ -50,17 +47,11 @@ public final class EventRestore {
     }
   }
 
-  /** Restores a log and its encryption keys into a temporary directory, as a test cluster does. */
-  public static void run(ServerConfig config, EntrySource log, List<SubjectKey> keys)
-      throws IOException {
+  /** Restores a log into a temporary directory, as a test cluster does. */
+  public static void run(ServerConfig config, EntrySource log) throws IOException {
     Path directory = config.member().dataDir();
     DataDirectory.beginRestore(directory);
     try (RaftHost host = RaftHost.openForRestore(config)) {
-      if (!keys.isEmpty()) {
-        new KeyRestore(keys, config.events().masterKeys().orElseThrow())
-            .writeTo(host.world(), host.nodeConfig(HostedGroups.SUBJECT_KEYS))
-            .join();
-      }
       EventNode.importLog(host.world(), nodeConfig(host, config), log).join();
     }
     DataDirectory.endRestore(directory);

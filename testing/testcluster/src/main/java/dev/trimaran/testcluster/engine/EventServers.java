@@ -1,6 +1,9 @@
 package dev.trimaran.testcluster.engine;
 
+import dev.trimaran.base.NodeId;
 import dev.trimaran.events.client.subjects.SubjectKey;
+import dev.trimaran.events.node.group.GroupException;
+import dev.trimaran.events.node.vault.Vault;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.node.LogReader;
@@ -17,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,7 @@ final class EventServers extends StoreServers {
 
   private static final int PAGE_ENTRIES = 4096;
   private static final int PAGE_BYTES = 1 << 20;
+  private static final int TRANSFER_TIMEOUT_SECONDS = 2;
 
   EventServers(Layout layout, List<Node> nodes, GrpcFaults faults) {
     super(layout, nodes, faults, RaftHost::eventGroup);
@@ -34,6 +39,11 @@ final class EventServers extends StoreServers {
 
   private static EventServer store(Server server) {
     return Objects.requireNonNull(server.roles().events());
+  }
+
+  @Override
+  boolean isServing(Server server) throws Exception {
+    return super.isServing(server) && store(server).knowsLeaderAddress();
   }
 
   long eventCount(Deadline deadline) {
@@ -62,10 +72,20 @@ final class EventServers extends StoreServers {
     }
     try {
       // The keys are read last, so that they include the key of every captured event.
-      return new CapturedLog(pages, store(leader).subjectKeys());
+      return new CapturedLog(
+          pages, store(leader).keyStore().map(Vault::subjectKeys).orElse(List.of()));
     } catch (CompletionException e) {
       throw new IOException("cannot read the encryption keys", e);
     }
+  }
+
+  /** Returns whether the target is the leader, and otherwise transfers the leadership to it. */
+  private boolean transferLeadership(Server leader, NodeId target) throws Exception {
+    if (raft(leader).view().self().equals(target)) {
+      return true;
+    }
+    raft(leader).transferLeadership(target).get(TRANSFER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    return false;
   }
 
   /** Waits until the leader has loaded its persistent subscription groups, and counts them. */
@@ -98,8 +118,33 @@ final class EventServers extends StoreServers {
     public void restore(Deadline deadline) {
       // A group keeps recent acknowledgments only in memory, so it can change without a write.
       if (!equals(capture(deadline)) || awaitGroups(deadline) > 0) {
-        restart(deadline, this::writeTo, () -> awaitGroups(deadline));
+        NodeId previous = raft(leader(deadline)).view().self();
+        restart(
+            deadline,
+            this::writeTo,
+            () -> {
+              // KurrentDB's clients fail their next write if the leader has changed.
+              deadline.until(
+                  "the previous leader to lead again",
+                  () -> transferLeadership(leader(deadline), previous));
+              deadline.until(
+                  "the encryption keys",
+                  () -> keys.isEmpty() || importKeys(store(leader(deadline))));
+              awaitRecovery(deadline);
+              awaitGroups(deadline);
+            });
       }
+    }
+
+    private boolean importKeys(EventServer store) throws IOException, GroupException {
+      try {
+        store.keyStore().orElseThrow().importKeys(keys);
+      } catch (CompletionException e) {
+        throw new IOException("cannot import the encryption keys", e);
+      }
+      // The groups may have read ahead while the keys were missing.
+      store.parts().groups().restart();
+      return true;
     }
 
     private void writeTo(Node node, Path directory) throws IOException {
@@ -107,8 +152,7 @@ final class EventServers extends StoreServers {
       if (remaining.hasNext()) {
         EventRestore.run(
             layout.config(node.index, directory),
-            () -> remaining.hasNext() ? remaining.next() : List.of(),
-            List.copyOf(keys));
+            () -> remaining.hasNext() ? remaining.next() : List.of());
       }
     }
 

@@ -53,12 +53,16 @@ abstract class StoreServers extends ServerSet {
     return raft(server).readIndex().get(READ_TIMEOUT_MS, TimeUnit.MILLISECONDS) >= 0;
   }
 
+  boolean isServing(Server server) throws Exception {
+    return isCurrent(server);
+  }
+
   @Override
   void awaitRecovery(Deadline deadline) {
     Node leader = leader(deadline).node;
     for (Server server : requireAvailable()) {
       if (server.node.reaches(leader) && leader.reaches(server.node)) {
-        deadline.until(server.node.name() + " to serve " + layout.service, () -> isCurrent(server));
+        deadline.until(server.node.name() + " to serve " + layout.service, () -> isServing(server));
       }
     }
   }

@@ -28,6 +28,11 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   private static final byte[] ADDRESS_REQUEST = {1};
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
+  /**
+   * The first polls are more frequent, because nodes that start together miss the first request.
+   */
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+
   private final RaftNode raft;
   private volatile NodeAddress localAddress;
 
@@ -60,6 +65,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
   private void run() {
     try {
+      long pauseNanos = FIRST_PAUSE.toNanos();
       while (!raft.stopped().isDone()) {
         Set<NodeId> nodes = nodes(raft.view());
         addresses.keySet().retainAll(nodes);
@@ -67,7 +73,8 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
         nodes.stream()
             .filter(node -> !node.equals(raft.view().self()))
             .forEach(this::requestAddress);
-        TimeUnit.NANOSECONDS.sleep(PERIOD.toNanos());
+        TimeUnit.NANOSECONDS.sleep(pauseNanos);
+        pauseNanos = Math.min(2 * pauseNanos, PERIOD.toNanos());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

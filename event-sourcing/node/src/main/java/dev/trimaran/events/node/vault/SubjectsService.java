@@ -99,6 +99,11 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
     }
   }
 
+  static WrappedKey wrappedKey(SubjectKey message) {
+    KeyId id = new KeyId(message.getIdMost(), message.getIdLeast());
+    return new WrappedKey(id, message.getWrapped().toByteArray());
+  }
+
   static SubjectKey message(Map.Entry<String, WrappedKey> entry) {
     WrappedKey key = entry.getValue();
     return SubjectKey.newBuilder()
@@ -132,9 +137,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
         return;
       }
       try {
-        KeyId id = new KeyId(message.getIdMost(), message.getIdLeast());
-        WrappedKey key = new WrappedKey(id, message.getWrapped().toByteArray());
-        inFlight.add(vault().importKey(message.getSubject(), key));
+        inFlight.add(vault().importKey(message.getSubject(), wrappedKey(message)));
         if (inFlight.size() == MAX_IN_FLIGHT) {
           awaitInFlight();
         }

@@ -16,6 +16,7 @@ import dev.trimaran.raft.node.wal.WalConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -226,9 +227,16 @@ public final class Vault implements AutoCloseable {
     return machine.all();
   }
 
-  /** Returns the current keys in the form that {@link KeyRestore} accepts. This method blocks. */
+  /** Returns the current keys in the form that {@link #importKeys} accepts. This method blocks. */
   public List<SubjectKey> subjectKeys() {
     return export().stream().map(SubjectsService::message).toList();
+  }
+
+  /** Imports the keys of another store with the same master key. This method blocks. */
+  public void importKeys(Collection<SubjectKey> keys) throws IOException {
+    for (SubjectKey key : keys) {
+      importKey(key.getSubject(), SubjectsService.wrappedKey(key)).join();
+    }
   }
 
   /** Returns all subjects that were ever erased, as far as this node knows. */

@@ -1,0 +1,301 @@
+package dev.trimaran.testcluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.Action;
+import dev.trimaran.events.toolkit.process.Input;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
+import dev.trimaran.events.toolkit.projection.Projection;
+import dev.trimaran.events.toolkit.projection.Projector;
+import dev.trimaran.events.toolkit.remote.RemoteConfig;
+import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.subscription.Subscription;
+import dev.trimaran.testsupport.Await;
+import io.kurrent.dbclient.CreatePersistentSubscriptionToStreamOptions;
+import io.kurrent.dbclient.EventData;
+import io.kurrent.dbclient.KurrentDBClient;
+import io.kurrent.dbclient.KurrentDBConnectionString;
+import io.kurrent.dbclient.KurrentDBPersistentSubscriptionsClient;
+import io.kurrent.dbclient.PersistentSubscription;
+import io.kurrent.dbclient.PersistentSubscriptionListener;
+import io.kurrent.dbclient.ResolvedEvent;
+import io.kurrent.dbclient.SubscriptionListener;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Long-lived clients of an event store that is restored to an earlier moment. */
+@Tag("slow")
+class EventRestoreTest {
+
+  @RegisterExtension
+  static final TrimaranCluster CLUSTER = TrimaranCluster.builder().eventStore().build();
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  sealed interface Event {}
+
+  record Ordered(String item) implements Event {}
+
+  record Shipped(int parcel) implements Event {}
+
+  private static final Decider<Event, Integer, Event> COUNT =
+      Decider.of(0, (event, count) -> List.of(event), (count, event) -> count + 1);
+
+  private final EventStore store = connect(TIMEOUT);
+  private final JdbcDataSource database = new JdbcDataSource();
+
+  private static EventStore connect(Duration timeout) {
+    var config = RemoteConfig.of(CLUSTER.eventStoreEndpoints().getFirst()).withTimeout(timeout);
+    return EventStore.over(RemoteEventLog.connect(config), JsonEvents.of(Event.class));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private long order(String item) {
+    return store
+        .handle("orders", COUNT, new Ordered(item), new UUID(0, item.hashCode()))
+        .position();
+  }
+
+  @Test
+  void aSubscriptionContinuesAfterTheRestoredEvents() throws Exception {
+    order("kept");
+    var snapshot = CLUSTER.engine().capture();
+    long position = order("repeated");
+    order("lost");
+    var subscription = new Subscription(store.log(), EventQuery.ALL, 0);
+    RecordedEvent kept = subscription.next(TIMEOUT).events().getFirst();
+
+    CLUSTER.restore(snapshot);
+
+    assertThat(store.log().read(Read.stream("orders")).events())
+        .usingRecursiveComparison()
+        .isEqualTo(List.of(kept));
+    assertThat(order("repeated")).isEqualTo(position);
+    assertThat(subscription.next(TIMEOUT).events())
+        .flatMap(store.events()::read)
+        .containsExactly(new Ordered("repeated"));
+  }
+
+  @Test
+  void readModelsContainOnlyTheRestoredEvents() throws Exception {
+    database.setURL("jdbc:h2:mem:restore;DB_CLOSE_DELAY=-1");
+    var projector = Projector.of(store.log(), store.events(), database);
+    order("kept");
+    var snapshot = CLUSTER.engine().capture();
+    try (var async = projector.async(items("background"), 2);
+        var inline = projector.inline(items("foreground"))) {
+      for (String item : List.of("pen", "rug")) {
+        long position = order(item);
+        try (var restarted = projector.async(items("restarted"))) {
+          for (var run : List.of(async, inline, restarted)) {
+            assertThat(run.await(position, TIMEOUT)).isTrue();
+            assertThat(run.failure()).isEmpty();
+          }
+        }
+        for (String table : List.of("background", "foreground", "restarted")) {
+          assertThat(rows(table)).as(table).containsExactly("kept", item);
+        }
+        CLUSTER.restore(snapshot);
+        assertThat(rows("background")).containsExactly("kept");
+        assertThat(rows("foreground")).containsExactly("kept");
+      }
+    }
+  }
+
+  private static Projection items(String table) {
+    return Projection.named(table)
+        .schema("CREATE TABLE {" + table + "} (item VARCHAR)")
+        .on(
+            Ordered.class,
+            (event, db) -> db.update("INSERT INTO {" + table + "} VALUES (?)", event.item()));
+  }
+
+  private List<String> rows(String table) throws SQLException {
+    List<String> items = new ArrayList<>();
+    try (var db = database.getConnection();
+        var rows = db.createStatement().executeQuery("SELECT item FROM " + table + " ORDER BY 1")) {
+      while (rows.next()) {
+        items.add(rows.getString(1));
+      }
+    }
+    return items;
+  }
+
+  @Test
+  void aProcessWorkerDiscardsItsStateAndTakesOverARestoredLease() throws Exception {
+    Decider<Input<Ordered>, Integer, Action> ship =
+        Decider.of(
+            0,
+            (input, sent) -> List.of(new Action.Send("parcels", new Shipped(sent))),
+            (sent, action) -> sent + 1);
+    var shipping =
+        ProcessDefinition.of("shipping", ship)
+            .follows(Ordered.class, event -> "all")
+            .commands(Event.class, COUNT)
+            .lease(Duration.ofHours(1));
+    var earlier = store.worker(shipping);
+    earlier.runOnce(Duration.ZERO);
+    var snapshot = CLUSTER.engine().capture();
+    earlier.close();
+    try (var worker = store.worker(shipping).start()) {
+      for (String item : List.of("pen", "rug")) {
+        CLUSTER.restore(snapshot);
+        order(item);
+        Await.until("a parcel is shipped", () -> !store.read("parcels").isEmpty());
+        assertThat(store.read("parcels")).containsExactly(new Shipped(0));
+        assertThat(worker.failure()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aClientSurvivesAResetAndARestartOfTheCluster() {
+    order("pen");
+    CLUSTER.reset();
+    assertThat(store.read("orders")).isEmpty();
+    order("pen");
+    CLUSTER.close();
+    CLUSTER.start();
+    assertThat(store.read("orders")).isEmpty();
+  }
+
+  @Test
+  void anUnchangedStoreIsNotRestarted() {
+    order("kept");
+    var snapshot = CLUSTER.engine().capture();
+    order("lost");
+    CLUSTER.restore(snapshot);
+    var client =
+        KurrentDBClient.create(
+            KurrentDBConnectionString.parseOrThrow(CLUSTER.kurrentConnectionString()));
+    try {
+      client.subscribeToStream("orders", new SubscriptionListener() {}).join();
+      CLUSTER.restore(snapshot);
+      assertThat(CLUSTER.engine().dropSubscriptions()).isOne();
+    } finally {
+      client.shutdown().join();
+    }
+  }
+
+  @Test
+  void aClientRejectsAStoreThatLostEventsWithoutAReset() {
+    order("pen");
+    try (EventStore reader = connect(Duration.ofSeconds(2))) {
+      Await.until("the reader has seen the event", () -> readOrders(reader).contains("pen"));
+      CLUSTER.engine().clear();
+      Await.until(
+          "the error names the cause", () -> readOrders(reader).contains("restored from a backup"));
+    }
+  }
+
+  private static String readOrders(EventStore reader) {
+    try {
+      return reader.read("orders").toString();
+    } catch (EventLogException e) {
+      assertThat(e.kind()).isEqualTo(EventLogException.Kind.UNAVAILABLE);
+      return e.toString();
+    }
+  }
+
+  @Test
+  void threeNodesRestoreGroupsAndEncryptionKeysForKurrentClients(@TempDir Path directory)
+      throws Exception {
+    Path key =
+        Files.writeString(Files.createTempFile(directory, "master", ".key"), "a1".repeat(32));
+    try (var cluster =
+        TrimaranCluster.builder().nodes(3).eventStore("--events-master-key-file=" + key).build()) {
+      checkKurrentClients(cluster, "{\"$subject\":\"ada\"}");
+    }
+  }
+
+  @Test
+  void oneNodeRestoresGroupsForKurrentClients() throws Exception {
+    checkKurrentClients(CLUSTER, "{}");
+  }
+
+  private static void checkKurrentClients(TrimaranCluster cluster, String metadata)
+      throws Exception {
+    var settings = KurrentDBConnectionString.parseOrThrow(cluster.kurrentConnectionString());
+    var client = KurrentDBClient.create(settings);
+    var groups = KurrentDBPersistentSubscriptionsClient.from(client);
+    var consumer = new GroupConsumer(groups);
+    try {
+      client.appendToStream("orders", event("[1]", metadata)).get();
+      groups
+          .createToStream(
+              "orders", "packers", CreatePersistentSubscriptionToStreamOptions.get().fromStart())
+          .get();
+      var snapshot = cluster.engine().capture();
+      consumer.subscribe();
+      assertThat(consumer.received.poll(TIMEOUT.toSeconds(), SECONDS)).isEqualTo("[1]");
+      for (String data : List.of("[2]", "[3]")) {
+        cluster.restore(snapshot);
+        client.appendToStream("orders", event(data, metadata)).get();
+        assertThat(consumer.received.poll(TIMEOUT.toSeconds(), SECONDS)).isEqualTo("[1]");
+        assertThat(consumer.received.poll(TIMEOUT.toSeconds(), SECONDS)).isEqualTo(data);
+      }
+    } finally {
+      consumer.isClosed = true;
+      client.shutdown().get();
+    }
+  }
+
+  private static EventData event(String data, String metadata) {
+    return EventData.builderAsJson("Ordered", data.getBytes(UTF_8))
+        .metadataAsBytes(metadata.getBytes(UTF_8))
+        .build();
+  }
+
+  /** Subscribes again as soon as its subscription breaks, which is during the restore. */
+  private static final class GroupConsumer extends PersistentSubscriptionListener {
+    final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
+    final KurrentDBPersistentSubscriptionsClient groups;
+    volatile boolean isClosed;
+
+    GroupConsumer(KurrentDBPersistentSubscriptionsClient groups) {
+      this.groups = groups;
+    }
+
+    void subscribe() {
+      if (!isClosed) {
+        var unused = groups.subscribeToStream("orders", "packers", this);
+      }
+    }
+
+    @Override
+    public void onEvent(PersistentSubscription subscription, int retries, ResolvedEvent event) {
+      subscription.ack(event);
+      received.add(new String(event.getEvent().getEventData(), UTF_8));
+    }
+
+    @Override
+    public void onCancelled(PersistentSubscription subscription, Throwable failure) {
+      subscribe();
+    }
+  }
+}
