@@ -63,6 +63,14 @@ public final class RequestFault {
 
   @Override
   public String toString() {
-    return description + ": " + fault.mode().description();
+    String scope =
+        switch (fault.mode()) {
+          case READONLY -> " (applies only to Redis writes)";
+          case OOM -> " (applies only to Redis writes that can need memory)";
+          case LOADING -> " (applies only to Redis commands that use data)";
+          case NOSCRIPT -> " (applies only to EVALSHA)";
+          case REJECT, LOSE_REPLY, DELAY, DISCONNECT, OUTAGE, OUTAGE_BEFORE -> "";
+        };
+    return description + ": " + fault.mode().description() + scope;
   }
 }

@@ -3,12 +3,16 @@ package dev.trimaran.testcluster;
 import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.spi.Interceptor.Fault;
+import dev.trimaran.testcluster.spi.Printable;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Chooses the requests that fail. By default, only the next matching request fails. The fault takes
- * effect with {@link #reject}, {@link #loseReply} or {@link #delay}.
+ * effect with a method that returns it, such as {@link #reject}. Only requests to which its mode
+ * {@linkplain FailureMode#appliesTo applies} match.
  *
  * {@snippet :
  * cluster.onRequest("INCRBY").key("balance").loseReply();
@@ -16,7 +20,14 @@ import java.util.function.Predicate;
  */
 public final class RequestSelector {
 
+  private static final Set<FailureMode> REDIS_ERRORS =
+      Set.of(FailureMode.READONLY, FailureMode.LOADING, FailureMode.OOM, FailureMode.NOSCRIPT);
+
   private final RequestFaults faults;
+
+  /** The selected command in uppercase. It is empty unless requests are selected by name. */
+  private String command = "";
+
   private String description;
   private Predicate<Request> condition;
   private int skipped;
@@ -28,18 +39,41 @@ public final class RequestSelector {
     this.condition = condition;
   }
 
-  /** Matches only requests that name this key or stream. */
+  RequestSelector(RequestFaults faults, String command) {
+    this(faults, command, request -> request.hasCommand(command));
+    this.command = command.toUpperCase(Locale.ROOT);
+    if (!command.matches("[^\\s/|*]+")) {
+      throw new IllegalArgumentException(
+          "no request is named '%s'; use one word, such as SET or Put,".formatted(command)
+              + " and select arguments with key() or a condition");
+    }
+    if (this.command.matches("[PS]?(UN)?SUBSCRIBE")) {
+      throw new IllegalArgumentException(
+          "cannot select %s, because it is a subscription command; use dropSubscriptions()"
+              .formatted(command));
+    }
+  }
+
+  /**
+   * Matches only requests that name this key or stream. Write binary bytes as reports do, as {@code
+   * \xNN}.
+   */
   public RequestSelector key(String key) {
-    description += " on " + key;
-    condition = condition.and(request -> request.keys().contains(key));
+    String escaped = Printable.escape(key);
+    description += " on " + escaped;
+    condition =
+        condition.and(
+            request -> request.keys().stream().map(Printable::escape).anyMatch(escaped::equals));
     return this;
   }
 
   /** Matches only requests that name a key or stream with this prefix. */
   public RequestSelector keyPrefix(String prefix) {
-    description += " on " + prefix + "*";
+    String escaped = Printable.escape(prefix);
+    description += " on " + escaped + "*";
     condition =
-        condition.and(request -> request.keys().stream().anyMatch(key -> key.startsWith(prefix)));
+        condition.and(request ->
+            request.keys().stream().anyMatch(key -> Printable.escape(key).startsWith(escaped)));
     return this;
   }
 
@@ -78,15 +112,68 @@ public final class RequestSelector {
 
   /** Injects {@link FailureMode#DELAY}. Later commands on the same Redis connection also wait. */
   public RequestFault delay(Duration delay) {
-    if (!delay.isPositive()) {
-      throw new IllegalArgumentException("the delay must be positive, not " + delay);
+    return inject(new Fault(FailureMode.DELAY, positive("delay", delay)));
+  }
+
+  /** Injects {@link FailureMode#DISCONNECT}. */
+  public RequestFault disconnect() {
+    return inject(new Fault(FailureMode.DISCONNECT, Duration.ZERO));
+  }
+
+  /** Injects {@link FailureMode#READONLY}. */
+  public RequestFault readOnly() {
+    return inject(new Fault(FailureMode.READONLY, Duration.ZERO));
+  }
+
+  /** Injects {@link FailureMode#LOADING}. */
+  public RequestFault loading() {
+    return inject(new Fault(FailureMode.LOADING, Duration.ZERO));
+  }
+
+  /** Injects {@link FailureMode#OOM}. */
+  public RequestFault outOfMemory() {
+    return inject(new Fault(FailureMode.OOM, Duration.ZERO));
+  }
+
+  /** Injects {@link FailureMode#NOSCRIPT}. */
+  public RequestFault noScript() {
+    return inject(new Fault(FailureMode.NOSCRIPT, Duration.ZERO));
+  }
+
+  /** Injects {@link FailureMode#OUTAGE}. The duration should exceed the client's timeout. */
+  public RequestFault outage(Duration duration) {
+    return inject(new Fault(FailureMode.OUTAGE, positive("outage's duration", duration)));
+  }
+
+  /** Injects {@link FailureMode#OUTAGE_BEFORE}. The duration should exceed the client's timeout. */
+  public RequestFault outageBefore(Duration duration) {
+    return inject(new Fault(FailureMode.OUTAGE_BEFORE, positive("outage's duration", duration)));
+  }
+
+  private static Duration positive(String name, Duration duration) {
+    if (!duration.isPositive()) {
+      throw new IllegalArgumentException("the " + name + " must be positive, not " + duration);
     }
-    return inject(new Fault(FailureMode.DELAY, delay));
+    return duration;
   }
 
   RequestFault inject(Fault fault) {
-    var injected = new RequestFault(description, condition, skipped, times, fault);
+    Predicate<Request> applies = request -> applies(fault.mode(), request);
+    var injected = new RequestFault(description, applies.and(condition), skipped, times, fault);
     faults.add(injected);
     return injected;
+  }
+
+  private boolean applies(FailureMode mode, Request request) {
+    if (command.equals("MULTI") && !REDIS_ERRORS.contains(mode)) {
+      return true; // Other selectors count a transaction once, at its EXEC.
+    }
+    // These modes have already matched the named command when it was queued.
+    boolean isCounted =
+        (mode == FailureMode.DISCONNECT || REDIS_ERRORS.contains(mode))
+            && request.command().equals("EXEC")
+            && !command.isEmpty()
+            && !command.equals("EXEC");
+    return mode.appliesTo(request) && !isCounted;
   }
 }

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The timers of delayed requests. A request that outlived its test would change the next test's
- * data.
+ * The timers of delayed requests, and the replies that are yet to be lost. A fault that outlived
+ * its test would affect the next test.
  */
 final class Delays {
 
@@ -22,6 +22,22 @@ final class Delays {
         .completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS)
         .thenRun(() -> pending.remove(timer));
     return timer;
+  }
+
+  /**
+   * Runs an action when requests are dropped, unless the returned future has been completed with
+   * true.
+   */
+  CompletableFuture<Boolean> onDrop(Runnable action) {
+    var finished = new CompletableFuture<Boolean>();
+    pending.add(finished);
+    finished.thenAccept(hasFinished -> {
+      pending.remove(finished);
+      if (!hasFinished) {
+        action.run();
+      }
+    });
+    return finished;
   }
 
   void dropAll() {

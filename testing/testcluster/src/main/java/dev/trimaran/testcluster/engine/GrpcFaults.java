@@ -27,6 +27,8 @@ final class GrpcFaults implements ServerInterceptor {
       Status.UNAVAILABLE.withDescription("the request was rejected by an injected fault");
   private static final Status BROKEN =
       Status.UNAVAILABLE.withDescription("the connection was lost because of an injected fault");
+  private static final Status UNREACHABLE =
+      Status.UNAVAILABLE.withDescription("the system is unreachable because of an injected outage");
 
   private final Service service;
   private final Interceptor interceptor;
@@ -150,6 +152,11 @@ final class GrpcFaults implements ServerInterceptor {
       boolean isRequest = isFirst || !method.getType().serverSendsOneMessage();
       boolean subscribes = isFirst && GrpcRequests.isSubscription(method, message);
       isFirst = false;
+      if (isRequest
+          && interceptor.outage(service).isPresent()
+          && !GrpcRequests.isHandshake(method)) {
+        call.fail(UNREACHABLE);
+      }
       if (call.hasFailed) {
         return;
       }
@@ -171,7 +178,12 @@ final class GrpcFaults implements ServerInterceptor {
       switch (fault.mode()) {
         case REJECT -> call.fail(REJECTED);
         case DELAY -> after(delays.start(fault.delay()), deliver);
-        case LOSE_REPLY -> {
+        case DISCONNECT, OUTAGE_BEFORE -> call.fail(BROKEN);
+        case READONLY, LOADING, OOM, NOSCRIPT ->
+            throw new IllegalStateException(fault.mode() + " applies only to the cache");
+        case LOSE_REPLY, OUTAGE -> {
+          CompletableFuture<Boolean> finished = delays.onDrop(() -> call.fail(BROKEN));
+          Context.current().addListener(ended -> finished.complete(true), Runnable::run);
           call.losesReply = true;
           deliver.run();
         }

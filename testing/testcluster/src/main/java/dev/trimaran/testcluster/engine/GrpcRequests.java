@@ -2,9 +2,13 @@ package dev.trimaran.testcluster.engine;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.trimaran.events.client.log.AppendEventsRequest;
+import dev.trimaran.events.client.log.ReadEventsRequest;
+import dev.trimaran.events.client.log.StreamAppend;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
+import dev.trimaran.testcluster.spi.Printable;
 import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,10 +22,10 @@ final class GrpcRequests {
   /** The names of the fields that hold a key, the name of a lock or election, or a stream name. */
   private static final Set<String> KEY_FIELDS = Set.of("key", "name", "stream", "stream_name");
 
+  private static final String GOSSIP = "Gossip/Read";
+
   private static final List<String> ROUTINE =
       List.of(
-          "Gossip/Read",
-          "/GetSupportedMethods",
           "Health/Check",
           "Health/Watch",
           "/MemberList",
@@ -36,9 +40,15 @@ final class GrpcRequests {
   static Request describe(Service service, MethodDescriptor<?, ?> method, Object message) {
     Set<String> keys = new LinkedHashSet<>();
     collectKeys(message, keys);
-    String name = Objects.requireNonNull(method.getBareMethodName());
+    // Discovery must not receive a fault that was meant for a read of events.
+    String name =
+        method.getFullMethodName().endsWith(GOSSIP)
+            ? "Gossip"
+            : Objects.requireNonNull(method.getBareMethodName());
     boolean isRoutine =
         ROUTINE.stream().anyMatch(method.getFullMethodName()::endsWith)
+            || isHandshake(method)
+            || isToolkitBackground(message)
             // Such a message acknowledges events, cancels a watch or asks for its progress.
             || (isSubscription(method, message)
                 && method.getType() == MethodDescriptor.MethodType.BIDI_STREAMING
@@ -46,7 +56,38 @@ final class GrpcRequests {
     List<String> words = new ArrayList<>(List.of(name));
     words.addAll(keys);
     return new Request(
-        service, List.of(name), List.copyOf(keys), String.join(" ", words), isRoutine);
+        service,
+        List.of(name),
+        List.copyOf(keys),
+        Printable.escape(String.join(" ", words)),
+        isRoutine);
+  }
+
+  static boolean isHandshake(MethodDescriptor<?, ?> method) {
+    String name = method.getFullMethodName();
+    return name.endsWith(GOSSIP) || name.endsWith("/GetSupportedMethods");
+  }
+
+  /** Recognizes the polls of the toolkit's subscriptions, and the leases of its process workers. */
+  private static boolean isToolkitBackground(Object message) {
+    return switch (message) {
+      case ReadEventsRequest read when read.getBackwards() ->
+          read.getMaxEvents() == 1
+              && (read.hasMatching()
+                  ? read.getMatching().getItemsCount() == 0
+                  : read.getStream().startsWith("process:"));
+      case ReadEventsRequest read -> read.hasMatching() && !read.getLatest();
+      case AppendEventsRequest append ->
+          append.getWritesList().stream().allMatch(GrpcRequests::isWorkerLease);
+      default -> false;
+    };
+  }
+
+  private static boolean isWorkerLease(StreamAppend write) {
+    return write.getStream().startsWith("$$process:")
+        || (write.getStream().startsWith("process:")
+            && write.getEventsList().stream()
+                .allMatch(event -> event.getType().equals("ProcessProgress")));
   }
 
   /** Returns whether a call with this first message is a watch or an event store subscription. */
@@ -69,7 +110,8 @@ final class GrpcRequests {
               return; // The keys of a map are names of metadata.
             }
             switch (content) {
-              case ByteString bytes when isKey -> keys.add(bytes.toStringUtf8());
+              case ByteString bytes when isKey ->
+                  keys.add(Printable.decode(bytes.asReadOnlyByteBuffer()));
               case String text when isKey -> keys.add(text);
               default -> collectKeys(content, keys);
             }

@@ -1,7 +1,6 @@
 package dev.trimaran.testcluster.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
 import dev.trimaran.base.resp.RespStream;
 import dev.trimaran.testcluster.model.Request;
@@ -13,44 +12,54 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Relays a Redis connection message by message, and injects the faults of single requests.
  *
  * <p>Redis replies in the order of the requests, so a queue pairs each reply with its request, also
- * in a pipeline. A transaction is one request, its {@code EXEC}, because the queued commands have
- * no effect before it.
+ * in a pipeline. A command that must not execute is replaced with a harmless substitute, which
+ * keeps its error in place among the other replies.
  */
 final class RedisConnection extends Connection {
 
-  private static final Set<String> ROUTINE =
-      Set.of(
-          "ASKING AUTH CLIENT CLUSTER COMMAND CONFIG DISCARD HELLO INFO PING QUIT READONLY READWRITE RESET"
-              .concat(" ROLE SELECT UNWATCH")
-              .split(" "));
+  private static final String REJECTED = "ERR the request was rejected by an injected fault";
+  private static final String READONLY = "READONLY You can't write against a read only replica.";
+  private static final String LOADING = "LOADING Redis is loading the dataset in memory";
+  private static final String OOM = "OOM command not allowed when used memory > 'maxmemory'.";
 
-  private static final byte[] REJECTED =
-      "-ERR the request was rejected by an injected fault\r\n".getBytes(UTF_8);
+  /** The errors of a script that tries to write although it was started as read-only. */
+  private static final Pattern SCRIPT_WRITE =
+      Pattern.compile(
+          "ERR Write commands are not allowed from read-only scripts\\.|ERR Can not execute a script with write flag.*");
 
   /** The treatment of a request's reply. */
-  private enum Reply {
-    FORWARD,
-    REPLACE_WITH_ERROR,
-    LOSE
+  private sealed interface Reply {
+    record Forward() implements Reply {}
+
+    record Replace(String error) implements Reply {}
+
+    record ReplaceScriptWrite(String error) implements Reply {}
+
+    record Lose() implements Reply {}
+  }
+
+  /** The bytes that the server receives for a command, and the treatment of their reply. */
+  private record Exchange(byte[] request, Reply reply) {
+    static Exchange substitute(Reply reply, String... words) {
+      return new Exchange(RespStream.encode(List.of(words)), reply);
+    }
   }
 
   private final Interceptor interceptor;
   private final Delays delays;
   private final Queue<Reply> expected = new ConcurrentLinkedQueue<>();
-  private @Nullable List<List<String>> transaction;
+  private @Nullable List<RedisCommand> transaction;
   private boolean repliesAreOff;
   private boolean skipsNextReply;
   private volatile boolean isSubscriber;
@@ -70,48 +79,100 @@ final class RedisConnection extends Connection {
   void forwardRequests() throws IOException {
     var in = new BufferedInputStream(client.getInputStream());
     for (Resp request = Resp.read(in); request != null; request = Resp.read(in)) {
-      if (forward(request) == Reply.LOSE) {
-        // Later requests of a pipeline must not execute, or their replies would be lost too.
-        in.transferTo(OutputStream.nullOutputStream());
+      var command = RedisCommand.of(request);
+      Optional<CompletableFuture<Boolean>> outage = interceptor.outage(Service.CACHE);
+      if (outage.isPresent() && !command.isHandshake()) {
+        outage.get().thenRun(this::endReplies);
+        discardRequests(in);
+      } else if (!hasOneReply(command)) {
+        send(server, request.bytes(), request.bytes().length);
+      } else {
+        Exchange exchange = plan(command);
+        trackTransaction(command, exchange.reply());
+        expected.add(exchange.reply());
+        send(server, exchange.request(), exchange.request().length);
+        if (exchange.reply() instanceof Reply.Lose) {
+          // Later requests of a pipeline must not execute, or their replies would be lost too.
+          discardRequests(in);
+        }
       }
     }
   }
 
-  private Reply forward(Resp request) throws IOException {
-    byte[] bytes = request.bytes();
-    Reply reply = Reply.FORWARD;
-    if (hasOneReply(request.words())) {
-      Interceptor.Fault fault = chooseFault(request.words()).orElse(null);
-      switch (fault == null ? null : fault.mode()) {
-        case null -> {}
-        case LOSE_REPLY -> reply = Reply.LOSE;
-        case REJECT -> {
-          // A harmless substitute keeps the error in its place among the other replies.
-          bytes =
-              RespStream.encode(List.of(name(request.words()).equals("EXEC") ? "DISCARD" : "PING"));
-          reply = Reply.REPLACE_WITH_ERROR;
-        }
-        case DELAY -> {
-          if (!delays.start(Objects.requireNonNull(fault).delay()).join()) {
-            throw new IOException("the delayed request was dropped");
-          }
-        }
-      }
-      expected.add(reply);
+  private void discardRequests(BufferedInputStream in) throws IOException {
+    CompletableFuture<Boolean> finished = delays.onDrop(this::close);
+    try {
+      in.transferTo(OutputStream.nullOutputStream());
+    } finally {
+      finished.complete(true);
     }
-    send(server, bytes, bytes.length);
-    return reply;
+  }
+
+  /**
+   * Closes one direction, so that a client which is sending sees the end of the stream and no TCP
+   * reset.
+   */
+  private void endReplies() {
+    try {
+      client.shutdownOutput();
+    } catch (IOException e) {
+      close();
+    }
+  }
+
+  private Exchange plan(RedisCommand command) throws IOException {
+    var unchanged = new Exchange(command.message().bytes(), new Reply.Forward());
+    Interceptor.Fault fault =
+        interceptor.isActive() ? interceptor.intercept(describe(command)).orElse(null) : null;
+    if (fault == null) {
+      return unchanged;
+    }
+    return switch (fault.mode()) {
+      case LOSE_REPLY, OUTAGE -> new Exchange(unchanged.request(), new Reply.Lose());
+      case DISCONNECT, OUTAGE_BEFORE -> Exchange.substitute(new Reply.Lose(), "PING");
+      case REJECT ->
+          Exchange.substitute(
+              new Reply.Replace(REJECTED), command.endsTransaction() ? "DISCARD" : "PING");
+      case LOADING -> reject(command, LOADING);
+      case READONLY -> rejectWrite(command, READONLY);
+      case OOM -> rejectWrite(command, OOM);
+      case NOSCRIPT ->
+          Exchange.substitute(new Reply.Forward(), command.name(), "0".repeat(40), "0");
+      case DELAY -> {
+        if (!delays.start(fault.delay()).join()) {
+          throw new IOException("the delayed request was dropped");
+        }
+        yield unchanged;
+      }
+    };
+  }
+
+  /** As in Redis, a script runs until it tries to write. */
+  private Exchange rejectWrite(RedisCommand command, String error) {
+    return command.runsWritableScript() && transaction == null
+        ? new Exchange(
+            command.message().renamed(command.name() + "_RO"), new Reply.ReplaceScriptWrite(error))
+        : reject(command, error);
+  }
+
+  private static Exchange reject(RedisCommand command, String error) {
+    // ECHO lacks its argument, so the server also aborts an open transaction at its EXEC.
+    return command.name().equals("EXEC")
+        ? Exchange.substitute(
+            new Reply.Replace("EXECABORT Transaction discarded because of: " + error), "DISCARD")
+        : Exchange.substitute(new Reply.Replace(error), "ECHO");
   }
 
   /**
    * Returns false for subscriptions and after {@code CLIENT REPLY}, which have other numbers of
    * replies.
    */
-  private boolean hasOneReply(List<String> words) {
+  private boolean hasOneReply(RedisCommand command) {
+    List<String> words = command.message().words();
     if (words.isEmpty()) {
       return false;
     }
-    String name = name(words);
+    String name = command.name();
     if (name.endsWith("SUBSCRIBE")) {
       isSubscriber |= !name.contains("UNSUB");
       return false;
@@ -126,56 +187,25 @@ final class RedisConnection extends Connection {
     return !repliesAreOff && !isSkipped;
   }
 
-  private Optional<Interceptor.Fault> chooseFault(List<String> words) throws IOException {
-    String name = name(words);
-    List<List<String>> queued = transaction == null ? List.of() : transaction;
-    if (name.equals("EXEC") || name.equals("DISCARD") || name.equals("RESET")) {
+  private Request describe(RedisCommand command) throws IOException {
+    var requests = new RedisRequests(server.getPort());
+    if (command.name().equals("MULTI") || (transaction != null && !command.endsTransaction())) {
+      return requests.describeStep(command);
+    }
+    return requests.describe(
+        command, transaction != null && command.name().equals("EXEC") ? transaction : List.of());
+  }
+
+  private void trackTransaction(RedisCommand command, Reply reply) {
+    if (command.endsTransaction()) {
       transaction = null;
-    } else if (transaction != null) {
-      transaction.add(words);
-      return Optional.empty();
-    } else if (name.equals("MULTI")) {
-      transaction = new ArrayList<>();
-      return Optional.empty();
+    } else if (reply instanceof Reply.Forward) {
+      if (transaction != null) {
+        transaction.add(command);
+      } else if (command.name().equals("MULTI")) {
+        transaction = new ArrayList<>();
+      }
     }
-    return interceptor.isActive()
-        ? interceptor.intercept(describe(words, name.equals("EXEC") ? queued : List.of()))
-        : Optional.empty();
-  }
-
-  private Request describe(List<String> words, List<List<String>> queued) throws IOException {
-    List<List<String>> commands = Stream.concat(Stream.of(words), queued.stream()).toList();
-    String name = name(words);
-    List<String> keys = new ArrayList<>();
-    for (List<String> command : commands) {
-      keys.addAll(keys(command));
-    }
-    // The arguments of routine commands can include passwords.
-    String text = ROUTINE.contains(name) ? name : text(words);
-    if (!queued.isEmpty()) {
-      text += queued.stream().map(RedisConnection::text).collect(joining("; ", " (", ")"));
-    }
-    List<String> names = commands.stream().map(RedisConnection::name).toList();
-    return new Request(Service.CACHE, names, keys, text, ROUTINE.contains(name));
-  }
-
-  /** Asks the server, which knows the position of the keys in each command. */
-  private List<String> keys(List<String> command) throws IOException {
-    if (command.size() == 1 || ROUTINE.contains(name(command))) {
-      return List.of();
-    }
-    List<String> question =
-        Stream.concat(Stream.of("COMMAND", "GETKEYS"), command.stream()).toList();
-    Resp reply = Resp.call(server.getPort(), question);
-    return reply.isError() ? List.of() : reply.words();
-  }
-
-  private static String name(List<String> words) {
-    return words.getFirst().toUpperCase(Locale.ROOT);
-  }
-
-  private static String text(List<String> words) {
-    return Stream.concat(Stream.of(name(words)), words.stream().skip(1)).collect(joining(" "));
   }
 
   @Override
@@ -184,12 +214,24 @@ final class RedisConnection extends Connection {
     for (Resp reply = Resp.read(in); reply != null; reply = Resp.read(in)) {
       switch (reply.isPush() ? null : expected.poll()) {
         case null -> send(client, reply.bytes(), reply.bytes().length);
-        case FORWARD -> send(client, reply.bytes(), reply.bytes().length);
-        case REPLACE_WITH_ERROR -> send(client, REJECTED, REJECTED.length);
-        case LOSE -> {
+        case Reply.ReplaceScriptWrite(String error) -> {
+          if (reply.isError()) {
+            sendError(SCRIPT_WRITE.matcher(reply.words().getFirst()).replaceFirst(error));
+          } else {
+            send(client, reply.bytes(), reply.bytes().length);
+          }
+        }
+        case Reply.Forward() -> send(client, reply.bytes(), reply.bytes().length);
+        case Reply.Replace(String error) -> sendError(error);
+        case Reply.Lose() -> {
           return;
         }
       }
     }
+  }
+
+  private void sendError(String error) throws IOException {
+    byte[] bytes = ("-" + error + "\r\n").getBytes(UTF_8);
+    send(client, bytes, bytes.length);
   }
 }

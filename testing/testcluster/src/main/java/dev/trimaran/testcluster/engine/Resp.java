@@ -13,6 +13,7 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the message as it was received
  * @param words the message's strings and numbers, with nested arrays flattened and values
  *     abbreviated
+ * @param values the complete bytes of each word
  */
-record Resp(byte[] bytes, List<String> words) {
+record Resp(byte[] bytes, List<String> words, List<byte[]> values) {
 
   /** The number of bytes to which a word is abbreviated, so that large values are not decoded. */
-  private static final int MAX_WORD_BYTES = 4_096;
+  static final int MAX_WORD_BYTES = 4_096;
 
   private static final int TIMEOUT_MS = 10_000;
 
@@ -45,19 +47,39 @@ record Resp(byte[] bytes, List<String> words) {
     }
     in.reset();
     var bytes = new ByteArrayOutputStream();
-    List<String> words = new ArrayList<>();
+    List<byte[]> values = new ArrayList<>();
     for (long missing = 1; missing > 0; missing--) {
       String line = line(in, bytes);
       switch (line.isEmpty() ? ' ' : line.charAt(0)) {
         case '*', '~', '>' -> missing += length(line);
         case '%' -> missing += 2L * length(line);
         case '|' -> missing += 2L * length(line) + 1;
-        case '$', '=', '!' -> words.add(line.equals("$-1") ? "" : bulk(in, length(line), bytes));
-        case '+', '-', ':', '_', ',', '#', '(' -> words.add(line.substring(1));
-        default -> words.addAll(line.isBlank() ? List.of() : List.of(line.strip().split("\\s+")));
+        case '$', '=', '!' ->
+            values.add(line.equals("$-1") ? new byte[0] : bulk(in, length(line), bytes));
+        case '+', '-', ':', '_', ',', '#', '(' -> values.add(line.substring(1).getBytes(UTF_8));
+        default ->
+            Stream.of(line.split("\\s+"))
+                .filter(word -> !word.isEmpty())
+                .forEach(word -> values.add(word.getBytes(UTF_8)));
       }
     }
-    return new Resp(bytes.toByteArray(), words);
+    List<String> words =
+        values.stream()
+            .map(value -> new String(value, 0, Math.min(value.length, MAX_WORD_BYTES), UTF_8))
+            .toList();
+    return new Resp(bytes.toByteArray(), words, values);
+  }
+
+  /** Encodes this command under another name. */
+  byte[] renamed(String name) {
+    var out = new ByteArrayOutputStream();
+    out.writeBytes(("*" + values.size() + "\r\n$" + name.length() + "\r\n" + name).getBytes(UTF_8));
+    for (byte[] value : values.subList(1, values.size())) {
+      out.writeBytes(("\r\n$" + value.length + "\r\n").getBytes(UTF_8));
+      out.writeBytes(value);
+    }
+    out.writeBytes("\r\n".getBytes(UTF_8));
+    return out.toByteArray();
   }
 
   private static String line(InputStream in, ByteArrayOutputStream copy) throws IOException {
@@ -82,12 +104,12 @@ record Resp(byte[] bytes, List<String> words) {
     }
   }
 
-  private static String bulk(InputStream in, int length, ByteArrayOutputStream copy)
+  private static byte[] bulk(InputStream in, int length, ByteArrayOutputStream copy)
       throws IOException {
     byte[] value = in.readNBytes(length);
     copy.write(value);
     line(in, copy);
-    return new String(value, 0, Math.min(length, MAX_WORD_BYTES), UTF_8);
+    return value;
   }
 
   /** Sends one command directly to a server, so that no fault applies, and returns the reply. */

@@ -1,6 +1,8 @@
 package dev.trimaran.testcluster.model;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * A request that a client has sent.
@@ -8,21 +10,63 @@ import java.util.List;
  * @param service the system that received the request
  * @param commands the name of the Redis command or gRPC method, such as {@code INCRBY} or {@code
  *     Put}. For {@code EXEC}, the names of the transaction's commands follow.
- * @param keys the keys or stream names in the request, decoded as UTF-8
+ * @param keys the keys or stream names in the request, decoded as UTF-8. A key that is not valid
+ *     UTF-8 has its binary bytes written as {@code \xNN}.
  * @param text a short description, such as {@code INCRBY balance 100}
  * @param isRoutine whether client libraries send such requests on their own, as they do for
  *     handshakes, discovery and keep-alives
+ * @param modes the ways in which the request can fail
  */
 public record Request(
-    Service service, List<String> commands, List<String> keys, String text, boolean isRoutine) {
+    Service service,
+    List<String> commands,
+    List<String> keys,
+    String text,
+    boolean isRoutine,
+    Set<FailureMode> modes) {
 
   /** The maximum length of {@link #text}. A longer text is abbreviated. */
   public static final int MAX_TEXT_LENGTH = 120;
 
-  /** Copies the lists, and makes the text printable. */
+  /** The event store's methods that are variants of a basic operation. */
+  private static final Map<String, String> OPERATIONS =
+      Map.of(
+          "AppendEvents",
+          "Append",
+          "AppendRecords",
+          "Append",
+          "AppendSession",
+          "Append",
+          "BatchAppend",
+          "Append",
+          "ReadEvents",
+          "Read",
+          "DeleteStream",
+          "Delete");
+
+  /** Creates a request to which all modes apply, except for Redis's errors. */
+  public Request(
+      Service service, List<String> commands, List<String> keys, String text, boolean isRoutine) {
+    this(
+        service,
+        commands,
+        keys,
+        text,
+        isRoutine,
+        Set.of(
+            FailureMode.REJECT,
+            FailureMode.LOSE_REPLY,
+            FailureMode.DELAY,
+            FailureMode.DISCONNECT,
+            FailureMode.OUTAGE,
+            FailureMode.OUTAGE_BEFORE));
+  }
+
+  /** Copies the collections, and makes the text printable. */
   public Request {
     commands = List.copyOf(commands);
     keys = List.copyOf(keys);
+    modes = Set.copyOf(modes);
     if (text.length() > MAX_TEXT_LENGTH) {
       text = text.substring(0, MAX_TEXT_LENGTH - 3) + "...";
     }
@@ -34,9 +78,16 @@ public record Request(
     return commands.getFirst();
   }
 
-  /** Returns whether the request is the command, or a transaction with it. Case is ignored. */
+  /**
+   * Returns whether the request is the command, or a transaction with it. Case is ignored. {@code
+   * Append}, {@code Read} and {@code Delete} include their variants, such as the toolkit's {@code
+   * AppendEvents}, unless the request is routine.
+   */
   public boolean hasCommand(String name) {
-    return commands.stream().anyMatch(name::equalsIgnoreCase);
+    return commands.stream()
+        .anyMatch(command ->
+            name.equalsIgnoreCase(command)
+                || (!isRoutine && name.equalsIgnoreCase(OPERATIONS.get(command))));
   }
 
   @Override

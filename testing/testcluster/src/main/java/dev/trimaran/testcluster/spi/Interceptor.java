@@ -2,8 +2,10 @@ package dev.trimaran.testcluster.spi;
 
 import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testcluster.model.Service;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Decides which requests fail. The servers' threads call it concurrently. */
 public interface Interceptor {
@@ -11,7 +13,7 @@ public interface Interceptor {
   /**
    * The fault to inject into one request.
    *
-   * @param delay applies only to {@link FailureMode#DELAY}
+   * @param delay the duration of a delay or an outage
    */
   record Fault(FailureMode mode, Duration delay) {}
 
@@ -20,4 +22,9 @@ public interface Interceptor {
 
   /** Returns the fault that the caller must inject into the request, if any. */
   Optional<Fault> intercept(Request request);
+
+  /** Returns a future for the end of the system's outage, or nothing if it has no outage. */
+  default Optional<CompletableFuture<Boolean>> outage(Service service) {
+    return Optional.empty();
+  }
 }

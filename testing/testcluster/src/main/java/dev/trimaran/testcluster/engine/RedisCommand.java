@@ -1,0 +1,87 @@
+package dev.trimaran.testcluster.engine;
+
+import dev.trimaran.testcluster.spi.Printable;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A command that a client has sent.
+ *
+ * @param name the command's name in uppercase, or nothing for an empty line
+ * @param script the script that the command runs or loads, if its source is known
+ */
+record RedisCommand(Resp message, String name, Optional<LuaScript> script) {
+
+  private static final Set<String> HANDSHAKE =
+      Set.of("AUTH", "CLIENT", "HELLO", "READONLY", "SELECT");
+  private static final Set<String> OTHER_ROUTINE =
+      Set.of(
+          "ASKING CLUSTER COMMAND CONFIG DISCARD INFO PING QUIT READWRITE RESET ROLE UNWATCH"
+              .split(" "));
+
+  /** Parses a command, and registers the script that it contains. */
+  static RedisCommand of(Resp message) {
+    List<String> words = message.words();
+    String name = words.isEmpty() ? "" : words.getFirst().toUpperCase(Locale.ROOT);
+    Optional<LuaScript> script =
+        switch (words.size() < 3 ? "" : name) {
+          case "EVAL", "EVAL_RO" -> Optional.of(LuaScript.register(message.values().get(1)));
+          case "EVALSHA", "EVALSHA_RO" -> LuaScript.find(words.get(1));
+          case "SCRIPT" ->
+              words.get(1).equalsIgnoreCase("LOAD")
+                  ? Optional.of(LuaScript.register(message.values().get(2)))
+                  : Optional.empty();
+          default -> Optional.empty();
+        };
+    return new RedisCommand(message, name, script);
+  }
+
+  boolean isHandshake() {
+    return HANDSHAKE.contains(name);
+  }
+
+  boolean isRoutine() {
+    return isHandshake() || OTHER_ROUTINE.contains(name);
+  }
+
+  boolean endsTransaction() {
+    return name.equals("EXEC") || name.equals("DISCARD") || name.equals("RESET");
+  }
+
+  boolean runsWritableScript() {
+    return name.equals("EVAL") || name.equals("EVALSHA") || name.equals("FCALL");
+  }
+
+  /** Returns the abbreviated arguments, of which the binary ones are escaped. */
+  List<String> arguments() {
+    return message.values().stream()
+        .skip(1)
+        .map(value -> ByteBuffer.wrap(value, 0, Math.min(value.length, Resp.MAX_WORD_BYTES)))
+        .map(Printable::decode)
+        .toList();
+  }
+
+  /** Returns the text for reports, in which a script's keys precede its first line. */
+  String text() {
+    if (isRoutine()) {
+      return name; // The arguments can include passwords.
+    }
+    List<String> words = new ArrayList<>(arguments());
+    if (script.isPresent()) {
+      String line = '"' + script.get().firstLine() + '"';
+      if (name.equals("SCRIPT")) {
+        words.set(1, line);
+      } else if (words.get(1).matches("\\d{1,9}")) {
+        int keyCount = Integer.parseInt(words.get(1));
+        words.subList(0, 2).clear();
+        words.add(Math.min(keyCount, words.size()), line);
+      }
+    }
+    words.addFirst(name);
+    return Printable.escape(String.join(" ", words));
+  }
+}

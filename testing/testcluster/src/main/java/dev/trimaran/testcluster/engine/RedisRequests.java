@@ -1,0 +1,148 @@
+package dev.trimaran.testcluster.engine;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.trimaran.testcluster.model.FailureMode;
+import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testcluster.model.Service;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Describes Redis commands as requests. The server supplies their keys and flags. */
+final class RedisRequests {
+
+  /** The replies to {@code COMMAND INFO}, which are the same for all servers. */
+  private static final Map<String, List<String>> COMMAND_INFO = new ConcurrentHashMap<>();
+
+  private final int port;
+
+  RedisRequests(int port) {
+    this.port = port;
+  }
+
+  /** Describes a command outside a transaction, or an {@code EXEC} with its queued commands. */
+  Request describe(RedisCommand command, List<RedisCommand> queued) throws IOException {
+    Set<FailureMode> modes =
+        EnumSet.of(
+            FailureMode.REJECT,
+            FailureMode.LOSE_REPLY,
+            FailureMode.DELAY,
+            FailureMode.DISCONNECT,
+            FailureMode.OUTAGE,
+            FailureMode.OUTAGE_BEFORE);
+    for (RedisCommand each : queued) {
+      modes.addAll(errors(each));
+    }
+    modes.remove(FailureMode.NOSCRIPT); // A missing script does not abort its transaction.
+    modes.addAll(errors(command));
+    if (command.runsWritableScript()) {
+      modes.addAll(scriptErrors(command));
+    }
+    return request(command, queued, modes);
+  }
+
+  /**
+   * Describes {@code MULTI} or a command that is being queued, which have no effect before {@code
+   * EXEC}.
+   */
+  Request describeStep(RedisCommand command) throws IOException {
+    Set<FailureMode> modes = errors(command);
+    modes.add(FailureMode.DISCONNECT);
+    return request(command, List.of(), modes);
+  }
+
+  private Request request(RedisCommand command, List<RedisCommand> queued, Set<FailureMode> modes)
+      throws IOException {
+    List<RedisCommand> commands = Stream.concat(Stream.of(command), queued.stream()).toList();
+    List<String> keys = new ArrayList<>();
+    for (RedisCommand each : commands) {
+      keys.addAll(keys(each));
+    }
+    String text = command.text();
+    if (!queued.isEmpty()) {
+      text += queued.stream().map(RedisCommand::text).collect(joining("; ", " (", ")"));
+    }
+    List<String> names = commands.stream().map(RedisCommand::name).toList();
+    return new Request(Service.CACHE, names, keys, text, command.isRoutine(), modes);
+  }
+
+  private List<String> keys(RedisCommand command) throws IOException {
+    if (command.message().words().size() == 1 || command.isRoutine()) {
+      return List.of();
+    }
+    List<String> question = new ArrayList<>(List.of("COMMAND", "GETKEYS", command.name()));
+    question.addAll(command.arguments());
+    Resp reply = Resp.call(port, question);
+    return reply.isError() ? List.of() : reply.words();
+  }
+
+  private Set<FailureMode> errors(RedisCommand command) throws IOException {
+    List<String> words = command.message().words();
+    List<String> info = info(command.name());
+    if (words.size() > 1) {
+      String subcommand = (command.name() + "|" + words.get(1)).toLowerCase(Locale.ROOT);
+      info = info.contains(subcommand) ? info(subcommand) : info;
+    }
+    Set<FailureMode> errors = writeErrors(info);
+    if (!info.isEmpty() && !hasFlag(info, "loading")) {
+      errors.add(FailureMode.LOADING);
+    }
+    if (command.name().startsWith("EVALSHA")) {
+      errors.add(FailureMode.NOSCRIPT);
+    }
+    return errors;
+  }
+
+  /** Redis checks only a script's first write against the memory limit. */
+  private Set<FailureMode> scriptErrors(RedisCommand command) throws IOException {
+    if (command.name().equals("FCALL")) {
+      return Set.of(FailureMode.READONLY, FailureMode.OOM);
+    }
+    for (String called : command.script().map(LuaScript::commands).orElse(List.of())) {
+      Set<FailureMode> errors = writeErrors(info(called));
+      if (!errors.isEmpty()) {
+        return errors;
+      }
+    }
+    return Set.of();
+  }
+
+  private static Set<FailureMode> writeErrors(List<String> info) {
+    Set<FailureMode> errors = EnumSet.noneOf(FailureMode.class);
+    if (hasFlag(info, "write")) {
+      errors.add(FailureMode.READONLY);
+    }
+    if (hasFlag(info, "denyoom")) {
+      errors.add(FailureMode.OOM);
+    }
+    return errors;
+  }
+
+  /** The flags follow the name and the arity, and end at the position of the first key. */
+  private static boolean hasFlag(List<String> info, String flag) {
+    return info.stream()
+        .skip(2)
+        .takeWhile(word -> !Character.isDigit(word.charAt(0)))
+        .anyMatch(flag::equals);
+  }
+
+  /** Returns an empty list for an unknown command. */
+  private List<String> info(String command) throws IOException {
+    List<String> info = COMMAND_INFO.get(command);
+    if (info == null) {
+      info = Resp.call(port, List.of("COMMAND", "INFO", command)).words();
+      if (info.size() <= 1) {
+        return List.of();
+      }
+      COMMAND_INFO.put(command, info);
+    }
+    return info;
+  }
+}
