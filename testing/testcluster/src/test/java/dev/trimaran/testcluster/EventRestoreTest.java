@@ -261,6 +261,7 @@ class EventRestoreTest {
       }
     } finally {
       consumer.isClosed = true;
+      consumer.stop.run();
       client.shutdown().get();
     }
   }
@@ -275,6 +276,7 @@ class EventRestoreTest {
   private static final class GroupConsumer extends PersistentSubscriptionListener {
     final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
     final KurrentDBPersistentSubscriptionsClient groups;
+    volatile Runnable stop = () -> {};
     volatile boolean isClosed;
 
     GroupConsumer(KurrentDBPersistentSubscriptionsClient groups) {
@@ -289,6 +291,7 @@ class EventRestoreTest {
 
     @Override
     public void onEvent(PersistentSubscription subscription, int retries, ResolvedEvent event) {
+      stop = subscription::stop;
       subscription.ack(event);
       received.add(new String(event.getEvent().getEventData(), UTF_8));
     }
