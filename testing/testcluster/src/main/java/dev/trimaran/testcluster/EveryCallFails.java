@@ -16,13 +16,18 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * it instead of {@code @Test}, in a class that registers a {@link TrimaranCluster}.
  *
  * <p>A first run without faults records the requests of the test method, which are its
- * <em>calls</em>. Every further run starts from empty data and makes one call fail. Requests in
+ * <em>calls</em>. Every further run starts from the same data and makes one call fail. Requests in
  * {@code @BeforeEach} and {@code @AfterEach} methods, in {@link TrimaranCluster#withoutFaults} and
  * the routine requests of client libraries are not calls.
  *
- * <p>A call is recognized by its command and by the number of earlier calls with that command, so
- * keys and values may be random. A run fails if its call does not occur. To repeat one run, set the
- * system property that its failure names, such as {@code -Dtrimaran.call=7:LOSE_REPLY}.
+ * <p>A later run recognizes a call by its command, keys and values, or else by the closest
+ * resemblance, so keys and values may be random. A run whose call does not recur, such as a poll or
+ * a one-time request, is aborted. The last run fails if none of the test's own calls has recurred.
+ *
+ * <p>To repeat one run, select it in an IDE, or set the system property that its failure names,
+ * such as {@code -Dtrimaran.call=7:LOSE_REPLY}. A selected run fails if its call does not recur.
+ * The calls are stored for this purpose in {@code trimaran-calls}, under {@code target}, {@code
+ * build} or the temporary directory.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -32,7 +37,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @ExtendWith(CallRuns.class)
 public @interface EveryCallFails {
 
-  /** Returns the ways in which each call fails. */
+  /**
+   * Returns the ways in which each call fails. A mode is omitted for calls to which it does not
+   * apply.
+   */
   FailureMode[] modes() default {FailureMode.REJECT, FailureMode.LOSE_REPLY};
 
   /** Returns the Redis commands or gRPC methods that are calls. By default, all of them are. */
@@ -41,6 +49,22 @@ public @interface EveryCallFails {
   /** Returns the delay of {@link FailureMode#DELAY}, which should exceed the client's timeout. */
   long delayMillis() default 1_000;
 
-  /** Returns the maximum number of calls. A test with more calls fails after its first run. */
+  /**
+   * Returns the maximum duration of an {@linkplain FailureMode#OUTAGE outage}, which should exceed
+   * the client's timeout with all its retries. The default exceeds the toolkit's timeout of 10
+   * seconds.
+   */
+  long outageMillis() default 12_000;
+
+  /**
+   * Returns the maximum number of calls, not counting polls. A test with more calls fails after its
+   * first run.
+   */
   int maxCalls() default 500;
+
+  /**
+   * Returns how often a request can be repeated on the same keys before it counts as a poll. Only
+   * the first three repetitions of a poll during each line of the test method are made to fail.
+   */
+  int maxRepeats() default 25;
 }

@@ -1,34 +1,48 @@
 package dev.trimaran.testcluster;
 
 import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.Interceptor;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The faults on single requests that one test has injected. The oldest matching fault wins. */
 final class RequestFaults implements Interceptor {
 
+  final Outages outages = new Outages();
+
   private final List<RequestFault> faults = new CopyOnWriteArrayList<>();
   private final AtomicInteger suspensions = new AtomicInteger();
-  private volatile @Nullable Consumer<Request> recorder;
+  private volatile @Nullable Function<Request, Optional<Fault>> explorer;
   private volatile @Nullable Throwable conditionFailure;
+  private volatile RequestSummary seen = new RequestSummary();
 
   void add(RequestFault fault) {
     faults.add(fault);
   }
 
-  /** Passes all requests to a recorder, or stops doing so if it is null. */
-  void record(@Nullable Consumer<Request> next) {
-    recorder = next;
+  /**
+   * Lets a run of {@link EveryCallFails} see and fail requests, or stops doing so if it is null.
+   */
+  synchronized void explore(@Nullable Function<Request, Optional<Fault>> next) {
+    explorer = next;
+    if (next == null) {
+      outages.endAll();
+    }
   }
 
   <T extends @Nullable Object> T whileSuspended(Supplier<T> action) {
-    suspensions.incrementAndGet();
+    synchronized (this) {
+      suspensions.incrementAndGet();
+      outages.endAll();
+    }
     try {
       return action.get();
     } finally {
@@ -44,29 +58,59 @@ final class RequestFaults implements Interceptor {
     var unfired = faults.stream().filter(fault -> fault.isWaiting() && !fault.hasFired()).toList();
     if (!unfired.isEmpty()) {
       throw new AssertionError(
-          "these faults never fired, because no request matched them: %s; check the command and key"
-              .formatted(unfired));
+          ("these faults never fired, because no request matched them: %s; check the command and key."
+                  + " Requests seen: %s")
+              .formatted(unfired, seen));
     }
+  }
+
+  /** Lists the requests that arrived while a fault was waiting, except for routine requests. */
+  String seen() {
+    return seen.toString();
+  }
+
+  void removeAll() {
+    faults.forEach(RequestFault::remove);
   }
 
   void clear() {
     faults.clear();
-    recorder = null;
+    explore(null);
     conditionFailure = null;
+    seen = new RequestSummary();
   }
 
   @Override
   public boolean isActive() {
     return suspensions.get() == 0
-        && (recorder != null || faults.stream().anyMatch(RequestFault::isWaiting));
+        && (explorer != null || faults.stream().anyMatch(RequestFault::isWaiting));
   }
 
   @Override
   public Optional<Fault> intercept(Request request) {
-    Consumer<Request> current = recorder;
-    if (current != null) {
-      current.accept(request);
+    Function<Request, Optional<Fault>> current = explorer;
+    if (!request.isRoutine()) {
+      seen.add(request.text());
     }
+    Optional<Fault> planned = current == null ? Optional.empty() : current.apply(request);
+    Optional<Fault> fault = planned.or(() -> select(request));
+    synchronized (this) {
+      // A fault must not reach into withoutFaults or the next run, which may have begun meanwhile.
+      if (suspensions.get() > 0 || !Objects.equals(current, explorer)) {
+        // A test may have waited for hasFired(), so its own fault still reaches this one request.
+        return planned.isPresent() ? Optional.empty() : fault;
+      }
+      fault.ifPresent(injected -> outages.onFault(request.service(), injected));
+      return fault;
+    }
+  }
+
+  @Override
+  public Optional<CompletableFuture<Boolean>> outage(Service service) {
+    return outages.current(service);
+  }
+
+  private Optional<Fault> select(Request request) {
     try {
       return faults.stream().flatMap(fault -> fault.apply(request).stream()).findFirst();
     } catch (RuntimeException | AssertionError e) {

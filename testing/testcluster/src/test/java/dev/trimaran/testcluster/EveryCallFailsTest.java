@@ -1,17 +1,31 @@
 package dev.trimaran.testcluster;
 
+import static dev.trimaran.testcluster.model.FailureMode.LOSE_REPLY;
+import static dev.trimaran.testcluster.model.FailureMode.NOSCRIPT;
+import static dev.trimaran.testcluster.model.FailureMode.OUTAGE;
+import static dev.trimaran.testcluster.model.FailureMode.READONLY;
+import static dev.trimaran.testcluster.model.FailureMode.REJECT;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
+import dev.trimaran.testcluster.model.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -20,16 +34,35 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
+@Tag("slow")
 class EveryCallFailsTest {
+
+  private static List<String> run(String sample, Map<String, String> parameters) {
+    Samples.run = 0;
+    return run(selectMethod(Samples.class, sample), parameters);
+  }
+
+  /** Selects one run by its position, as an IDE does. */
+  private static List<String> rerun(String sample, int position) {
+    return run(
+        selectUniqueId(
+            "[engine:junit-jupiter]/[class:%s]/[test-template:%s()]/[test-template-invocation:#%s]"
+                .formatted(Samples.class.getName(), sample, position)),
+        Map.of());
+  }
+
+  private static List<String> failures(List<String> results) {
+    return results.stream().filter(result -> result.startsWith("FAILED")).toList();
+  }
 
   /**
    * Runs one of the samples, and returns the names of the passed runs and the messages of failures.
    */
-  private static List<String> run(String sample, Map<String, String> parameters) {
+  private static List<String> run(DiscoverySelector selector, Map<String, String> parameters) {
     List<String> results = new ArrayList<>();
     var request =
         LauncherDiscoveryRequestBuilder.request()
-            .selectors(selectMethod(Samples.class, sample))
+            .selectors(selector)
             .configurationParameter("samples", "true")
             .configurationParameters(parameters);
     LauncherFactory.create()
@@ -42,7 +75,7 @@ class EveryCallFailsTest {
                   results.add(
                       result
                           .getThrowable()
-                          .map(e -> "FAILED " + e.getMessage())
+                          .map(e -> result.getStatus() + " " + e.getMessage())
                           .orElse(test.getDisplayName()));
                 }
               }
@@ -73,15 +106,80 @@ class EveryCallFailsTest {
   void callsWithRandomKeysAreRecognized() {
     assertThat(run("setsRandomKeys", Map.of()))
         .hasSize(5)
-        .noneMatch(result -> result.startsWith("FAILED"));
+        .noneMatch(result -> result.contains("never fired") || result.startsWith("FAILED"));
   }
 
   @Test
-  void aFaultThatNeverFiresFailsItsRun() {
-    assertThat(run("callsOnlyOnce", Map.of()).subList(1, 3))
-        .allMatch(result -> result.contains("never fired"));
+  void failsIfNoFaultFiresInItsOwnCalls() {
+    assertThat(failures(run("callsOnlyOnce", Map.of())))
+        .singleElement()
+        .asString()
+        .contains("never fired", "DBSIZE");
+    assertThat(failures(run("callsOnlyOnceWhilePolling", Map.of())))
+        .singleElement()
+        .asString()
+        .contains("own calls never fired", "DBSIZE");
     assertThat(run("selectsAnUnusedCommand", Map.of()).getFirst())
-        .contains("never fired", "DEL: rejected");
+        .contains("never fired", "DEL: rejected", "Requests seen: UNLINK color");
+  }
+
+  @Test
+  void reportsAOneTimeRequestAndExploresItsReplacement() {
+    assertThat(run("warmsUp", Map.of()))
+        .containsExactly(
+            "no faults",
+            "ABORTED call 1, SET color red: rejected: the fault never fired, because this run did not make the"
+                + " call. Requests seen: GET color",
+            "call 2, GET color: rejected");
+    assertThat(rerun("warmsUp", 2)).singleElement().asString().contains("FAILED", "never fired");
+  }
+
+  @Test
+  void repeatsTheSameCallAlthoughThePollsDiffer() {
+    List<String> failure = failures(run("chargesAfterPolls", Map.of()));
+    assertThat(failure).singleElement().asString().contains("call 3, INCRBY balance 100");
+    assertThat(rerun("chargesAfterPolls", 4)).isEqualTo(failure);
+    assertThat(
+            failures(
+                run(
+                    selectMethod(Samples.class, "chargesAfterPolls"),
+                    Map.of("trimaran.call", "3:LOSE_REPLY"))))
+        .isEqualTo(failure);
+    assertThat(rerun("chargesAfterPolls", 99))
+        .singleElement()
+        .asString()
+        .contains("FAILED", "no record");
+    assertThat(rerun("alwaysFails", 2)).singleElement().asString().contains("FAILED", "no record");
+  }
+
+  @Test
+  void findsABugInACallThatEqualsAPoll() {
+    assertThat(failures(run("readsAPolledKey", Map.of())))
+        .singleElement()
+        .asString()
+        .contains("GET flags", "JedisDataException");
+  }
+
+  @Test
+  void pollsDoNotCountTowardMaxCalls() {
+    List<String> results = run("pollsQuickly", Map.of());
+    assertThat(failures(results)).isEmpty();
+    assertThat(results).contains("call 1, SET color red: rejected");
+  }
+
+  @Test
+  void anOutageEndsWithItsRun() {
+    assertThat(run("leavesAnOutage", Map.of()))
+        .containsExactly(
+            "no faults",
+            "call 1, INCR a: " + OUTAGE.description(),
+            "call 2, INCR b: " + OUTAGE.description());
+  }
+
+  @Test
+  void plansOnlyTheModesThatApply() {
+    assertThat(run("readsAndWrites", Map.of()))
+        .containsExactly("no faults", "call 1, SET color red: " + READONLY.description());
   }
 
   @Test
@@ -100,7 +198,30 @@ class EveryCallFailsTest {
 
     @RegisterExtension static TrimaranCluster cluster = TrimaranCluster.builder().cache().build();
 
-    private static boolean hasCalled;
+    private static int run;
+
+    private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
+
+    @AfterEach
+    void finishRun() {
+      poller.close();
+      run++;
+    }
+
+    /** Starts polling, and waits for the first polls. */
+    private void poll(int count) throws InterruptedException {
+      var polls = new CountDownLatch(count);
+      var unused =
+          poller.scheduleWithFixedDelay(
+              () -> {
+                retry(redis -> redis.get("flags"));
+                polls.countDown();
+              },
+              0,
+              5,
+              MILLISECONDS);
+      polls.await();
+    }
 
     static boolean isSelected(ExtensionContext context) {
       return context.getConfigurationParameter("samples").isPresent();
@@ -132,8 +253,7 @@ class EveryCallFailsTest {
 
     @EveryCallFails
     void callsOnlyOnce() {
-      if (!hasCalled) {
-        hasCalled = true;
+      if (run == 0) {
         retry(Jedis::dbSize);
       }
     }
@@ -141,6 +261,61 @@ class EveryCallFailsTest {
     @Test
     void selectsAnUnusedCommand() {
       cluster.onRequest("DEL").reject();
+      retry(redis -> redis.unlink("color"));
+    }
+
+    @EveryCallFails(modes = REJECT)
+    void callsOnlyOnceWhilePolling() throws InterruptedException {
+      callsOnlyOnce();
+      poll(2);
+    }
+
+    @EveryCallFails(modes = REJECT)
+    void warmsUp() {
+      retry(run == 0 ? redis -> redis.set("color", "red") : redis -> redis.get("color"));
+    }
+
+    @EveryCallFails(modes = LOSE_REPLY)
+    void chargesAfterPolls() {
+      for (int i = 0; i < 2 + run; i++) {
+        retry(redis -> redis.incrBy("heartbeats", 1));
+      }
+      retry(redis -> redis.incrBy("balance", 100));
+      cluster.withoutFaults(
+          () -> retry(redis -> assertThat(redis.get("balance")).isEqualTo("100")));
+    }
+
+    @EveryCallFails(modes = REJECT, maxRepeats = 4, maxCalls = 1)
+    void readsAPolledKey() {
+      for (int i = 0; i < 5 + run; i++) {
+        retry(redis -> redis.get("flags"));
+      }
+      try (var redis = new Jedis(cluster.redisUri(), 30_000)) {
+        redis.get("flags");
+      }
+    }
+
+    @EveryCallFails(modes = REJECT, maxCalls = 1)
+    void pollsQuickly() throws InterruptedException {
+      retry(redis -> redis.set("color", "red"));
+      poll(run == 0 ? 5 : 1);
+    }
+
+    @EveryCallFails(modes = OUTAGE, outageMillis = 3_600_000)
+    void leavesAnOutage() {
+      assertThat(cluster.faults.outage(Service.CACHE)).isEmpty();
+      try (var redis = new Jedis(cluster.redisUri(), 30_000)) {
+        redis.incr("a");
+        redis.incr("b");
+      } catch (JedisException e) {
+        assertThat(cluster.faults.outage(Service.CACHE)).isPresent();
+      }
+    }
+
+    @EveryCallFails(modes = {READONLY, NOSCRIPT})
+    void readsAndWrites() {
+      retry(redis -> redis.get("color"));
+      retry(redis -> redis.set("color", "red"));
     }
 
     @EveryCallFails
