@@ -1,22 +1,40 @@
 package dev.trimaran.testcluster;
 
+import dev.trimaran.testcluster.spi.ApplicationHost;
 import dev.trimaran.testcluster.spi.ClusterPlan;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestInstancePreDestroyCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
 /**
  * A cluster that follows JUnit's lifecycle. It is a subclass so that {@link TrimaranCluster} also
  * loads without JUnit.
  */
 final class ClusterExtension extends TrimaranCluster
-    implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    implements ApplicationHost,
+        BeforeAllCallback,
+        InvocationInterceptor,
+        BeforeEachCallback,
+        AfterEachCallback,
+        TestInstancePreDestroyCallback,
+        AfterAllCallback {
 
   private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(ClusterExtension.class);
@@ -25,16 +43,40 @@ final class ClusterExtension extends TrimaranCluster
   private static final int LOG_LINES = 30;
 
   private final boolean keepsData;
+  private final Baselines baselines = new Baselines(this);
 
-  /** The class or test whose end stops the cluster. Nested classes do not stop it. */
-  private @Nullable String owner;
+  /** The class whose static initializer has built this cluster. Other classes only share it. */
+  private final Optional<String> creator =
+      StackWalker.getInstance()
+          .walk(frames ->
+              frames
+                  .filter(frame -> frame.getMethodName().equals("<clinit>"))
+                  .map(StackWalker.StackFrame::getClassName)
+                  .findFirst());
 
-  /** The running test, which is recorded in order to detect parallel execution. */
-  private @Nullable String test;
+  /** Held during each test, {@code @BeforeAll} method and start of an application. */
+  private final ReentrantLock turn = new ReentrantLock(true);
 
+  /** The IDs of the running classes or, for a cluster in an instance field, of the running test. */
+  private final Set<String> users = ConcurrentHashMap.newKeySet();
+
+  /** The running test, which holds {@link #turn}. */
+  private volatile @Nullable String test;
+
+  private boolean isShared;
   private @Nullable String lastLineBeforeTest;
 
   private record Registered(List<TrimaranCluster> clusters) {}
+
+  /** Stops a shared cluster after the last class. */
+  @SuppressWarnings("deprecation") // Before version 5.13, JUnit closes only a CloseableResource.
+  private record Shared(ClusterExtension cluster)
+      implements ExtensionContext.Store.CloseableResource, AutoCloseable {
+    @Override
+    public void close() {
+      cluster.ifUnused(cluster::stop);
+    }
+  }
 
   private ClusterExtension(ClusterPlan plan, boolean keepsData) {
     super(plan);
@@ -51,54 +93,135 @@ final class ClusterExtension extends TrimaranCluster
     return registered == null ? List.of() : registered.clusters();
   }
 
-  @Override
-  public synchronized void beforeAll(ExtensionContext context) {
-    if (owner == null) {
-      owner = context.getUniqueId();
+  private void inTurn(Runnable action) {
+    turn.lock();
+    try {
+      action.run();
+    } finally {
+      turn.unlock();
     }
-    start();
   }
 
   @Override
-  public synchronized void beforeEach(ExtensionContext context) {
-    if (test != null) {
+  public void useApplication(
+      Class<?> testClass, BooleanSupplier hasStarted, Supplier<Application> application) {
+    inTurn(() -> {
+      if (keepsData) {
+        var unused = application.get();
+        return;
+      }
+      baselines.useApplication(testClass, hasStarted.getAsBoolean(), application);
+      if (test != null) {
+        baselines.capture();
+      }
+    });
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    inTurn(() -> {
+      Class<?> outer = user(context).map(ExtensionContext::getRequiredTestClass).orElse(null);
+      users.add(context.getUniqueId());
+      if (outer == null) {
+        detectSharing(context);
+      }
+      start();
+      if (!keepsData) {
+        baselines.begin(context.getRequiredTestClass(), outer);
+      }
+    });
+  }
+
+  /** Returns the innermost context that uses this cluster. */
+  private Optional<ExtensionContext> user(ExtensionContext context) {
+    return users.contains(context.getUniqueId())
+        ? Optional.of(context)
+        : context.getParent().flatMap(this::user);
+  }
+
+  private void detectSharing(ExtensionContext context) {
+    if (!isShared
+        && creator.isPresent()
+        && !creator.get().equals(context.getRequiredTestClass().getName())) {
+      isShared = true;
+      context.getRoot().getStore(NAMESPACE).put(this, new Shared(this));
+    }
+  }
+
+  @Override
+  public void interceptBeforeAllMethod(
+      Invocation<@Nullable Void> invocation,
+      ReflectiveInvocationContext<Method> method,
+      ExtensionContext context)
+      throws Throwable {
+    turn.lockInterruptibly();
+    try {
+      if (!keepsData) {
+        baselines.beginSetup(context.getRequiredTestClass());
+      }
+      invocation.proceed();
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  @Override
+  @SuppressWarnings(
+      "LockNotBeforeTry") // JUnit calls afterEach on this thread, also after a failure.
+  public void beforeEach(ExtensionContext context) throws InterruptedException {
+    if (turn.isHeldByCurrentThread()) {
       throw new IllegalStateException(
-          "two tests are using one cluster in parallel; add @Execution(SAME_THREAD) to the class, or"
-              + " give each test its own cluster in an instance field");
+          "a test has started within another test of the same cluster; register the cluster only"
+              + " once, and add @Execution(SAME_THREAD) to the class");
     }
     if (keepsData && AnnotationSupport.isAnnotated(context.getTestMethod(), EveryCallFails.class)) {
       throw new IllegalStateException(
-          "@EveryCallFails starts each run from empty data; remove keepDataBetweenTests()");
+          "@EveryCallFails starts each run from the same data; remove keepDataBetweenTests(), and"
+              + " write shared data in a @BeforeAll method");
     }
+    turn.lockInterruptibly();
     test = context.getUniqueId();
     List<TrimaranCluster> all = new ArrayList<>(clusters(context));
     all.add(this);
     context.getStore(NAMESPACE).put(Registered.class, new Registered(all));
-    beforeAll(context);
+    if (user(context).isEmpty()) {
+      beforeAll(context);
+    }
     if (keepsData) {
       endFaults();
     } else {
-      reset();
+      baselines.beginTest(context.getRequiredTestClass());
     }
     List<String> lines = logs();
     lastLineBeforeTest = lines.isEmpty() ? null : lines.getLast();
   }
 
   @Override
-  public synchronized void afterEach(ExtensionContext context) {
+  public void afterEach(ExtensionContext context) {
     if (!context.getUniqueId().equals(test)) {
       return;
     }
-    test = null;
     try {
-      if (context.getExecutionException().isPresent()) {
-        printLogs();
-      }
-      faults.verify();
+      verify(context.getExecutionException().orElse(null));
     } finally {
-      faults.clear();
-      afterAll(context);
+      try {
+        faults.clear();
+        afterAll(context);
+      } finally {
+        test = null;
+        turn.unlock();
+      }
     }
+  }
+
+  private void verify(@Nullable Throwable failure) {
+    if (failure instanceof TestAbortedException) {
+      return;
+    }
+    if (failure != null) {
+      printLogs();
+    }
+    faults.verify();
   }
 
   private void printLogs() {
@@ -109,11 +232,45 @@ final class ClusterExtension extends TrimaranCluster
         .forEach(line -> System.err.println("trimaran: " + line));
   }
 
+  /** A disabled test gets no other callback, although its instance may have started the nodes. */
   @Override
-  public synchronized void afterAll(ExtensionContext context) {
-    if (context.getUniqueId().equals(owner)) {
-      owner = null;
-      close();
+  public void preDestroyTestInstance(ExtensionContext context) {
+    if (creator.isEmpty()) {
+      ifUnused(this::stop);
     }
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    if (!users.remove(context.getUniqueId())) {
+      return;
+    }
+    baselines.end(context.getRequiredTestClass());
+    ifUnused(() -> {
+      if (!isShared) {
+        stop();
+      } else if (keepsData) {
+        reset();
+      } else {
+        baselines.awaitNextClass();
+      }
+    });
+  }
+
+  /** The first check keeps the end of a class from waiting for the tests of another class. */
+  private void ifUnused(Runnable action) {
+    if (users.isEmpty()) {
+      inTurn(() -> {
+        if (users.isEmpty()) {
+          action.run();
+        }
+      });
+    }
+  }
+
+  private void stop() {
+    isShared = false;
+    baselines.stop();
+    close();
   }
 }

@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 /**
  * The keys of all databases of a cache, and its functions.
  *
- * <p>A restore replaces each changed key with one command and never flushes. A consumer that is
- * blocked on a stream therefore finds its group at all times.
+ * <p>A restore replaces each key with one command and never flushes. A consumer that is blocked on
+ * a stream therefore finds its group at all times. Unchanged keys are replaced too, which removes
+ * them from near caches, so that every run makes the same reads.
  *
  * @param functions the reply to {@code FUNCTION DUMP}
  */
@@ -136,12 +137,9 @@ record CacheData(Map<Key, Value> keys, ByteString functions) {
     for (var entry : entries) {
       Key key = entry.getKey();
       Value value = entry.getValue();
-      Value found = current.keys.get(key);
-      if (found == null || !found.content().equals(value.content())) {
-        writes
-            .computeIfAbsent(key.database, unused -> new ArrayList<>())
-            .add(List.of("RESTORE", key.name, value.expiryMs, value.dump, "REPLACE", "ABSTTL"));
-      }
+      writes
+          .computeIfAbsent(key.database, unused -> new ArrayList<>())
+          .add(List.of("RESTORE", key.name, value.expiryMs, value.dump, "REPLACE", "ABSTTL"));
     }
     return writes;
   }

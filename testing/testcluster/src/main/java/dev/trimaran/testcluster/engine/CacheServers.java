@@ -6,6 +6,7 @@ import dev.trimaran.testcluster.spi.Interceptor;
 import io.grpc.ServerInterceptor;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,6 +130,17 @@ class CacheServers extends ServerSet {
     return deadline.poll(
         "the cache's data",
         () -> Optional.of(new Captured(this, CacheData.capture(port(deadline)))));
+  }
+
+  @Override
+  Object version(Deadline deadline) {
+    List<Object> digests = new ArrayList<>();
+    for (Server server : available()) {
+      digests.add(
+          deadline.poll(
+              "the cache's digest", () -> Optional.of(call(server, "DEBUG", "DIGEST").words())));
+    }
+    return digests;
   }
 
   private int port(Deadline deadline) {

@@ -41,8 +41,11 @@ abstract class ServerSet {
   abstract void clear(Deadline deadline);
 
   /** Returns the system's current data. */
-  Snapshot capture(Deadline deadline) {
-    return this::clear;
+  abstract Snapshot capture(Deadline deadline);
+
+  /** Returns a value that changes with the data, or a constant if writes need not be awaited. */
+  Object version(Deadline deadline) {
+    return 0;
   }
 
   /** Breaks the clients' subscriptions, and returns their number. */

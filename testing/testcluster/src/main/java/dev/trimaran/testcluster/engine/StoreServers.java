@@ -73,7 +73,7 @@ abstract class StoreServers extends ServerSet {
   }
 
   @Override
-  final Optional<ServerInterceptor> interceptor() {
+  Optional<ServerInterceptor> interceptor() {
     return Optional.of(faults);
   }
 }

@@ -1,0 +1,25 @@
+package dev.trimaran.testcluster.spi;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** A cluster that keeps the startup data of applications which outlive a test class. */
+public interface ApplicationHost {
+
+  /** A started application. Handles of the same application are equal. */
+  interface Application {
+    boolean isRunning();
+  }
+
+  /** Returns the URI for {@code Trimaran.connect}. */
+  String uri();
+
+  /**
+   * Declares the application of a test class. Waits until no other test uses the cluster.
+   *
+   * @param hasStarted whether the application is already running
+   * @param application returns the application, and starts it if necessary
+   */
+  void useApplication(
+      Class<?> testClass, BooleanSupplier hasStarted, Supplier<Application> application);
+}
