@@ -17,17 +17,24 @@ public final class RequestFault {
   private final Predicate<Request> condition;
   private final int times;
   private final Fault fault;
+  private final Outages outages;
   private final List<Request> failed = new ArrayList<>();
   private int toSkip;
   private boolean isRemoved;
 
   RequestFault(
-      String description, Predicate<Request> condition, int skipped, int times, Fault fault) {
+      String description,
+      Predicate<Request> condition,
+      int skipped,
+      int times,
+      Fault fault,
+      Outages outages) {
     this.description = description;
     this.condition = condition;
     this.toSkip = skipped;
     this.times = times;
     this.fault = fault;
+    this.outages = outages;
   }
 
   /** Returns the requests into which this fault has been injected. */
@@ -40,9 +47,10 @@ public final class RequestFault {
     return !failed.isEmpty();
   }
 
-  /** Lets all further requests succeed. */
+  /** Lets all further requests succeed, and ends an outage that this fault has started. */
   public synchronized void remove() {
     isRemoved = true;
+    outages.end(fault);
   }
 
   synchronized boolean isWaiting() {

@@ -2,6 +2,8 @@ package dev.trimaran.testcluster;
 
 import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testcluster.model.Service;
+import dev.trimaran.testcluster.spi.Engine;
 import dev.trimaran.testcluster.spi.Interceptor.Fault;
 import dev.trimaran.testcluster.spi.Printable;
 import java.time.Duration;
@@ -23,7 +25,7 @@ public final class RequestSelector {
   private static final Set<FailureMode> REDIS_ERRORS =
       Set.of(FailureMode.READONLY, FailureMode.LOADING, FailureMode.OOM, FailureMode.NOSCRIPT);
 
-  private final RequestFaults faults;
+  private final TrimaranCluster cluster;
 
   /** The selected command in uppercase. It is empty unless requests are selected by name. */
   private String command = "";
@@ -33,14 +35,14 @@ public final class RequestSelector {
   private int skipped;
   private int times = 1;
 
-  RequestSelector(RequestFaults faults, String description, Predicate<Request> condition) {
-    this.faults = faults;
+  RequestSelector(TrimaranCluster cluster, String description, Predicate<Request> condition) {
+    this.cluster = cluster;
     this.description = description;
     this.condition = condition;
   }
 
-  RequestSelector(RequestFaults faults, String command) {
-    this(faults, command, request -> request.hasCommand(command));
+  RequestSelector(TrimaranCluster cluster, String command) {
+    this(cluster, command, request -> request.hasCommand(command));
     this.command = command.toUpperCase(Locale.ROOT);
     if (!command.matches("[^\\s/|*]+")) {
       throw new IllegalArgumentException(
@@ -59,7 +61,7 @@ public final class RequestSelector {
    * \xNN}.
    */
   public RequestSelector key(String key) {
-    String escaped = Printable.escape(key);
+    String escaped = keyText(key);
     description += " on " + escaped;
     condition =
         condition.and(
@@ -69,12 +71,20 @@ public final class RequestSelector {
 
   /** Matches only requests that name a key or stream with this prefix. */
   public RequestSelector keyPrefix(String prefix) {
-    String escaped = Printable.escape(prefix);
+    String escaped = keyText(prefix);
     description += " on " + escaped + "*";
     condition =
         condition.and(request ->
             request.keys().stream().anyMatch(key -> Printable.escape(key).startsWith(escaped)));
     return this;
+  }
+
+  private String keyText(String key) {
+    if (command.equals("MULTI")) {
+      throw new IllegalArgumentException(
+          "MULTI has no keys; select EXEC or a command of the transaction");
+    }
+    return Printable.escape(key);
   }
 
   /** Lets the first matching requests succeed. */
@@ -157,10 +167,19 @@ public final class RequestSelector {
     return duration;
   }
 
-  RequestFault inject(Fault fault) {
+  private RequestFault inject(Fault fault) {
     Predicate<Request> applies = request -> applies(fault.mode(), request);
-    var injected = new RequestFault(description, applies.and(condition), skipped, times, fault);
-    faults.add(injected);
+    var injected =
+        new RequestFault(
+            description, applies.and(condition), skipped, times, fault, cluster.faults.outages);
+    if (REDIS_ERRORS.contains(fault.mode())) {
+      Engine cache = cluster.engine(Service.CACHE);
+      if (!command.isEmpty() && !cache.mayReturn(command, fault.mode())) {
+        throw new IllegalArgumentException(
+            "this fault can never fire: " + injected + "; select another command, or use reject()");
+      }
+    }
+    cluster.faults.add(injected);
     return injected;
   }
 

@@ -304,27 +304,29 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   /**
    * Selects requests for a fault, by the name of a Redis command or gRPC method, such as {@code
    * INCRBY}, {@code Put} or {@code Append}. A command inside {@code MULTI} selects its {@code
-   * EXEC}.
+   * EXEC}, except that a disconnect or one of Redis's errors occurs when the command is queued.
+   *
+   * @throws IllegalArgumentException for a subscription command, or if the name is not one word
    */
   public RequestSelector onRequest(String command) {
-    return new RequestSelector(faults, command, request -> request.hasCommand(command));
+    return new RequestSelector(this, command);
   }
 
   /**
    * Selects any request for a fault, except for {@linkplain Request#isRoutine routine} requests.
    */
   public RequestSelector onAnyRequest() {
-    return new RequestSelector(faults, "any request", request -> !request.isRoutine());
+    return new RequestSelector(this, "any request", request -> !request.isRoutine());
   }
 
   /** Selects requests for a fault by a condition, which the servers' threads evaluate. */
   public RequestSelector onRequest(Predicate<Request> condition) {
-    return new RequestSelector(faults, "a request that meets the condition", condition);
+    return new RequestSelector(this, "a request that meets the condition", condition);
   }
 
   /**
    * Runs a test's setup or assertions. Meanwhile, no request of any thread fails or counts as a
-   * call for {@link EveryCallFails}. The faults of nodes stay in effect.
+   * call for {@link EveryCallFails}. An outage ends, but the faults of nodes stay in effect.
    */
   public void withoutFaults(Runnable action) {
     faults.whileSuspended(() -> {

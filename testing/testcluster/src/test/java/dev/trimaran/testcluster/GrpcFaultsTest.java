@@ -4,6 +4,10 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
 import dev.trimaran.raft.client.etcd.AuthRoleAddRequest;
 import dev.trimaran.raft.client.etcd.AuthRoleListRequest;
@@ -19,6 +23,7 @@ import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.BlockingClientCall;
 import java.time.Duration;
@@ -35,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class GrpcFaultsTest {
 
   @RegisterExtension
-  static TrimaranCluster cluster = TrimaranCluster.builder().keyValueStore().build();
+  static TrimaranCluster cluster = TrimaranCluster.builder().keyValueStore().eventStore().build();
 
   private final ManagedChannel channel =
       NettyChannelBuilder.forAddress("127.0.0.1", cluster.etcdEndpoints().getFirst().getPort())
@@ -66,6 +71,40 @@ class GrpcFaultsTest {
     assertThat(count("rejected")).isZero();
     assertThat(count("lost")).isOne();
     assertThat(lost.requests()).extracting(Request::text).containsExactly("Put lost");
+  }
+
+  @Test
+  void aDisconnectedRequestIsNotExecutedAndItsBinaryKeyIsEscaped() {
+    var key = ByteString.copyFrom(new byte[] {-1, 0});
+    RequestFault fault = cluster.onRequest("Put").keyPrefix("\\xff").disconnect();
+    assertThatThrownBy(() -> kv.put(PutRequest.newBuilder().setKey(key).build()))
+        .hasMessageStartingWith("UNAVAILABLE");
+    assertThat(kv.range(RangeRequest.newBuilder().setKey(key).build()).getCount()).isZero();
+    assertThat(fault.requests().getFirst()).hasToString("Put \\xff\\x00");
+    assertThatThrownBy(cluster.onAnyRequest()::readOnly).hasMessageContaining("add cache()");
+  }
+
+  @Test
+  void anOutageEndsWithAResetOrAfterItsDuration() {
+    cluster.onRequest("Put").outageBefore(Duration.ofHours(1));
+    assertThatThrownBy(() -> kv.put(put("a"))).hasMessageStartingWith("UNAVAILABLE");
+    assertThatThrownBy(() -> count("a")).hasMessageContaining("injected outage");
+    cluster.reset();
+    cluster.onRequest("Put").outage(Duration.ofMillis(50));
+    assertThatThrownBy(() -> kv.put(put("a"))).hasMessageStartingWith("UNAVAILABLE");
+    Await.that("the outage ends")
+        .ignoreExceptionsInstanceOf(StatusRuntimeException.class)
+        .until(() -> count("a") == 1);
+  }
+
+  @Test
+  void readSelectsTheToolkitsReadsButNotItsPolls() {
+    try (var log = RemoteEventLog.connect(cluster.eventStoreEndpoints().getFirst())) {
+      RequestFault fault = cluster.onRequest("Read").reject();
+      log.read(Read.matching(EventQuery.ALL));
+      log.read(Read.stream("order-1"));
+      assertThat(fault.requests().getFirst()).hasToString("ReadEvents order-1");
+    }
   }
 
   @Test

@@ -7,12 +7,17 @@ import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
 
 class RedisFaultsTest {
 
@@ -98,6 +103,108 @@ class RedisFaultsTest {
     assertThat(redis.keys("*")).containsExactly("soon");
     cluster.reset();
     assertThat(redis.dbSize()).isZero();
+  }
+
+  private void transfer() {
+    try (var client = new Jedis(cluster.redisUri(), CLIENT_TIMEOUT_MS)) {
+      var transaction = client.multi();
+      transaction.decr("left");
+      transaction.incr("right");
+      transaction.exec();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, MULTI", "1, DECR", "2, INCR", "3, EXEC"})
+  void aConnectionCanBreakAtEachStepOfATransaction(int step, String command) {
+    RequestFault fault = cluster.onAnyRequest().skip(step).disconnect();
+    assertThatThrownBy(this::transfer).isInstanceOf(JedisConnectionException.class);
+    assertThat(fault.requests()).extracting(Request::command).containsExactly(command);
+    assertThat(redis.dbSize()).isZero();
+  }
+
+  @Test
+  void aTransactionIsCountedOnce() {
+    for (Supplier<RequestFault> secondFails :
+        List.<Supplier<RequestFault>>of(
+            cluster.onRequest("MULTI").skip(1)::loseReply, cluster.onAnyRequest().skip(1)::reject,
+            cluster.onRequest("INCR").skip(1)::disconnect,
+                cluster.onRequest("INCR").skip(1)::readOnly)) {
+      RequestFault fault = secondFails.get();
+      transfer();
+      assertThatThrownBy(this::transfer).as("%s", fault).isInstanceOf(JedisException.class);
+      assertThat(redis.getDel("right")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void anOutageDropsTheRequestsOfOtherConnectionsUntilItEnds() {
+    cluster.onRequest("INCR").outage(Duration.ofHours(1));
+    assertThatThrownBy(() -> redis.incr("a")).isInstanceOf(JedisConnectionException.class);
+    try (var other = new Jedis(cluster.redisUri(), CLIENT_TIMEOUT_MS)) {
+      other.getConnection().setSoTimeout(100);
+      assertThatThrownBy(() -> other.get("a")).hasMessageContaining("timed out");
+    }
+    assertThat(cluster.withoutFaults(() -> observer.get("a"))).isEqualTo("1");
+  }
+
+  @Test
+  void anOutageEndsWhenItsFaultIsRemoved() {
+    RequestFault fault = cluster.onRequest("INCR").outageBefore(Duration.ofHours(1));
+    assertThatThrownBy(() -> redis.incr("a")).isInstanceOf(JedisConnectionException.class);
+    fault.remove();
+    assertThat(observer.get("a")).isNull();
+  }
+
+  @Test
+  void aBlockedReadDoesNotLoseItsReplyInTheNextTest() {
+    RequestFault fault = cluster.onRequest("BLPOP").loseReply();
+    var blocked =
+        CompletableFuture.runAsync(() -> redis.blpop(0, "jobs"), Thread::startVirtualThread);
+    Await.until("the read blocks", () -> observer.info("clients").contains("blocked_clients:1"));
+    assertThat(fault.hasFired()).isTrue();
+    cluster.reset();
+    Await.until("the read fails", blocked::isCompletedExceptionally);
+  }
+
+  @Test
+  void binaryKeysAndValuesAreEscaped() {
+    RequestFault fault = cluster.onRequest("SET").key("\\xff\\x00k").delay(Duration.ofMillis(1));
+    redis.set(new byte[] {-2, 0, 'k'}, new byte[0]);
+    redis.set(new byte[] {-1, 0, 'k'}, new byte[] {(byte) 0xac, (byte) 0xed, 0, 5});
+    assertThat(fault.requests().getFirst()).hasToString("SET \\xff\\x00k \\xac\\xed\\x00\\x05");
+    fault = cluster.onRequest("GET").key("é\n").delay(Duration.ofMillis(1));
+    redis.get("é\n");
+    assertThat(fault.requests().getFirst()).hasToString("GET é\\x0a");
+  }
+
+  @Test
+  void aScriptIsShownByItsKeysAndFirstLine() {
+    String source = "\n  -- take a token\nreturn 1 --" + "x".repeat(5_000);
+    String hash = observer.scriptLoad(source);
+    RequestFault fault = cluster.onAnyRequest().key("bucket").always().delay(Duration.ofMillis(1));
+    redis.evalsha(hash, 1, "bucket", "5");
+    redis.eval(source, 1, "bucket");
+    assertThat(fault.requests())
+        .extracting(Request::text)
+        .containsExactly("EVALSHA bucket \"-- take a token\" 5", "EVAL bucket \"-- take a token\"");
+  }
+
+  @Test
+  void selectorsThatCannotFireAreRejected() {
+    assertThatThrownBy(() -> cluster.onRequest("psubscribe"))
+        .hasMessageContaining("dropSubscriptions()");
+    assertThatThrownBy(() -> cluster.onRequest("SCRIPT LOAD")).hasMessageContaining("one word");
+    assertThatThrownBy(cluster.onRequest("GET")::readOnly)
+        .hasMessageContaining("only to Redis writes");
+    assertThatThrownBy(cluster.onRequest("DEL")::outOfMemory).hasMessageContaining("need memory");
+    assertThatThrownBy(cluster.onRequest("Put")::loading).hasMessageContaining("Redis commands");
+    assertThatThrownBy(cluster.onRequest("EVAL")::noScript).hasMessageContaining("EVALSHA");
+    assertThatThrownBy(() -> cluster.onRequest("MULTI").key("a")).hasMessageContaining("no keys");
+    assertThatThrownBy(() -> cluster.onAnyRequest().outage(Duration.ZERO))
+        .hasMessageContaining("positive");
+    List.of("XGROUP", "evalsha", "EXEC")
+        .forEach(name -> cluster.onRequest(name).readOnly().remove());
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.trimaran.testcluster.engine;
 import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.server.host.RaftHost;
+import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.ClusterPlan;
 import dev.trimaran.testcluster.spi.Engine;
@@ -338,6 +339,13 @@ public final class LocalEngine implements Engine {
   @Override
   public int cachePrimary(String key) {
     return cache().primary(deadline(), key).node.index;
+  }
+
+  @Override
+  public boolean mayReturn(String command, FailureMode error) {
+    List<Server> servers = cache().available();
+    return servers.isEmpty()
+        || new RedisRequests(servers.getFirst().port(Layout.Port.CLIENT)).mayReturn(command, error);
   }
 
   @Override

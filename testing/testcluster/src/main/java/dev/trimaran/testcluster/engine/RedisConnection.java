@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * in a pipeline. A command that must not execute is replaced with a harmless substitute, which
  * keeps its error in place among the other replies.
  */
-final class RedisConnection extends Connection {
+class RedisConnection extends Connection {
 
   private static final String REJECTED = "ERR the request was rejected by an injected fault";
   private static final String READONLY = "READONLY You can't write against a read only replica.";
@@ -79,6 +79,7 @@ final class RedisConnection extends Connection {
   void forwardRequests() throws IOException {
     var in = new BufferedInputStream(client.getInputStream());
     for (Resp request = Resp.read(in); request != null; request = Resp.read(in)) {
+      observe(request);
       var command = RedisCommand.of(request);
       Optional<CompletableFuture<Boolean>> outage = interceptor.outage(Service.CACHE);
       if (outage.isPresent() && !command.isHandshake()) {
@@ -98,6 +99,9 @@ final class RedisConnection extends Connection {
       }
     }
   }
+
+  /** Lets a subclass see each request before a fault applies. */
+  void observe(Resp request) {}
 
   private void discardRequests(BufferedInputStream in) throws IOException {
     CompletableFuture<Boolean> finished = delays.onDrop(this::close);

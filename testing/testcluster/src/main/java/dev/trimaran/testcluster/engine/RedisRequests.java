@@ -58,6 +58,22 @@ final class RedisRequests {
     return request(command, List.of(), modes);
   }
 
+  /** Returns false if the error applies to no request with this command, which is in uppercase. */
+  boolean mayReturn(String command, FailureMode error) {
+    if (error == FailureMode.NOSCRIPT) {
+      return command.startsWith("EVALSHA");
+    }
+    try {
+      List<String> info = info(command);
+      boolean dependsOnArguments =
+          command.matches("EXEC|EVAL|EVALSHA|FCALL")
+              || info.stream().anyMatch(word -> word.contains("|"));
+      return dependsOnArguments || flaggedErrors(info).contains(error);
+    } catch (IOException e) {
+      return true; // The server is down. If the fault never fires, the test fails at its end.
+    }
+  }
+
   private Request request(RedisCommand command, List<RedisCommand> queued, Set<FailureMode> modes)
       throws IOException {
     List<RedisCommand> commands = Stream.concat(Stream.of(command), queued.stream()).toList();
@@ -90,10 +106,7 @@ final class RedisRequests {
       String subcommand = (command.name() + "|" + words.get(1)).toLowerCase(Locale.ROOT);
       info = info.contains(subcommand) ? info(subcommand) : info;
     }
-    Set<FailureMode> errors = writeErrors(info);
-    if (!info.isEmpty() && !hasFlag(info, "loading")) {
-      errors.add(FailureMode.LOADING);
-    }
+    Set<FailureMode> errors = flaggedErrors(info);
     if (command.name().startsWith("EVALSHA")) {
       errors.add(FailureMode.NOSCRIPT);
     }
@@ -106,16 +119,19 @@ final class RedisRequests {
       return Set.of(FailureMode.READONLY, FailureMode.OOM);
     }
     for (String called : command.script().map(LuaScript::commands).orElse(List.of())) {
-      Set<FailureMode> errors = writeErrors(info(called));
-      if (!errors.isEmpty()) {
+      Set<FailureMode> errors = flaggedErrors(info(called));
+      if (errors.contains(FailureMode.READONLY)) {
         return errors;
       }
     }
     return Set.of();
   }
 
-  private static Set<FailureMode> writeErrors(List<String> info) {
+  private static Set<FailureMode> flaggedErrors(List<String> info) {
     Set<FailureMode> errors = EnumSet.noneOf(FailureMode.class);
+    if (!info.isEmpty() && !hasFlag(info, "loading")) {
+      errors.add(FailureMode.LOADING);
+    }
     if (hasFlag(info, "write")) {
       errors.add(FailureMode.READONLY);
     }

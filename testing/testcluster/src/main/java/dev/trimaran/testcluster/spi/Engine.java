@@ -1,5 +1,6 @@
 package dev.trimaran.testcluster.spi;
 
+import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Service;
 import java.util.List;
 
@@ -46,7 +47,7 @@ public interface Engine {
 
   void awaitRecovery();
 
-  /** Drops the requests that are still delayed. */
+  /** Drops the requests that are still delayed, or whose replies are yet to be lost. */
   void dropDelayedRequests();
 
   /** Deletes the data of all systems. All nodes must be running and connected. */
@@ -72,6 +73,9 @@ public interface Engine {
   int leader(Service store);
 
   int cachePrimary(String key);
+
+  /** Returns false if Redis never returns this error for the command, whatever its arguments. */
+  boolean mayReturn(String command, FailureMode error);
 
   boolean evict(String key);
 

@@ -24,7 +24,5 @@ public interface Interceptor {
   Optional<Fault> intercept(Request request);
 
   /** Returns a future for the end of the system's outage, or nothing if it has no outage. */
-  default Optional<CompletableFuture<Boolean>> outage(Service service) {
-    return Optional.empty();
-  }
+  Optional<CompletableFuture<Boolean>> outage(Service service);
 }
