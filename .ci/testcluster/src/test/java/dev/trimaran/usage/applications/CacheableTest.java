@@ -1,5 +1,11 @@
 package dev.trimaran.usage.applications;
 
+import static dev.trimaran.testcluster.model.FailureMode.DISCONNECT;
+import static dev.trimaran.testcluster.model.FailureMode.LOADING;
+import static dev.trimaran.testcluster.model.FailureMode.LOSE_REPLY;
+import static dev.trimaran.testcluster.model.FailureMode.OOM;
+import static dev.trimaran.testcluster.model.FailureMode.READONLY;
+import static dev.trimaran.testcluster.model.FailureMode.REJECT;
 import static dev.trimaran.usage.applications.Retries.retry;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +57,7 @@ class CacheableTest {
     DATABASE.clear();
   }
 
-  @EveryCallFails
+  @EveryCallFails(modes = {REJECT, LOSE_REPLY, DISCONNECT, READONLY, LOADING, OOM})
   void showsAChangedPrice(@Autowired Prices prices) {
     assertThat(prices.get("tea")).isEqualTo(100);
 

@@ -1,19 +1,23 @@
 package dev.trimaran.usage.applications;
 
+import static dev.trimaran.testcluster.model.FailureMode.OUTAGE;
 import static dev.trimaran.usage.applications.Retries.eventually;
 import static dev.trimaran.usage.applications.Retries.retry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
+import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.testcluster.EveryCallFails;
 import dev.trimaran.testcluster.TrimaranCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -50,9 +54,11 @@ class ToolkitTest {
 
   @BeforeAll
   void start() {
-    var log = RemoteEventLog.connect(String.join(",", cluster.eventStoreEndpoints()));
+    var nodes = RemoteConfig.of(String.join(",", cluster.eventStoreEndpoints()));
+    var log = RemoteEventLog.connect(nodes.withTimeout(Duration.ofSeconds(3)));
     store = EventStore.over(log, JsonEvents.of(Event.class));
-    store.handle("account-ann", ACCOUNT, new Deposit(100));
+    var opening = UUID.randomUUID();
+    retry(() -> store.handle("account-ann", ACCOUNT, new Deposit(100), opening));
     var process =
         ProcessDefinition.of("transfer", TRANSFERS)
             .follows(Sent.class, sent -> sent.transfer().toString())
@@ -72,11 +78,30 @@ class ToolkitTest {
 
     retry(() -> send(store, transfer));
 
-    eventually().until(() -> store.state("account-bob", ACCOUNT) > 0);
-    cluster.withoutFaults(() -> {
-      assertThat(store.state("account-ann", ACCOUNT)).isEqualTo(70);
-      assertThat(store.state("account-bob", ACCOUNT)).isEqualTo(30);
-    });
+    eventually().until(() -> balance("account-bob") > 0);
+    cluster.withoutFaults(this::assertOneTransfer);
+  }
+
+  @EveryCallFails(modes = OUTAGE, commands = "Append", outageMillis = 60_000)
+  void transfersOnceIfTheCustomerRetriesAfterAnOutage() {
+    var transfer = new Transfer(UUID.randomUUID(), "account-bob", 30);
+
+    try {
+      send(store, transfer);
+    } catch (EventLogException e) {
+      cluster.withoutFaults(() -> retry(() -> send(store, transfer)));
+    }
+
+    cluster.withoutFaults(this::assertOneTransfer);
+  }
+
+  private void assertOneTransfer() {
+    assertThat(balance("account-ann")).isEqualTo(70);
+    eventually().untilAsserted(() -> assertThat(balance("account-bob")).isEqualTo(30));
+  }
+
+  private int balance(String account) {
+    return retry(() -> store.state(account, ACCOUNT));
   }
 
   void send(EventStore bank, Transfer transfer) {
