@@ -19,6 +19,7 @@ import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.subscription.Subscription;
+import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testsupport.Await;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToStreamOptions;
 import io.kurrent.dbclient.EventData;
@@ -29,6 +30,8 @@ import io.kurrent.dbclient.PersistentSubscription;
 import io.kurrent.dbclient.PersistentSubscriptionListener;
 import io.kurrent.dbclient.ResolvedEvent;
 import io.kurrent.dbclient.SubscriptionListener;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -36,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -182,6 +186,21 @@ class EventRestoreTest {
     CLUSTER.close();
     CLUSTER.start();
     assertThat(store.read("orders")).isEmpty();
+  }
+
+  @Test
+  void thePortAcceptsConnectionsDuringAReset() throws Exception {
+    order("lost");
+    int port = CLUSTER.engine().port(0, Service.EVENT_STORE);
+    var reset = CompletableFuture.runAsync(CLUSTER::reset);
+    try {
+      while (!reset.isDone()) {
+        new Socket(InetAddress.getLoopbackAddress(), port).close();
+        Await.pause(Duration.ofMillis(10));
+      }
+    } finally {
+      reset.get();
+    }
   }
 
   @Test

@@ -46,6 +46,11 @@ final class EventServers extends StoreServers {
     return super.isServing(server) && store(server).knowsLeaderAddress();
   }
 
+  @Override
+  Object version(Deadline deadline) {
+    return eventCount(deadline);
+  }
+
   long eventCount(Deadline deadline) {
     return store(leader(deadline)).parts().reader().nextPosition();
   }
