@@ -3,8 +3,11 @@ package dev.trimaran.testcluster;
 import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.Interceptor.Fault;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -16,9 +19,14 @@ final class Outages {
 
   private final List<Outage> started = new CopyOnWriteArrayList<>();
 
+  /** A test can remove a fault after the fault has fired, but before its outage has started. */
+  private final Set<Fault> removed = Collections.newSetFromMap(new IdentityHashMap<>());
+
   /** Starts an outage if the fault's mode calls for one. */
-  void onFault(Service service, Fault fault) {
-    if (fault.mode() == FailureMode.OUTAGE || fault.mode() == FailureMode.OUTAGE_BEFORE) {
+  synchronized void onFault(Service service, Fault fault) {
+    boolean isOutage =
+        fault.mode() == FailureMode.OUTAGE || fault.mode() == FailureMode.OUTAGE_BEFORE;
+    if (isOutage && !removed.contains(fault)) {
       long nanos = TimeUnit.NANOSECONDS.convert(fault.delay());
       var end =
           new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);
@@ -34,14 +42,15 @@ final class Outages {
         .findFirst();
   }
 
-  @SuppressWarnings("ReferenceEquality") // An equal fault belongs to another selector.
-  void end(Fault cause) {
+  synchronized void end(Fault cause) {
+    removed.add(cause);
     started.stream()
-        .filter(outage -> outage.cause() == cause)
+        .filter(outage -> removed.contains(outage.cause()))
         .forEach(outage -> outage.end().complete(true));
   }
 
-  void endAll() {
+  synchronized void endAll() {
+    removed.clear();
     started.forEach(outage -> outage.end().complete(true));
   }
 }

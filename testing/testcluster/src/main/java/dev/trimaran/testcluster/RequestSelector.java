@@ -176,7 +176,7 @@ public final class RequestSelector {
       Engine cache = cluster.engine(Service.CACHE);
       if (!command.isEmpty() && !cache.mayReturn(command, fault.mode())) {
         throw new IllegalArgumentException(
-            "this fault can never fire: " + injected + "; select another command, or use reject()");
+            "cannot inject the fault " + injected + "; select another command, or use reject()");
       }
     }
     cluster.faults.add(injected);
