@@ -7,7 +7,10 @@ import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.Interceptor.Fault;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,17 +18,19 @@ import org.jspecify.annotations.Nullable;
 final class CallFault {
 
   /**
-   * How long a poll waits for its fault. The test's own call can equal a poll in every feature, so
-   * equal requests that arrive meanwhile also fail. They are not retries, because the poll has had
-   * no reply yet.
+   * How long a repeated request waits for its fault. The test's own call can equal a poll in every
+   * feature, so equal requests that arrive meanwhile also wait and fail. They are not retries,
+   * because none of the requests has had a reply yet.
    */
-  private static final Duration POLL_HOLD = Duration.ofMillis(50);
+  private static final long HOLD_MILLIS = 50;
 
   private final CallMatcher matcher;
   private final Step step;
   private final Fault fault;
   private volatile @Nullable Call failed;
-  private volatile @Nullable Call held;
+  private @Nullable Hold hold;
+
+  private record Hold(List<String> signature, CompletableFuture<Boolean> end) {}
 
   CallFault(CallPlan plan, Step step, EveryCallFails settings) {
     matcher = new CallMatcher(plan.calls());
@@ -41,36 +46,37 @@ final class CallFault {
   }
 
   Optional<Fault> apply(Call call, Request request, BooleanSupplier isActive) {
-    // Only a Redis connection has a thread of its own, which can wait without delaying others.
-    boolean holds = step.call().isPoll() && request.service() == Service.CACHE;
-    synchronized (this) {
-      Call poll = held;
-      if (poll != null && poll.signature(Similarity.TEXT).equals(call.signature(Similarity.TEXT))) {
-        failed = call;
-        return Optional.of(fault);
-      }
-      if (matcher.match(call) != step.index() || !call.modes().contains(step.mode())) {
-        return Optional.empty();
-      }
-      held = holds ? call : null;
+    var release = admit(call, request.service());
+    if (release.isEmpty()) {
+      return Optional.empty();
     }
-    if (holds) {
-      hold();
-      if (!isActive.getAsBoolean()) {
-        return Optional.empty();
-      }
+    if (release.get().join() && !isActive.getAsBoolean()) {
+      return Optional.empty();
     }
     failed = call;
     return Optional.of(fault);
   }
 
-  private void hold() {
-    try {
-      Thread.sleep(POLL_HOLD);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      held = null;
+  /**
+   * Returns nothing if the request is spared, or else a future that says whether it had to wait.
+   */
+  private synchronized Optional<CompletableFuture<Boolean>> admit(Call call, Service service) {
+    List<String> signature = call.signature(Similarity.TEXT);
+    if (hold != null && !hold.end().isDone() && hold.signature().equals(signature)) {
+      return Optional.of(hold.end());
     }
+    if (matcher.match(call) != step.index() || !call.modes().contains(step.mode())) {
+      return Optional.empty();
+    }
+    // Only a Redis connection has a thread of its own, which can wait without delaying others.
+    if (service != Service.CACHE
+        || matcher.similarTo(call, Similarity.TEXT).size() < CallPlan.POLL_SAMPLES) {
+      return Optional.of(CompletableFuture.completedFuture(false));
+    }
+    var end =
+        new CompletableFuture<Boolean>()
+            .completeOnTimeout(true, HOLD_MILLIS, TimeUnit.MILLISECONDS);
+    hold = new Hold(signature, end);
+    return Optional.of(end);
   }
 }

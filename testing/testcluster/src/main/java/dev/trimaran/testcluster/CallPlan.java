@@ -18,7 +18,7 @@ record CallPlan(List<Call> calls) {
   static final CallPlan EMPTY = new CallPlan(List.of());
 
   /** The number of repetitions of a poll that fail for each line of the test method. */
-  private static final int POLL_SAMPLES = 3;
+  static final int POLL_SAMPLES = 3;
 
   /** One call, by its index, and the way in which it fails. */
   record Step(int index, Call call, FailureMode mode) {

@@ -128,8 +128,8 @@ class EveryCallFailsTest {
     assertThat(run("warmsUp", Map.of()))
         .containsExactly(
             "no faults",
-            "ABORTED call 1, SET color red: rejected: the fault never fired, because this run did not make the"
-                + " call. Requests seen: GET color",
+            "ABORTED call 1, SET color red: rejected: the fault never fired, because this run did not"
+                + " make the call. Requests seen: GET color",
             "call 2, GET color: rejected");
     assertThat(rerun("warmsUp", 2)).singleElement().asString().contains("FAILED", "never fired");
   }
@@ -174,6 +174,11 @@ class EveryCallFailsTest {
             "no faults",
             "call 1, INCR a: " + OUTAGE.description(),
             "call 2, INCR b: " + OUTAGE.description());
+  }
+
+  @Test
+  void aRetryThatEqualsAPollSucceeds() {
+    assertThat(failures(run("retriesOnceWhilePolling", Map.of()))).isEmpty();
   }
 
   @Test
@@ -309,6 +314,20 @@ class EveryCallFailsTest {
         redis.incr("b");
       } catch (JedisException e) {
         assertThat(cluster.faults.outage(Service.CACHE)).isPresent();
+      }
+    }
+
+    @EveryCallFails(modes = REJECT, maxRepeats = 2)
+    void retriesOnceWhilePolling() throws InterruptedException {
+      poll(0);
+      try (var redis = new Jedis(cluster.redisUri(), 30_000)) {
+        for (int i = 0; i < 5; i++) {
+          try {
+            redis.get("flags");
+          } catch (JedisException e) {
+            redis.get("flags");
+          }
+        }
       }
     }
 
