@@ -33,11 +33,18 @@ final class Baselines {
   private static final class Baseline {
     Data data;
 
+    /** The part of {@link #data} that does not stem from the class's setup. */
+    Data inherited;
+
+    /** The application whose values take precedence over the values of other applications. */
+    @Nullable Application own;
+
     /** The applications that have started on this baseline, and thus on the class's setup. */
     final Set<Application> started = new HashSet<>();
 
     Baseline(Data data) {
       this.data = data;
+      this.inherited = data;
     }
   }
 
@@ -80,14 +87,11 @@ final class Baselines {
     dropStoppedApplications();
     Baseline baseline = outer == null ? next() : new Baseline(of(outer).data);
     next = null;
-    Application application = applications.get(type);
-    Startup own = startups.get(application);
-    if (own != null
-        && startups.size() > 1
-        && !Objects.equals(application, applications.get(outer))) {
-      capture();
-      baseline.data = baseline.data.withChanges(initial(), own.data());
+    if (outer != null) {
+      baseline.own = of(outer).own;
+      baseline.inherited = of(outer).inherited;
     }
+    prefer(applications.get(type), baseline);
     classes.put(type, baseline);
     open(baseline);
   }
@@ -126,6 +130,7 @@ final class Baselines {
   void useApplication(Class<?> type, boolean hasStarted, Supplier<Application> start) {
     if (hasStarted && startups.containsKey(start.get())) {
       applications.put(type, start.get());
+      prefer(start.get(), classes.get(type));
       return;
     }
     Baseline baseline = Objects.requireNonNullElseGet(classes.get(type), this::next);
@@ -138,10 +143,24 @@ final class Baselines {
     Application application = start.get();
     applications.put(type, application);
     startups.put(application, new Startup(inherited, before, baseline.data));
+    baseline.own = application;
     baseline.started.add(application);
     // The capture is deferred, so that it includes the beans that are created for injection.
     open = baseline;
     starting = application;
+  }
+
+  /** Applies an application's data, and then again the class's setup. */
+  private void prefer(@Nullable Application application, @Nullable Baseline baseline) {
+    if (application == null || baseline == null || application.equals(baseline.own)) {
+      return;
+    }
+    capture();
+    Data own = Objects.requireNonNull(startups.get(application)).data();
+    Data inherited = shared().withChanges(initial(), own);
+    baseline.data = inherited.withChanges(baseline.inherited, baseline.data);
+    baseline.inherited = inherited;
+    baseline.own = application;
   }
 
   private Baseline of(Class<?> type) {
@@ -194,9 +213,11 @@ final class Baselines {
       Startup begun = Objects.requireNonNull(startups.get(application));
       var startup = new Startup(begun.inherited, begun.before, baseline.data);
       startups.put(application, startup);
+      baseline.inherited = baseline.inherited.withChanges(startup.before, startup.after);
       for (Baseline other : classes.values()) {
         if (!other.equals(baseline)) {
           other.data = startup.data().withChanges(initial(), other.data);
+          other.inherited = startup.data().withChanges(initial(), other.inherited);
         }
       }
     }
@@ -218,6 +239,7 @@ final class Baselines {
       applications.values().removeIf(application::equals);
       for (Baseline each :
           Stream.concat(classes.values().stream(), Stream.ofNullable(next)).toList()) {
+        each.inherited = each.inherited.withChanges(with, without);
         each.data =
             each.started.remove(application)
                 ? each.data.withChanges(startup.after, startup.before)

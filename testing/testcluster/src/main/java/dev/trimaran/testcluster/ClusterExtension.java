@@ -3,13 +3,16 @@ package dev.trimaran.testcluster;
 import dev.trimaran.testcluster.spi.ApplicationHost;
 import dev.trimaran.testcluster.spi.ClusterPlan;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestInstancePreDestroyCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -31,6 +36,7 @@ final class ClusterExtension extends TrimaranCluster
     implements ApplicationHost,
         BeforeAllCallback,
         InvocationInterceptor,
+        ParameterResolver,
         BeforeEachCallback,
         AfterEachCallback,
         TestInstancePreDestroyCallback,
@@ -63,6 +69,7 @@ final class ClusterExtension extends TrimaranCluster
   /** The running test, which holds {@link #turn}. */
   private volatile @Nullable String test;
 
+  private final Map<Class<?>, Consumer<Parameter>> injectionListeners = new ConcurrentHashMap<>();
   private boolean isShared;
   private @Nullable String lastLineBeforeTest;
 
@@ -115,6 +122,28 @@ final class ClusterExtension extends TrimaranCluster
         baselines.capture();
       }
     });
+  }
+
+  @Override
+  public void beforeInjection(Class<?> testClass, Consumer<Parameter> listener) {
+    injectionListeners.put(testClass, listener);
+  }
+
+  /** Resolves nothing. JUnit asks all resolvers first, so this call precedes any injection. */
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    if (!context.getUniqueId().equals(test)) { // A running test already has its application.
+      context
+          .getTestClass()
+          .map(injectionListeners::get)
+          .ifPresent(listener -> listener.accept(parameter.getParameter()));
+    }
+    return false;
+  }
+
+  @Override
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    throw new UnsupportedOperationException();
   }
 
   @Override
@@ -245,6 +274,7 @@ final class ClusterExtension extends TrimaranCluster
     if (!users.remove(context.getUniqueId())) {
       return;
     }
+    injectionListeners.remove(context.getRequiredTestClass());
     baselines.end(context.getRequiredTestClass());
     ifUnused(() -> {
       if (!isShared) {

@@ -107,17 +107,8 @@ record CacheData(Map<Key, Value> keys, ByteString functions) {
         cache.call("FUNCTION", "RESTORE", functions, "FLUSH");
       }
       for (var database : writesOver(current).entrySet()) {
-        List<List<?>> writes = database.getValue();
         cache.call("SELECT", database.getKey());
-        if (isAtomic) {
-          writes.addFirst(List.of("MULTI"));
-          writes.add(List.of("EXEC"));
-          cache.callAll(writes);
-        } else {
-          for (List<?> write : writes) { // A pipeline would not keep the order across shards.
-            cache.callAll(List.of(write));
-          }
-        }
+        cache.callInOrder(database.getValue(), isAtomic);
       }
     }
   }

@@ -48,6 +48,19 @@ final class CachePipeline implements Closeable {
     return replies;
   }
 
+  /** Sends a transaction or single commands, because a pipeline keeps no order across shards. */
+  void callInOrder(List<List<?>> commands, boolean isAtomic) throws IOException {
+    if (isAtomic) {
+      call("MULTI");
+      callAll(commands);
+      call("EXEC");
+    } else {
+      for (List<?> command : commands) {
+        callAll(List.of(command));
+      }
+    }
+  }
+
   private static Object word(Object word) {
     return word instanceof ByteString bytes ? bytes.toByteArray() : word;
   }

@@ -1,5 +1,6 @@
 package dev.trimaran.testcluster.engine;
 
+import com.google.protobuf.ByteString;
 import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.testcluster.engine.Layout.Port;
 import dev.trimaran.testcluster.spi.Interceptor;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The servers of the cache. */
 class CacheServers extends ServerSet {
@@ -18,8 +20,12 @@ class CacheServers extends ServerSet {
   private static final List<List<String>> CLEAR =
       List.of(List.of("FLUSHALL"), List.of("SCRIPT", "FLUSH"), List.of("FUNCTION", "FLUSH"));
 
+  /** A failover on a busy machine can interrupt a restore, which is no reason for a restart. */
+  private static final int RESTORE_ATTEMPTS = 3;
+
   private final Interceptor interceptor;
   private final Delays delays;
+  private final UnlistedState unlisted = new UnlistedState();
 
   CacheServers(Layout layout, List<Node> nodes, Interceptor interceptor, Delays delays) {
     super(layout, nodes);
@@ -29,7 +35,13 @@ class CacheServers extends ServerSet {
 
   @Override
   Connection newConnection(Socket client, Gate gate) {
-    return new RedisConnection(client, gate, interceptor, delays);
+    var observer = unlisted.new Observer();
+    return new RedisConnection(client, gate, interceptor, delays) {
+      @Override
+      void observe(Resp request) {
+        observer.observe(request);
+      }
+    };
   }
 
   @Override
@@ -111,6 +123,7 @@ class CacheServers extends ServerSet {
   @Override
   void clear(Deadline deadline) {
     Server server = primary(deadline, "");
+    unlisted.clear();
     for (List<String> command : CLEAR) {
       try {
         Resp reply = Resp.call(server.port(Port.CLIENT), command);
@@ -129,7 +142,13 @@ class CacheServers extends ServerSet {
   Snapshot capture(Deadline deadline) {
     return deadline.poll(
         "the cache's data",
-        () -> Optional.of(new Captured(this, CacheData.capture(port(deadline)))));
+        () -> {
+          int port = port(deadline);
+          try (var cache = new CachePipeline(port)) {
+            return Optional.of(
+                new Captured(this, CacheData.capture(port), unlisted.cachedScripts(cache)));
+          }
+        });
   }
 
   @Override
@@ -147,7 +166,8 @@ class CacheServers extends ServerSet {
     return primary(deadline, "").port(Port.CLIENT);
   }
 
-  record Captured(CacheServers servers, CacheData data) implements Snapshot {
+  record Captured(CacheServers servers, CacheData data, Map<String, ByteString> scripts)
+      implements Snapshot {
 
     @Override
     public void restore(Deadline deadline) {
@@ -156,18 +176,41 @@ class CacheServers extends ServerSet {
 
     @Override
     public Snapshot withChanges(Snapshot before, Snapshot after) {
+      var earlier = (Captured) before;
+      var later = (Captured) after;
       return new Captured(
-          servers, data.withChanges(((Captured) before).data, ((Captured) after).data));
+          servers,
+          data.withChanges(earlier.data, later.data),
+          Snapshot.merge(scripts, earlier.scripts, later.scripts, Function.identity()));
     }
   }
 
   void restore(Deadline deadline, Captured captured) {
+    for (int attempt = 0; attempt < RESTORE_ATTEMPTS; attempt++) {
+      try {
+        write(deadline, captured);
+        return;
+      } catch (IOException e) {
+        MemoryLog.add("INFO cannot restore the cache: " + e.getMessage());
+        awaitRecovery(deadline);
+      }
+    }
+    restartEmpty(deadline); // The previous test may have set a password, or lowered maxmemory.
     deadline.until(
         "the cache to accept its data",
         () -> {
-          captured.data.withRestartedTtls().restore(port(deadline), !layout.isSharded());
+          write(deadline, captured);
           return true;
         });
+  }
+
+  private void write(Deadline deadline, Captured captured) throws IOException {
+    int port = port(deadline);
+    try (var cache = new CachePipeline(port)) {
+      unlisted.restoreScripts(cache, captured.scripts, !layout.isCacheCluster());
+      captured.data.withRestartedTtls().restore(port, !layout.isSharded());
+      unlisted.endLeases(cache, captured.data);
+    }
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.trimaran.testcluster.spi;
 
+import java.lang.reflect.Parameter;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A cluster that keeps the startup data of applications which outlive a test class. */
@@ -22,4 +24,9 @@ public interface ApplicationHost {
    */
   void useApplication(
       Class<?> testClass, BooleanSupplier hasStarted, Supplier<Application> application);
+
+  /**
+   * Calls a listener before JUnit resolves a parameter of a class, which can start its application.
+   */
+  void beforeInjection(Class<?> testClass, Consumer<Parameter> listener);
 }

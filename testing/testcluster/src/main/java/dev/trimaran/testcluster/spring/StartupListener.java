@@ -2,8 +2,12 @@ package dev.trimaran.testcluster.spring;
 
 import dev.trimaran.testcluster.spi.ApplicationHost;
 import dev.trimaran.testcluster.spi.ApplicationHost.Application;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Parameter;
 import java.util.List;
+import org.springframework.beans.factory.annotation.ParameterResolutionDelegate;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -46,7 +50,18 @@ abstract class StartupListener extends AbstractTestExecutionListener {
 
     @Override
     public void beforeTestClass(TestContext test) {
-      if (test.hasApplicationContext()) { // A new context may depend on the @BeforeAll methods.
+      List<ApplicationHost> hosts = hosts(test);
+      for (ApplicationHost host : hosts) {
+        host.beforeInjection(
+            test.getTestClass(),
+            parameter -> {
+              if (needsContext(parameter)) {
+                load(test);
+              }
+            });
+      }
+      // A new context is not loaded yet, because it may depend on the @BeforeAll methods.
+      if (!hosts.isEmpty() && test.hasApplicationContext()) {
         load(test);
       }
     }
@@ -64,13 +79,24 @@ abstract class StartupListener extends AbstractTestExecutionListener {
     }
   }
 
+  private static List<ApplicationHost> hosts(TestContext test) {
+    return ClusterPropertiesFactory.clusters(test.getTestClass(), StartupListener::isRegistered)
+        .stream()
+        .filter(ApplicationHost.class::isInstance)
+        .map(ApplicationHost.class::cast)
+        .toList();
+  }
+
+  private static boolean needsContext(Parameter parameter) {
+    Executable executable = parameter.getDeclaringExecutable();
+    return executable instanceof Constructor
+        || ApplicationContext.class.isAssignableFrom(parameter.getType())
+        || ParameterResolutionDelegate.isAutowirable(
+            parameter, List.of(executable.getParameters()).indexOf(parameter));
+  }
+
   static void load(TestContext test) {
-    var hosts =
-        ClusterPropertiesFactory.clusters(test.getTestClass(), StartupListener::isRegistered)
-            .stream()
-            .filter(ApplicationHost.class::isInstance)
-            .map(ApplicationHost.class::cast)
-            .toList();
+    List<ApplicationHost> hosts = hosts(test);
     if (!hosts.isEmpty()) {
       load(test, hosts);
     }
