@@ -1,5 +1,8 @@
 package dev.trimaran.usage.applications;
 
+import static dev.trimaran.testcluster.model.FailureMode.LOSE_REPLY;
+import static dev.trimaran.testcluster.model.FailureMode.OUTAGE;
+import static dev.trimaran.testcluster.model.FailureMode.REJECT;
 import static dev.trimaran.usage.applications.Retries.eventually;
 import static dev.trimaran.usage.applications.Retries.retry;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -19,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,7 +40,7 @@ class WatcherTest {
 
   @BeforeAll
   void start() {
-    etcd = Client.builder().endpoints(cluster.etcdEndpoints()).build();
+    etcd = Client.builder().endpoints(cluster.etcdEndpoints()).retryDelay(10).build();
     publish("currency", "EUR");
     publish("checkout", "old");
     settings = new Settings(etcd, hasBug());
@@ -48,10 +52,15 @@ class WatcherTest {
     etcd.close();
   }
 
-  @EveryCallFails
-  void appliesAChangedSetting() {
+  @BeforeEach
+  void awaitTheRestoredSettings() {
     eventually().until(() -> "old".equals(settings.values.get("checkout")));
+  }
 
+  @EveryCallFails(
+      modes = {REJECT, LOSE_REPLY, OUTAGE},
+      outageMillis = 2_000)
+  void appliesAChangedSetting() {
     long revision = retry(() -> publish("checkout", "new"));
 
     eventually().until(() -> settings.handledRevision >= revision);
@@ -63,7 +72,10 @@ class WatcherTest {
     return false;
   }
 
-  /** A failed reload is not retried, so the old settings stay until the next change. */
+  /**
+   * A reload relies on jetcd's few retries, so after an outage the old settings stay until the next
+   * change.
+   */
   static class WithBug extends WatcherTest {
     @Override
     boolean hasBug() {
