@@ -95,7 +95,8 @@ class RedisErrorsIT {
     compare("MULTI; SET a 1");
     operator.configSet("maxmemory", "1");
     cluster.onRequest(request -> true).always().outOfMemory();
-    compare("EXEC; " + COMMANDS);
+    // Redis 7.0 also rejects queued commands that need no memory. The fault follows Redis 8.
+    compare("EXEC; " + COMMANDS.replace("MULTI; GET a; DEL a; EXEC; ", ""));
   }
 
   @Test

@@ -171,8 +171,14 @@ class RedisFaultsTest {
   void binaryKeysAndValuesAreEscaped() {
     RequestFault fault = cluster.onRequest("SET").key("\\xff\\x00k").delay(Duration.ofMillis(1));
     redis.set(new byte[] {-2, 0, 'k'}, new byte[0]);
-    redis.set(new byte[] {-1, 0, 'k'}, new byte[] {(byte) 0xac, (byte) 0xed, 0, 5});
-    assertThat(fault.requests().getFirst()).hasToString("SET \\xff\\x00k \\xac\\xed\\x00\\x05");
+    redis.set(
+        new byte[] {-1, 0, 'k'},
+        new byte[] {(byte) 0xac, (byte) 0xed, 0, 5, (byte) 0xc3, (byte) 0xa9});
+    assertThat(fault.requests().getFirst())
+        .hasToString("SET \\xff\\x00k \\xac\\xed\\x00\\x05\\xc3\\xa9");
+    fault = cluster.onRequest("SET").delay(Duration.ofMillis(1));
+    redis.set("long", "€".repeat(2_000));
+    assertThat(fault.requests().getFirst().text()).startsWith("SET long €€");
     fault = cluster.onRequest("GET").key("é\n").delay(Duration.ofMillis(1));
     redis.get("é\n");
     assertThat(fault.requests().getFirst()).hasToString("GET é\\x0a");

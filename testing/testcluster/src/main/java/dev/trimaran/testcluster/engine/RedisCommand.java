@@ -60,9 +60,18 @@ record RedisCommand(Resp message, String name, Optional<LuaScript> script) {
   List<String> arguments() {
     return message.values().stream()
         .skip(1)
-        .map(value -> ByteBuffer.wrap(value, 0, Math.min(value.length, Resp.MAX_WORD_BYTES)))
+        .map(RedisCommand::abbreviate)
         .map(Printable::decode)
         .toList();
+  }
+
+  /** Does not split a UTF-8 character, which would make text look like binary data. */
+  private static ByteBuffer abbreviate(byte[] value) {
+    int length = Math.min(value.length, Resp.MAX_WORD_BYTES);
+    for (int i = 0; i < 3 && length < value.length && (value[length] & 0xc0) == 0x80; i++) {
+      length--;
+    }
+    return ByteBuffer.wrap(value, 0, length);
   }
 
   /** Returns the text for reports, in which a script's keys precede its first line. */

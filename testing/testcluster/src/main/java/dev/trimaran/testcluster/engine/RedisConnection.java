@@ -36,7 +36,8 @@ class RedisConnection extends Connection {
   /** The errors of a script that tries to write although it was started as read-only. */
   private static final Pattern SCRIPT_WRITE =
       Pattern.compile(
-          "ERR Write commands are not allowed from read-only scripts\\.|ERR Can not execute a script with write flag.*");
+          "ERR Write commands are not allowed from read-only scripts\\."
+              + "|ERR Can not execute a script with write flag.*");
 
   /** The treatment of a request's reply. */
   private sealed interface Reply {

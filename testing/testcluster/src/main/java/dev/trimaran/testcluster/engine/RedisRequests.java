@@ -55,9 +55,6 @@ final class RedisRequests {
   Request describeStep(RedisCommand command) throws IOException {
     Set<FailureMode> modes = errors(command);
     modes.add(FailureMode.DISCONNECT);
-    if (!command.name().equals("MULTI")) {
-      modes.add(FailureMode.OOM); // Redis needs memory to queue any command.
-    }
     return request(command, List.of(), modes);
   }
 

@@ -44,7 +44,7 @@ public enum FailureMode {
   /**
    * Redis's error at its memory limit. It applies like {@link #READONLY}, but only to writes that
    * can need memory, such as {@code SET} but not {@code DEL}. In a script, the first write in the
-   * source decides. It also applies to every command that a transaction queues.
+   * source decides.
    */
   OOM("OOM error"),
   /**

@@ -3,7 +3,7 @@ package dev.trimaran.testcluster.spi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,16 +24,20 @@ public final class Printable {
             found -> Matcher.quoteReplacement(ESCAPES.formatHex(found.group().getBytes(UTF_8))));
   }
 
-  /** Returns valid UTF-8 unchanged, and any other bytes in their escaped form. */
+  /** Returns valid UTF-8 unchanged. In other data, every byte but visible ASCII is escaped. */
   public static String decode(ByteBuffer bytes) {
-    var decoder = UTF_8.newDecoder();
-    CharBuffer text = CharBuffer.allocate(bytes.remaining() * "\\xNN".length());
-    boolean isBinary = false;
-    while (decoder.decode(bytes, text, true).isError()) {
-      isBinary = true;
-      text.put(ESCAPES.formatHex(new byte[] {bytes.get()}));
+    try {
+      return UTF_8.newDecoder().decode(bytes.duplicate()).toString();
+    } catch (CharacterCodingException e) {
+      var text = new StringBuilder();
+      while (bytes.hasRemaining()) {
+        byte next = bytes.get();
+        text.append(
+            next >= ' ' && next <= '~'
+                ? Character.toString(next)
+                : ESCAPES.formatHex(new byte[] {next}));
+      }
+      return text.toString();
     }
-    String decoded = text.flip().toString();
-    return isBinary ? escape(decoded) : decoded;
   }
 }
