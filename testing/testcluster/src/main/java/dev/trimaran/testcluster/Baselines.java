@@ -118,13 +118,14 @@ final class Baselines {
     open(next());
   }
 
-  /**
-   * Must precede a stop. The layers remain, because a rerun of failed tests reuses applications.
-   */
+  /** Stops the applications, which would otherwise keep reconnecting to the stopped nodes. */
   void stop() {
     open = null;
     next = null;
     starting = null;
+    startups.keySet().stream().filter(Application::isRunning).forEach(Application::stop);
+    startups.clear();
+    applications.clear();
   }
 
   void useApplication(Class<?> type, boolean hasStarted, Supplier<Application> start) {

@@ -75,9 +75,9 @@ final class ClusterExtension extends TrimaranCluster
 
   private record Registered(List<TrimaranCluster> clusters) {}
 
-  /** Stops a shared cluster after the last class. */
+  /** Stops a cluster at the end of a context, after all callbacks of other extensions. */
   @SuppressWarnings("deprecation") // Before version 5.13, JUnit closes only a CloseableResource.
-  private record Shared(ClusterExtension cluster)
+  private record Stop(ClusterExtension cluster)
       implements ExtensionContext.Store.CloseableResource, AutoCloseable {
     @Override
     public void close() {
@@ -173,7 +173,7 @@ final class ClusterExtension extends TrimaranCluster
         && creator.isPresent()
         && !creator.get().equals(context.getRequiredTestClass().getName())) {
       isShared = true;
-      context.getRoot().getStore(NAMESPACE).put(this, new Shared(this));
+      context.getRoot().getStore(NAMESPACE).put(this, new Stop(this));
     }
   }
 
@@ -278,7 +278,7 @@ final class ClusterExtension extends TrimaranCluster
     baselines.end(context.getRequiredTestClass());
     ifUnused(() -> {
       if (!isShared) {
-        stop();
+        context.getStore(NAMESPACE).put(this, new Stop(this));
       } else if (keepsData) {
         reset();
       } else {
@@ -300,7 +300,10 @@ final class ClusterExtension extends TrimaranCluster
 
   private void stop() {
     isShared = false;
-    baselines.stop();
-    close();
+    try {
+      baselines.stop();
+    } finally {
+      close();
+    }
   }
 }

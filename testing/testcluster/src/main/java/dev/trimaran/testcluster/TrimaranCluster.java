@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Real Trimaran nodes inside this JVM, on free loopback ports. If JUnit Jupiter is on the class
- * path, a cluster is also an extension, which starts and stops the nodes and resets them before
- * each test.
+ * path, a cluster is also an extension, which starts and stops the nodes and restores the data of
+ * the class's setup before each test.
  *
  * {@snippet :
  * @RegisterExtension
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Without JUnit, use it in a try-with-resources statement. The nodes start with the first call
  * that needs them. A method that concerns a system which the cluster does not run, or that exceeds
  * the {@linkplain ClusterBuilder#timeout timeout}, throws {@link IllegalStateException}. This class
- * is thread-safe, but tests that share a cluster must not run in parallel.
+ * is thread-safe, and JUnit tests that share a cluster wait for each other.
  */
 public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
 

@@ -11,6 +11,8 @@ public interface ApplicationHost {
   /** A started application. Handles of the same application are equal. */
   interface Application {
     boolean isRunning();
+
+    void stop();
   }
 
   /** Returns the URI for {@code Trimaran.connect}. */

@@ -7,10 +7,12 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Parameter;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.ParameterResolutionDelegate;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
 
@@ -72,7 +74,22 @@ abstract class StartupListener extends AbstractTestExecutionListener {
     }
   }
 
-  private record Context(ApplicationContext context) implements Application {
+  private record Context(ApplicationContext context, TestContext test) implements Application {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Context that && context.equals(that.context);
+    }
+
+    @Override
+    public int hashCode() {
+      return context.hashCode();
+    }
+
+    @Override
+    public void stop() {
+      test.markApplicationContextDirty(HierarchyMode.CURRENT_LEVEL);
+    }
+
     @Override
     public boolean isRunning() {
       return !(context instanceof ConfigurableApplicationContext closable) || closable.isActive();
@@ -111,7 +128,7 @@ abstract class StartupListener extends AbstractTestExecutionListener {
               test::hasApplicationContext,
               () -> load(test, hosts.subList(1, hosts.size())));
     }
-    return new Context(test.getApplicationContext());
+    return new Context(test.getApplicationContext(), test);
   }
 
   private static boolean isRegistered(Field field) {
