@@ -20,20 +20,34 @@ final class ToolkitClients {
 
   /** Runs an action that replaces the data of an engine, which must have started at least once. */
   static void resetWith(ClusterPlan plan, Engine engine, Runnable replaceData) {
-    if (!HAS_TOOLKIT || !plan.services().containsKey(Service.EVENT_STORE)) {
+    if (!mayExist(plan)) {
       replaceData.run();
       return;
     }
+    EventStoreResets.run(
+        endpoints(plan, engine),
+        () -> {
+          replaceData.run();
+          return engine.eventCount();
+        });
+  }
+
+  static void notifyStopped(ClusterPlan plan, Engine engine) {
+    if (mayExist(plan)) {
+      EventStoreResets.markDeleted(endpoints(plan, engine));
+    }
+  }
+
+  private static boolean mayExist(ClusterPlan plan) {
+    return HAS_TOOLKIT && plan.services().containsKey(Service.EVENT_STORE);
+  }
+
+  private static List<String> endpoints(ClusterPlan plan, Engine engine) {
     List<String> endpoints = new ArrayList<>();
     for (int node = 0; node < plan.nodes(); node++) {
       int port = engine.port(node, Service.EVENT_STORE);
       endpoints.addAll(List.of("127.0.0.1:" + port, "localhost:" + port));
     }
-    EventStoreResets.run(
-        endpoints,
-        () -> {
-          replaceData.run();
-          return engine.eventCount();
-        });
+    return endpoints;
   }
 }

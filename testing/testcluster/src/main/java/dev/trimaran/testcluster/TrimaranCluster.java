@@ -454,6 +454,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
       }
       exitHook = null;
       engine.stop();
+      ToolkitClients.notifyStopped(plan, engine);
     } finally {
       lock.unlock();
     }

@@ -175,6 +175,12 @@ class EventRestoreTest {
         assertThat(worker.failure()).isEmpty();
       }
     }
+    var last = store.worker(shipping);
+    last.runOnce(Duration.ZERO);
+    assertThat(last.isActive()).isTrue();
+    CLUSTER.close();
+    last.close();
+    assertThat(last.failure()).as("the attempt to release a deleted lease").isEmpty();
   }
 
   @Test

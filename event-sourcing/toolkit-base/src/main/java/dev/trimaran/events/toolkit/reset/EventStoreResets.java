@@ -80,6 +80,18 @@ public final class EventStoreResets {
     return latest;
   }
 
+  /**
+   * Records that a store was deleted, so that closing a worker does not wait to release its lease.
+   */
+  public static void markDeleted(List<String> endpoints) {
+    publish(endpoints, NONE.events);
+  }
+
+  private static void publish(List<String> endpoints, CompletableFuture<Long> events) {
+    var reset = new Reset(COUNT.incrementAndGet(), events);
+    endpoints.forEach(endpoint -> LATEST.put(endpoint, reset));
+  }
+
   public static void register(Worker worker) {
     WORKERS.add(worker);
   }
@@ -103,8 +115,7 @@ public final class EventStoreResets {
           suspended.add(worker);
         }
       }
-      var reset = new Reset(COUNT.incrementAndGet(), events);
-      endpoints.forEach(endpoint -> LATEST.put(endpoint, reset));
+      publish(endpoints, events);
       events.complete(replaceData.getAsLong());
     } finally {
       events.complete(0L); // Releases the waiting clients after a failure.
