@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides which planned call each request of one run repeats. Runs differ in their random values,
@@ -20,7 +22,9 @@ import java.util.Optional;
  *   <li>A call that was assigned to a request with other keys is assigned again if a closer request
  *       arrives, because the first request may have been a poll that the plan lacks. A retry has
  *       the keys of its first attempt, so it is never closer.
- *   <li>Equal requests are distinguished by the line of the test method.
+ *   <li>Equal requests are distinguished by the line of the test method. A request can precede its
+ *       call's line, as an asynchronous call does. If more equal requests arrive than were planned,
+ *       it was probably a poll, so the call is assigned again on its own line.
  * </ol>
  */
 final class CallMatcher {
@@ -29,6 +33,8 @@ final class CallMatcher {
   private final Map<Similarity, Map<List<String>, List<Integer>>> indexes =
       new EnumMap<>(Similarity.class);
   private final Map<Integer, Similarity> assigned = new HashMap<>();
+  private final Set<Integer> assignedEarly = new HashSet<>();
+  private final Set<Integer> awaitingLine = new HashSet<>();
 
   CallMatcher(List<Call> calls) {
     this.calls = List.copyOf(calls);
@@ -50,7 +56,16 @@ final class CallMatcher {
       Optional<Integer> best = choose(request, similar, similarity);
       if (best.isPresent()) {
         assigned.put(best.get(), similarity);
+        if (similarity == Similarity.TEXT && request.line() < calls.get(best.get()).line()) {
+          assignedEarly.add(best.get());
+        }
         return best.get();
+      }
+      for (Integer index : similar) {
+        if (similarity == Similarity.TEXT && assignedEarly.remove(index)) {
+          assigned.remove(index);
+          awaitingLine.add(index);
+        }
       }
       if ((similarity == Similarity.TEXT && !similar.isEmpty())
           || (similarity == Similarity.KEYS && hasKnownKeys)
@@ -74,7 +89,8 @@ final class CallMatcher {
             && similar.stream().anyMatch(i -> calls.get(i).line() == request.line());
     return similar.stream()
         .filter(i -> isAvailable(i, similarity))
-        .filter(i -> !knowsLine || calls.get(i).line() <= request.line())
+        .filter(
+            i -> !(knowsLine || awaitingLine.contains(i)) || calls.get(i).line() <= request.line())
         .min(
             Comparator.<Integer, Boolean>comparing(i -> calls.get(i).line() != request.line())
                 .thenComparing(i -> assigned.containsKey(i))

@@ -42,6 +42,17 @@ class CallMatcherTest {
   }
 
   @Test
+  void anUnplannedPollDoesNotHideAnEqualCallOfALaterLine() {
+    Call poll = call("GET a");
+    var own = new Call("GET", "a", "GET a", 2, poll.modes(), false);
+    assertThat(Stream.of(poll, poll, poll, own, own).map(new CallMatcher(List.of(own))::match))
+        .containsExactly(0, -1, -1, 0, -1);
+    assertThat(Stream.of(poll, own).map(new CallMatcher(List.of(own))::match))
+        .as("the retry of an asynchronous call")
+        .containsExactly(0, -1);
+  }
+
+  @Test
   void samplesPollsButNotLoopsOverKeys() {
     var loop = IntStream.range(0, 9).mapToObj(i -> call("GET k:" + i)).toList();
     var poll = IntStream.range(0, 9).mapToObj(i -> call("SET time " + i)).toList();
