@@ -53,6 +53,8 @@ final class Replication {
     final Node node;
     final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     Role role = Role.DISCONNECTED_REPLICA;
+
+    /** Counts versions of the data, not bytes. It is 0 until the node has been synchronized. */
     long offset;
 
     /** The running incarnation, or null if the node is down. */
@@ -118,6 +120,9 @@ final class Replication {
       member.received = null;
       member.role = Role.DISCONNECTED_REPLICA;
       member.offset = 0;
+      if (member == primary) {
+        counters = "";
+      }
     }
   }
 
@@ -130,7 +135,7 @@ final class Replication {
     lock.lock();
     try {
       long before = epoch;
-      promote(each -> each.role == Role.REPLICA && (hasMajority(each) || !hasMajority(primary)));
+      promote(each -> each.isConnectedTo(primary) && (hasMajority(each) || !hasMajority(primary)));
       assignRoles();
       return epoch > before;
     } finally {
@@ -138,9 +143,13 @@ final class Replication {
     }
   }
 
+  /** Never promotes an empty replica or a former primary, which would lose replicated writes. */
   private void promote(Predicate<Member> isSuitable) throws IOException {
     Optional<Member> best =
-        members.stream().filter(isSuitable).max(Comparator.comparingLong(each -> each.offset));
+        members.stream()
+            .filter(each -> each != primary && each.role != Role.PRIMARY && each.offset > 0)
+            .filter(isSuitable)
+            .max(Comparator.comparingLong(each -> each.offset));
     if (best.isEmpty()) {
       return;
     }
@@ -155,6 +164,8 @@ final class Replication {
             .formatted(primary.node.name(), best.get().node.name()));
     onFailover.accept(status(primary).port(), status(best.get()).port());
     primary = best.get();
+    // A replica that misses this failover must not outrank the replicas of the new primary.
+    primary.offset = members.stream().mapToLong(each -> each.offset).max().orElseThrow() + 1;
     epoch++;
   }
 
@@ -164,7 +175,7 @@ final class Replication {
       boolean isConnected = member.isConnectedTo(primary);
       if (member != primary && isConnected && member.role != Role.REPLICA) {
         setRole(member, Role.REPLICA);
-      } else if (!isConnected && member.role == Role.REPLICA) {
+      } else if (!isConnected && member.role == Role.REPLICA && member.isUp()) {
         setRole(member, Role.DISCONNECTED_REPLICA);
       }
     }

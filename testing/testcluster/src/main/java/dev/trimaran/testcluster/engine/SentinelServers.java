@@ -156,13 +156,19 @@ final class SentinelServers extends CacheServers {
     return findPrimary(key)
         .orElseThrow(() ->
             new IllegalStateException(
-                "no node of the cache is running; call heal() or resume() first"));
+                "the cache's primary is down, and no replica can replace it;"
+                    + " call heal() or resume() first"));
   }
 
   @Override
   void awaitRecovery(Deadline deadline) {
     primary(deadline, "");
-    replicate();
+    try {
+      replicate();
+    } catch (UncheckedIOException e) {
+      // A reset must go on, so that it can replace a cache that a test has made unusable.
+      MemoryLog.add("WARN " + e.getMessage());
+    }
   }
 
   @Override

@@ -219,7 +219,7 @@ final class SentinelSession {
     fields.put("name", HOST + ":" + port);
     fields.put("ip", HOST);
     fields.put("port", Integer.toString(port));
-    fields.put("runid", "%040x".formatted(port));
+    fields.put("runid", String.format(Locale.ROOT, "%040x", port));
     fields.put("flags", isUp ? role : "s_down," + role + ",disconnected");
     fields.put("role-reported", role);
     return fields;
