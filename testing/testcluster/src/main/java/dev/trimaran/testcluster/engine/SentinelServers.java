@@ -92,12 +92,12 @@ final class SentinelServers extends CacheServers {
 
   /** Reacts to a change of a node or a link. */
   void reconcile() {
+    watched.retainAll(servers());
     for (Server server : servers()) {
       if (server.isStarted() && watched.add(server)) {
         var unused =
             server
-                .roles()
-                .anyStopped()
+                .stopped()
                 .whenCompleteAsync(
                     (result, failure) -> stopped(server), Thread::startVirtualThread);
       }
@@ -111,7 +111,6 @@ final class SentinelServers extends CacheServers {
 
   /** Handles SHUTDOWN, which stops a server without the engine's knowledge. */
   private void stopped(Server server) {
-    watched.remove(server);
     if (isOpen && servers().contains(server)) {
       reconcile();
     }

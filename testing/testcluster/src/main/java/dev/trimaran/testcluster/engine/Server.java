@@ -113,6 +113,10 @@ final class Server {
     return layout.port(node.index, port);
   }
 
+  CompletableFuture<Void> stopped() {
+    return stopped;
+  }
+
   boolean hasStopped() {
     return stopped.isDone();
   }
