@@ -75,6 +75,15 @@ class SentinelTest {
   }
 
   @Test
+  void aNodeThatIsPromotedAgainAlsoLacksTheScripts() {
+    for (int i = 0; i < cluster.nodes().size(); i++) {
+      String sha = primary().scriptLoad("return 2");
+      cluster.failOverCache();
+      assertThat(primary().scriptExists(sha)).isFalse();
+    }
+  }
+
+  @Test
   void aFailoverKeepsExpiryTimes() {
     primary().set("lock", "1", SetParams.setParams().ex(600));
     primary().set("short", "1", SetParams.setParams().px(200));

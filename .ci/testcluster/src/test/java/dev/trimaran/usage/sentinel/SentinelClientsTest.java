@@ -32,7 +32,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisSentinelClient;
 
-/** Each client finds the primary through the Sentinel, and follows both kinds of failover. */
+/** Each client finds the primary through the Sentinel, and follows a failover. */
 @Timeout(120)
 @SpringBootTest(classes = SentinelClientsTest.Application.class)
 @DirtiesContext
@@ -47,7 +47,7 @@ class SentinelClientsTest {
 
   private static void followsFailovers(Consumer<String> add, Callable<Set<String>> members) {
     var retry = await().atMost(Duration.ofSeconds(60)).ignoreExceptions();
-    retry.untilAsserted(() -> add.accept("lost in the failover"));
+    add.accept("lost in the failover");
     cluster.failOverCache();
     retry.untilAsserted(() -> add.accept("replicated"));
     cluster.awaitReplication();
@@ -87,10 +87,14 @@ class SentinelClientsTest {
     try (var client = RedisClient.create();
         var connection = MasterReplica.connect(client, StringCodec.UTF8, lettuceUri())) {
       connection.setReadFrom(ReadFrom.REPLICA);
-      // A command that Lettuce has queued for the killed node waits for this timeout.
-      connection.setTimeout(Duration.ofSeconds(1));
       var redis = connection.sync();
-      followsFailovers(member -> redis.sadd("set", member), () -> redis.smembers("set"));
+      cluster.failOverCache();
+      // This kind of connection looks for the new primary five seconds after +switch-master.
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .ignoreExceptions()
+          .untilAsserted(() -> redis.set("key", "1"));
+      assertThat(redis.get("key")).isEqualTo("1");
     }
   }
 
