@@ -1,5 +1,6 @@
 package dev.trimaran.testcluster;
 
+import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.spi.Interceptor.Fault;
 import java.lang.reflect.Method;
@@ -46,11 +47,13 @@ final class CallRecorder {
 
   void start(BiFunction<Call, Request, Optional<Fault>> chooseFault) {
     for (TrimaranCluster cluster : clusters) {
-      cluster.faults.explore(request -> {
-        if (!isCall(request)) {
+      cluster.faults.explore(candidate -> {
+        Request request = candidate.request();
+        var modes = Stream.of(settings.modes()).filter(candidate.modes()::contains).toList();
+        if (modes.isEmpty() || !isSelected(request)) {
           return Optional.empty();
         }
-        Call call = describe(clusters.indexOf(cluster), request);
+        Call call = describe(clusters.indexOf(cluster), request, modes);
         calls.add(call);
         return chooseFault.apply(call, request);
       });
@@ -62,16 +65,13 @@ final class CallRecorder {
     return List.copyOf(calls);
   }
 
-  private boolean isCall(Request request) {
-    boolean isSelected =
-        settings.commands().length == 0
-            ? !request.isRoutine()
-            : Stream.of(settings.commands()).anyMatch(request::hasCommand);
-    return isSelected && Stream.of(settings.modes()).anyMatch(mode -> mode.appliesTo(request));
+  private boolean isSelected(Request request) {
+    return settings.commands().length == 0
+        ? !request.isRoutine()
+        : Stream.of(settings.commands()).anyMatch(request::hasCommand);
   }
 
-  private Call describe(int cluster, Request request) {
-    var modes = Stream.of(settings.modes()).filter(mode -> mode.appliesTo(request)).toList();
+  private Call describe(int cluster, Request request, List<FailureMode> modes) {
     return new Call(
         cluster + " " + request.service() + " " + request.command(),
         request.commands() + " " + request.keys(),

@@ -1,6 +1,7 @@
 package dev.trimaran.testcluster;
 
 import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testcluster.spi.Interceptor.Candidate;
 import dev.trimaran.testcluster.spi.Interceptor.Fault;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.function.Predicate;
 public final class RequestFault {
 
   private final String description;
-  private final Predicate<Request> condition;
+  private final Predicate<Candidate> condition;
   private final int times;
   private final Fault fault;
   private final Outages outages;
@@ -24,7 +25,7 @@ public final class RequestFault {
 
   RequestFault(
       String description,
-      Predicate<Request> condition,
+      Predicate<Candidate> condition,
       int skipped,
       int times,
       Fault fault,
@@ -57,15 +58,15 @@ public final class RequestFault {
     return !isRemoved && failed.size() < times;
   }
 
-  synchronized Optional<Fault> apply(Request request) {
-    if (!isWaiting() || !condition.test(request)) {
+  synchronized Optional<Fault> apply(Candidate candidate) {
+    if (!isWaiting() || !condition.test(candidate)) {
       return Optional.empty();
     }
     if (toSkip > 0) {
       toSkip--;
       return Optional.empty();
     }
-    failed.add(request);
+    failed.add(candidate.request());
     return Optional.of(fault);
   }
 

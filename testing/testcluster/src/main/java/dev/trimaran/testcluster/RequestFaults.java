@@ -20,7 +20,7 @@ final class RequestFaults implements Interceptor {
 
   private final List<RequestFault> faults = new CopyOnWriteArrayList<>();
   private final AtomicInteger suspensions = new AtomicInteger();
-  private volatile @Nullable Function<Request, Optional<Fault>> explorer;
+  private volatile @Nullable Function<Candidate, Optional<Fault>> explorer;
   private volatile @Nullable Throwable conditionFailure;
   private volatile RequestSummary seen = new RequestSummary();
 
@@ -31,7 +31,7 @@ final class RequestFaults implements Interceptor {
   /**
    * Lets a run of {@link EveryCallFails} see and fail requests, or stops doing so if it is null.
    */
-  synchronized void explore(@Nullable Function<Request, Optional<Fault>> next) {
+  synchronized void explore(@Nullable Function<Candidate, Optional<Fault>> next) {
     explorer = next;
     if (next == null) {
       outages.endAll();
@@ -87,13 +87,14 @@ final class RequestFaults implements Interceptor {
   }
 
   @Override
-  public Optional<Fault> intercept(Request request) {
-    Function<Request, Optional<Fault>> current = explorer;
+  public Optional<Fault> intercept(Candidate candidate) {
+    Request request = candidate.request();
+    Function<Candidate, Optional<Fault>> current = explorer;
     if (!request.isRoutine()) {
       seen.add(request.text());
     }
-    Optional<Fault> planned = current == null ? Optional.empty() : current.apply(request);
-    Optional<Fault> fault = planned.or(() -> select(request));
+    Optional<Fault> planned = current == null ? Optional.empty() : current.apply(candidate);
+    Optional<Fault> fault = planned.or(() -> select(candidate));
     synchronized (this) {
       // A fault must not reach into withoutFaults or the next run, which may have begun meanwhile.
       if (suspensions.get() > 0 || !Objects.equals(current, explorer)) {
@@ -110,9 +111,9 @@ final class RequestFaults implements Interceptor {
     return outages.current(service);
   }
 
-  private Optional<Fault> select(Request request) {
+  private Optional<Fault> select(Candidate candidate) {
     try {
-      return faults.stream().flatMap(fault -> fault.apply(request).stream()).findFirst();
+      return faults.stream().flatMap(fault -> fault.apply(candidate).stream()).findFirst();
     } catch (RuntimeException | AssertionError e) {
       conditionFailure = e;
       return Optional.empty();

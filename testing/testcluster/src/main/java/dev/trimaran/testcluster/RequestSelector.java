@@ -4,6 +4,7 @@ import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.Engine;
+import dev.trimaran.testcluster.spi.Interceptor.Candidate;
 import dev.trimaran.testcluster.spi.Interceptor.Fault;
 import dev.trimaran.testcluster.spi.Printable;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.function.Predicate;
 /**
  * Chooses the requests that fail. By default, only the next matching request fails. The fault takes
  * effect with a method that returns it, such as {@link #reject}. Only requests to which its mode
- * {@linkplain FailureMode#appliesTo applies} match.
+ * applies match.
  *
  * {@snippet :
  * cluster.onRequest("INCRBY").key("balance").loseReply();
@@ -168,10 +169,11 @@ public final class RequestSelector {
   }
 
   private RequestFault inject(Fault fault) {
-    Predicate<Request> applies = request -> applies(fault.mode(), request);
+    Predicate<Request> selected = condition;
+    Predicate<Candidate> matches =
+        candidate -> applies(fault.mode(), candidate) && selected.test(candidate.request());
     var injected =
-        new RequestFault(
-            description, applies.and(condition), skipped, times, fault, cluster.faults.outages);
+        new RequestFault(description, matches, skipped, times, fault, cluster.faults.outages);
     if (REDIS_ERRORS.contains(fault.mode())) {
       Engine cache = cluster.engine(Service.CACHE);
       if (!command.isEmpty() && !cache.mayReturn(command, fault.mode())) {
@@ -183,16 +185,16 @@ public final class RequestSelector {
     return injected;
   }
 
-  private boolean applies(FailureMode mode, Request request) {
+  private boolean applies(FailureMode mode, Candidate candidate) {
     if (command.equals("MULTI") && !REDIS_ERRORS.contains(mode)) {
       return true; // Other selectors count a transaction once, at its EXEC.
     }
     // These modes have already matched the named command when it was queued.
     boolean isCounted =
         (mode == FailureMode.DISCONNECT || REDIS_ERRORS.contains(mode))
-            && request.command().equals("EXEC")
+            && candidate.request().command().equals("EXEC")
             && !command.isEmpty()
             && !command.equals("EXEC");
-    return mode.appliesTo(request) && !isCounted;
+    return candidate.modes().contains(mode) && !isCounted;
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.testcluster.engine;
 
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.Interceptor;
+import dev.trimaran.testcluster.spi.Interceptor.Candidate;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
@@ -169,7 +170,11 @@ final class GrpcFaults implements ServerInterceptor {
           };
       Interceptor.Fault fault =
           isRequest && interceptor.isActive()
-              ? interceptor.intercept(GrpcRequests.describe(service, method, message)).orElse(null)
+              ? interceptor
+                  .intercept(
+                      new Candidate(
+                          GrpcRequests.describe(service, method, message), Candidate.GENERAL_MODES))
+                  .orElse(null)
               : null;
       if (fault == null) {
         after(subscribes ? admission : CompletableFuture.completedFuture(true), deliver);

@@ -3,9 +3,9 @@ package dev.trimaran.testcluster.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.resp.RespStream;
-import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.Interceptor;
+import dev.trimaran.testcluster.spi.Interceptor.Candidate;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -192,7 +192,7 @@ class RedisConnection extends Connection {
     return !repliesAreOff && !isSkipped;
   }
 
-  private Request describe(RedisCommand command) throws IOException {
+  private Candidate describe(RedisCommand command) throws IOException {
     var requests = new RedisRequests(server.getPort());
     if (command.name().equals("MULTI") || (transaction != null && !command.endsTransaction())) {
       return requests.describeStep(command);

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
+import dev.trimaran.testcluster.spi.Interceptor.Candidate;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -28,15 +29,8 @@ final class RedisRequests {
   }
 
   /** Describes a command outside a transaction, or an {@code EXEC} with its queued commands. */
-  Request describe(RedisCommand command, List<RedisCommand> queued) throws IOException {
-    Set<FailureMode> modes =
-        EnumSet.of(
-            FailureMode.REJECT,
-            FailureMode.LOSE_REPLY,
-            FailureMode.DELAY,
-            FailureMode.DISCONNECT,
-            FailureMode.OUTAGE,
-            FailureMode.OUTAGE_BEFORE);
+  Candidate describe(RedisCommand command, List<RedisCommand> queued) throws IOException {
+    Set<FailureMode> modes = EnumSet.copyOf(Candidate.GENERAL_MODES);
     for (RedisCommand each : queued) {
       modes.addAll(errors(each));
     }
@@ -52,7 +46,7 @@ final class RedisRequests {
    * Describes {@code MULTI} or a command that is being queued, which have no effect before {@code
    * EXEC}.
    */
-  Request describeStep(RedisCommand command) throws IOException {
+  Candidate describeStep(RedisCommand command) throws IOException {
     Set<FailureMode> modes = errors(command);
     modes.add(FailureMode.DISCONNECT);
     return request(command, List.of(), modes);
@@ -74,7 +68,7 @@ final class RedisRequests {
     }
   }
 
-  private Request request(RedisCommand command, List<RedisCommand> queued, Set<FailureMode> modes)
+  private Candidate request(RedisCommand command, List<RedisCommand> queued, Set<FailureMode> modes)
       throws IOException {
     List<RedisCommand> commands = Stream.concat(Stream.of(command), queued.stream()).toList();
     List<String> keys = new ArrayList<>();
@@ -86,7 +80,7 @@ final class RedisRequests {
       text += queued.stream().map(RedisCommand::text).collect(joining("; ", " (", ")"));
     }
     List<String> names = commands.stream().map(RedisCommand::name).toList();
-    return new Request(Service.CACHE, names, keys, text, command.isRoutine(), modes);
+    return new Candidate(new Request(Service.CACHE, names, keys, text, command.isRoutine()), modes);
   }
 
   private List<String> keys(RedisCommand command) throws IOException {

@@ -59,11 +59,6 @@ public enum FailureMode {
     this.description = description;
   }
 
-  /** Returns whether a request can fail in this way. */
-  public boolean appliesTo(Request request) {
-    return request.modes().contains(this);
-  }
-
   /** Returns the words for this mode in reports, such as {@code executed, reply lost}. */
   public String description() {
     return description;

@@ -2,7 +2,6 @@ package dev.trimaran.testcluster.model;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * A request that a client has sent.
@@ -15,15 +14,9 @@ import java.util.Set;
  * @param text a short description, such as {@code INCRBY balance 100}
  * @param isRoutine whether client libraries send such requests on their own, as they do for
  *     handshakes, discovery and keep-alives
- * @param modes the ways in which the request can fail
  */
 public record Request(
-    Service service,
-    List<String> commands,
-    List<String> keys,
-    String text,
-    boolean isRoutine,
-    Set<FailureMode> modes) {
+    Service service, List<String> commands, List<String> keys, String text, boolean isRoutine) {
 
   /** The maximum length of {@link #text}. A longer text is abbreviated. */
   public static final int MAX_TEXT_LENGTH = 120;
@@ -44,29 +37,10 @@ public record Request(
           "DeleteStream",
           "Delete");
 
-  /** Creates a request to which all modes apply, except for Redis's errors. */
-  public Request(
-      Service service, List<String> commands, List<String> keys, String text, boolean isRoutine) {
-    this(
-        service,
-        commands,
-        keys,
-        text,
-        isRoutine,
-        Set.of(
-            FailureMode.REJECT,
-            FailureMode.LOSE_REPLY,
-            FailureMode.DELAY,
-            FailureMode.DISCONNECT,
-            FailureMode.OUTAGE,
-            FailureMode.OUTAGE_BEFORE));
-  }
-
-  /** Copies the collections, and makes the text printable. */
+  /** Copies the lists, and makes the text printable. */
   public Request {
     commands = List.copyOf(commands);
     keys = List.copyOf(keys);
-    modes = Set.copyOf(modes);
     if (text.length() > MAX_TEXT_LENGTH) {
       text = text.substring(0, MAX_TEXT_LENGTH - 3) + "...";
     }

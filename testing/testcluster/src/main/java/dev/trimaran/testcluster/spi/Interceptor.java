@@ -5,6 +5,7 @@ import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Decides which requests fail. The servers' threads call it concurrently. */
@@ -17,11 +18,25 @@ public interface Interceptor {
    */
   record Fault(FailureMode mode, Duration delay) {}
 
+  /** A request, and the ways in which it can fail. */
+  record Candidate(Request request, Set<FailureMode> modes) {
+
+    /** The modes that apply to the requests of every system. */
+    public static final Set<FailureMode> GENERAL_MODES =
+        Set.of(
+            FailureMode.REJECT,
+            FailureMode.LOSE_REPLY,
+            FailureMode.DELAY,
+            FailureMode.DISCONNECT,
+            FailureMode.OUTAGE,
+            FailureMode.OUTAGE_BEFORE);
+  }
+
   /** Returns false if no request can fail now, so that the caller need not describe its request. */
   boolean isActive();
 
   /** Returns the fault that the caller must inject into the request, if any. */
-  Optional<Fault> intercept(Request request);
+  Optional<Fault> intercept(Candidate candidate);
 
   /** Returns a future for the end of the system's outage, or nothing if it has no outage. */
   Optional<CompletableFuture<Boolean>> outage(Service service);
