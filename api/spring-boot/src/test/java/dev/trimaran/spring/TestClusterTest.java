@@ -18,7 +18,13 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** The starter's client connects to the test cluster, and keeps its session between tests. */
-@SpringBootTest(properties = "trimaran.cluster.redis=replaced by the test cluster")
+@SpringBootTest(
+    properties = {
+      "trimaran.cluster.redis=replaced by the test cluster",
+      "trimaran.cluster.uri=embedded",
+      "trimaran.cluster.embedded.name=shop-1",
+      "trimaran.cluster.tls-ca=missing.pem"
+    })
 @Tag("slow")
 class TestClusterTest {
 

@@ -50,7 +50,7 @@ class ClusterAutoConfiguration {
                 hasClient,
                 "trimaran.cluster properties are set, but they select no cluster:"
                     + " set trimaran.cluster.uri to embedded or to trimaran://HOST");
-            properties.check(isEmbedded);
+            properties.effectiveIn(environment).check(isEmbedded);
           });
       ClassLoader loader = factory.getBeanClassLoader();
       if (isEmbedded) {
@@ -84,8 +84,8 @@ class ClusterAutoConfiguration {
   static class WithClient {
     @Bean
     @ConditionalOnMissingBean
-    Trimaran trimaran(ClusterProperties properties) {
-      return Clients.connect(properties);
+    Trimaran trimaran(ClusterProperties properties, Environment environment) {
+      return Clients.connect(properties.effectiveIn(environment));
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
@@ -77,6 +78,28 @@ record ClusterProperties(
     public String toString() {
       return "Member[members=%s, directory=%s]".formatted(members, directory);
     }
+  }
+
+  /** A test cluster replaces the application's own cluster, and has neither TLS nor logins. */
+  ClusterProperties effectiveIn(Environment environment) {
+    if (uri == null || !uri.equals(environment.getProperty("trimaran.test.cluster-uri"))) {
+      return this;
+    }
+    return new ClusterProperties(
+        uri,
+        null,
+        etcd,
+        redis,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        namespace,
+        timeout,
+        sessionTtl,
+        null);
   }
 
   void check(boolean isEmbedded) {

@@ -86,6 +86,7 @@ final class ClusterPropertiesFactory implements ContextCustomizerFactory {
     private void addJavaApi(Environment environment, Map<String, Object> properties) {
       if (clusters.size() == 1 && clusters.getFirst() instanceof ApplicationHost host) {
         properties.put("trimaran.cluster.uri", host.uri());
+        properties.put("trimaran.test.cluster-uri", host.uri());
         if (!properties.containsKey(REDIS_URL) && !environment.containsProperty(DISTRIBUTED)) {
           properties.put(DISTRIBUTED, "false");
         }
