@@ -57,6 +57,9 @@ final class Compatibility {
   }
 
   private void method(String type, JApiBehavior method) {
+    if (method instanceof JApiMethod element && isNewOptionalElement(element)) {
+      return;
+    }
     String name =
         method.getParameters().stream()
             .map(JApiParameter::getType)
@@ -67,6 +70,14 @@ final class Compatibility {
     if (method instanceof JApiMethod returning) {
       add(name, returning.getReturnType());
     }
+  }
+
+  /**
+   * An annotation's elements are abstract methods, but its uses may omit one that has a default.
+   */
+  private static boolean isNewOptionalElement(JApiMethod method) {
+    return method.getOldMethod().isEmpty()
+        && method.getNewMethod().map(added -> added.getAttribute("AnnotationDefault")).isPresent();
   }
 
   private void add(String name, JApiCompatibility part) {

@@ -143,6 +143,7 @@ final class ImportArrows {
                   "raft.node",
                   "raft.client",
                   "raft.kv",
+                  "cache.core",
                   "cache.node",
                   "events.client",
                   "events.node",

@@ -96,6 +96,7 @@ class PublicApiTest {
             name + "$First: RECORD_COMPONENTS_CHANGED [name, age]",
             name + "$Exercise.required(): METHOD_ADDED_TO_INTERFACE",
             name + "$Exercise.optional(): METHOD_NOW_ABSTRACT",
+            name + "$Marker.required(): METHOD_ABSTRACT_ADDED_TO_CLASS",
             name + ": VARIANT_ADDED " + name + "$Second");
   }
 

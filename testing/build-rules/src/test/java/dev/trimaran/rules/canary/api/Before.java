@@ -14,6 +14,9 @@ public sealed interface Before {
   /** The only variant. */
   record First(String name) implements Before {}
 
+  /** An annotation that programs use. */
+  @interface Marker {}
+
   /** An interface that other people implement. */
   interface Exercise {
     default void optional() {}

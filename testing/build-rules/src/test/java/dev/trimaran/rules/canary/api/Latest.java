@@ -15,6 +15,13 @@ public sealed interface Latest {
   /** A variant that no switch knows. */
   record Second() implements Latest {}
 
+  /** Existing uses lack the first element. */
+  @interface Marker {
+    int required();
+
+    int harmless() default 0;
+  }
+
   /** Existing implementations lack the first two methods. A new default method is harmless. */
   interface Exercise {
     void optional();
