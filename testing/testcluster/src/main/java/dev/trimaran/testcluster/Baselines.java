@@ -2,6 +2,7 @@ package dev.trimaran.testcluster;
 
 import dev.trimaran.testcluster.spi.ApplicationHost.Application;
 import dev.trimaran.testcluster.spi.Engine.Data;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,12 +59,18 @@ final class Baselines {
     Data data() {
       return inherited.withChanges(before, after);
     }
+
+    /** Returns whether the class's setup and the application have changed the same key or log. */
+    boolean containsSetup() {
+      return !after.withChanges(inherited, before).equals(after);
+    }
   }
 
   private final TrimaranCluster cluster;
   private final Map<Class<?>, Baseline> classes = new ConcurrentHashMap<>();
   private final Map<Class<?>, Application> applications = new HashMap<>();
   private final Map<Application, Startup> startups = new LinkedHashMap<>();
+  private final Set<Application> uncaptured = new HashSet<>();
   private @Nullable Data initial;
 
   /** For the next class, whose initializers run before JUnit announces it. */
@@ -113,8 +120,19 @@ final class Baselines {
     classes.remove(type);
   }
 
-  /** Removes the data of the classes that have ended, in a cluster that keeps running. */
+  /**
+   * Removes the data of the classes that have ended, in a cluster that keeps running. An
+   * application whose data cannot be separated from such data is stopped, so the next class starts
+   * it again.
+   */
   void awaitNextClass() {
+    capture();
+    stopApplications(
+        startups.entrySet().stream()
+            .filter(each -> each.getValue().containsSetup())
+            .map(Map.Entry::getKey)
+            .toList());
+    dropStoppedApplications();
     open(next());
   }
 
@@ -123,9 +141,24 @@ final class Baselines {
     open = null;
     next = null;
     starting = null;
-    startups.keySet().stream().filter(Application::isRunning).forEach(Application::stop);
+    stopApplications(startups.keySet());
+    stopApplications(uncaptured);
+    uncaptured.clear();
     startups.clear();
     applications.clear();
+  }
+
+  private void stopApplications(Collection<Application> candidates) {
+    var running = candidates.stream().filter(Application::isRunning).toList();
+    if (!running.isEmpty()) {
+      cluster.endFaults(); // An application releases its leases when it stops.
+      running.forEach(Application::stop);
+    }
+  }
+
+  /** Registers an application only for {@link #stop}, in a cluster that restores no data. */
+  void addWithoutData(Application application) {
+    uncaptured.add(application);
   }
 
   void useApplication(Class<?> type, boolean hasStarted, Supplier<Application> start) {

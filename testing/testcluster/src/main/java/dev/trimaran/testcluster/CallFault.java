@@ -30,6 +30,9 @@ final class CallFault {
   private volatile @Nullable Call failed;
   private @Nullable Hold hold;
 
+  /** Whether the planned call has failed together with a poll, so that its retry must be spared. */
+  private boolean isSpent;
+
   private record Hold(List<String> signature, CompletableFuture<Boolean> end) {}
 
   CallFault(CallPlan plan, Step step, EveryCallFails settings) {
@@ -63,9 +66,10 @@ final class CallFault {
   private synchronized Optional<CompletableFuture<Boolean>> admit(Call call, Service service) {
     List<String> signature = call.signature(Similarity.TEXT);
     if (hold != null && !hold.end().isDone() && hold.signature().equals(signature)) {
+      isSpent |= call.line() >= step.call().line();
       return Optional.of(hold.end());
     }
-    if (matcher.match(call) != step.index() || !call.modes().contains(step.mode())) {
+    if (isSpent || matcher.match(call) != step.index() || !call.modes().contains(step.mode())) {
       return Optional.empty();
     }
     // Only a Redis connection has a thread of its own, which can wait without delaying others.

@@ -20,6 +20,9 @@ final class CallRecorder {
   /** How long to listen for background threads before a test is failed because of its calls. */
   private static final Duration BACKGROUND_WAIT = Duration.ofMillis(500);
 
+  /** The wait is repeated while no request arrives, because a poll or the machine may be slow. */
+  private static final int MAX_BACKGROUND_WAITS = 6;
+
   private final EveryCallFails settings;
   private final Method method;
   private final List<TrimaranCluster> clusters;
@@ -41,7 +44,10 @@ final class CallRecorder {
       throws InterruptedException {
     var recorder = new CallRecorder(settings, context);
     recorder.start((call, request) -> Optional.empty());
-    Thread.sleep(BACKGROUND_WAIT);
+    int waits = 0;
+    do {
+      Thread.sleep(BACKGROUND_WAIT);
+    } while (recorder.calls.isEmpty() && ++waits < MAX_BACKGROUND_WAITS);
     return recorder.stop();
   }
 

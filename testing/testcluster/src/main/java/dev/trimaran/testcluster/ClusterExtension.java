@@ -114,7 +114,7 @@ final class ClusterExtension extends TrimaranCluster
       Class<?> testClass, BooleanSupplier hasStarted, Supplier<Application> application) {
     inTurn(() -> {
       if (keepsData) {
-        var unused = application.get();
+        baselines.addWithoutData(application.get());
         return;
       }
       baselines.useApplication(testClass, hasStarted.getAsBoolean(), application);
@@ -280,6 +280,7 @@ final class ClusterExtension extends TrimaranCluster
       if (!isShared) {
         context.getStore(NAMESPACE).put(this, new Stop(this));
       } else if (keepsData) {
+        baselines.stop();
         reset();
       } else {
         baselines.awaitNextClass();

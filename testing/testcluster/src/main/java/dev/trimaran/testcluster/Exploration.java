@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,10 @@ final class Exploration {
 
   private static final String REPLAY_PROPERTY = "trimaran.call";
 
+  /** The tests whose last complete execution explored nothing. A rerun must not make them pass. */
+  private static final Set<String> UNEXPLORED = ConcurrentHashMap.newKeySet();
+
+  private final String testId;
   private final EveryCallFails settings;
   private final PlanFile file;
   private final @Nullable String replayId;
@@ -33,6 +39,7 @@ final class Exploration {
   private final List<Call> missed = new ArrayList<>();
   private CallPlan plan = CallPlan.EMPTY;
   private List<Step> steps = List.of();
+  private boolean hasMissedOwnCalls;
 
   /** The number of runs that JUnit has taken. */
   private int offered;
@@ -42,7 +49,8 @@ final class Exploration {
 
   Exploration(EveryCallFails settings, ExtensionContext context) {
     this.settings = settings;
-    file = new PlanFile(context.getUniqueId(), settings);
+    testId = context.getUniqueId();
+    file = new PlanFile(testId, settings);
     replayId = context.getConfigurationParameter(REPLAY_PROPERTY).orElse(null);
   }
 
@@ -65,7 +73,22 @@ final class Exploration {
           "cannot repeat the selected run, because %s has no record of it; run the whole test method"
               .formatted(file));
     }
+    finish();
     return Optional.empty();
+  }
+
+  private void finish() {
+    if (executed <= steps.size()) {
+      if (UNEXPLORED.contains(testId)) {
+        throw new ExtensionConfigurationException(
+            "the last execution of this test explored none of its calls, and repeating single runs"
+                + " cannot replace it; run the whole test method");
+      }
+    } else if (steps.isEmpty() || hasMissedOwnCalls) {
+      UNEXPLORED.add(testId);
+    } else {
+      UNEXPLORED.remove(testId);
+    }
   }
 
   /** Prefers the stored plan, whose numbers the user has seen, unless the test has changed. */
@@ -119,7 +142,8 @@ final class Exploration {
       Predicate<Call> isOwn = call -> background.similarTo(call, Similarity.KEYS).isEmpty();
       own = explored.stream().anyMatch(isOwn) ? List.of() : missed.stream().filter(isOwn).toList();
     }
-    if (!own.isEmpty()) {
+    hasMissedOwnCalls = !own.isEmpty();
+    if (hasMissedOwnCalls) {
       throw new AssertionError(
           ("the faults for the test's own calls never fired, because only the first run made these calls:"
                   + " %s. If the application keeps state between runs, create it in @BeforeEach")

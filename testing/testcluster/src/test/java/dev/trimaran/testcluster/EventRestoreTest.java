@@ -253,7 +253,10 @@ class EventRestoreTest {
     Path key =
         Files.writeString(Files.createTempFile(directory, "master", ".key"), "a1".repeat(32));
     try (var cluster =
-        TrimaranCluster.builder().nodes(3).eventStore("--events-master-key-file=" + key).build()) {
+        TrimaranCluster.builder()
+            .nodes(3)
+            .eventStore("--events-master-key-file=" + key, "--election-timeout-ms=3000")
+            .build()) {
       checkKurrentClients(cluster, "{\"$subject\":\"ada\"}");
     }
   }

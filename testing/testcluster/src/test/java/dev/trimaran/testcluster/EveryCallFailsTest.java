@@ -153,6 +153,17 @@ class EveryCallFailsTest {
   }
 
   @Test
+  void repeatingOnlyAFailedFirstRunDoesNotPass() {
+    assertThat(failures(run("failsOnlyAtFirst", Map.of()))).hasSize(1);
+    assertThat(failures(rerun("failsOnlyAtFirst", 1)))
+        .singleElement()
+        .asString()
+        .contains("explored none");
+    assertThat(failures(run(selectMethod(Samples.class, "failsOnlyAtFirst"), Map.of()))).isEmpty();
+    assertThat(rerun("failsOnlyAtFirst", 1)).containsExactly("no faults");
+  }
+
+  @Test
   void findsABugInACallThatEqualsAPoll() {
     assertThat(failures(run("readsAPolledKey", Map.of())))
         .singleElement()
@@ -346,6 +357,12 @@ class EveryCallFailsTest {
     void makesTooManyCalls() {
       retry(Jedis::dbSize);
       retry(Jedis::dbSize);
+    }
+
+    @EveryCallFails
+    void failsOnlyAtFirst() {
+      retry(Jedis::dbSize);
+      assertThat(run).isPositive();
     }
 
     @EveryCallFails

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -65,6 +67,7 @@ class LifecycleTest {
                     "4"));
     var listener = new SummaryGeneratingListener();
     STARTED.clear();
+    FirstShop.INSTANCES.clear();
     LauncherFactory.create().execute(request.build(), listener);
     for (var failure : listener.getSummary().getFailures()) {
       throw new AssertionError(failure.getTestIdentifier().getUniqueId(), failure.getException());
@@ -96,6 +99,11 @@ class LifecycleTest {
     assertThat(
             run(true, Plain.class, PerClass.class, FirstShop.class, Mail.class, SecondShop.class))
         .isEqualTo(12);
+  }
+
+  @Test
+  void anApplicationDoesNotCarryASetupIntoTheNextClass() {
+    assertThat(run(false, FirstAudit.class, SecondAudit.class)).isEqualTo(2);
   }
 
   @Test
@@ -178,6 +186,24 @@ class LifecycleTest {
     }
   }
 
+  static class Audit {
+    Audit() {
+      redis(redis -> redis.rpush("setups", "audit"));
+    }
+  }
+
+  @EnabledIf(SAMPLE)
+  @SpringJUnitConfig(Audit.class)
+  static class FirstAudit extends Base {
+    @Test
+    void test() {
+      expectSetups(getClass().getSimpleName(), "audit");
+    }
+  }
+
+  @EnabledIf(SAMPLE)
+  static class SecondAudit extends FirstAudit {}
+
   static class Search {
     Search() {
       start("search");
@@ -188,8 +214,12 @@ class LifecycleTest {
   @EnabledIf(SAMPLE)
   @SpringJUnitConfig(Shop.class)
   static class FirstShop extends Base {
+    static final Set<Shop> INSTANCES = ConcurrentHashMap.newKeySet();
+
     @RepeatedTest(2)
-    void test() {
+    void test(@Autowired Shop shop) {
+      INSTANCES.add(shop);
+      assertThat(INSTANCES).as("the context is reused").hasSize(1);
       expectApplication("shop");
     }
   }

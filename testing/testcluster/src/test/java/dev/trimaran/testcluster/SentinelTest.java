@@ -60,6 +60,16 @@ class SentinelTest {
     return cluster.nodes().stream().filter(node -> !node.equals(cluster.cachePrimary(""))).toList();
   }
 
+  @Test
+  void announcesAFailoverBetweenALookupAndItsSubscription() {
+    Jedis sentinel = connect(cluster.sentinelUri());
+    String oldPort = sentinel.sentinelGetMasterAddrByName(SENTINEL_MASTER_NAME).get(1);
+    cluster.failOverCache();
+    sentinel.sendCommand(Command.SUBSCRIBE, "+switch-master");
+    assertThat(SafeEncoder.encodeObject(sentinel.sendCommand(Command.PING)).toString())
+        .contains(oldPort + " 127.0.0.1 " + cluster.cachePrimary("").redisUri().getPort());
+  }
+
   @RepeatedTest(2)
   void eachTestStartsWithReplicatedStartupData() {
     assertThat(primary().evalsha(script)).isEqualTo(1L);

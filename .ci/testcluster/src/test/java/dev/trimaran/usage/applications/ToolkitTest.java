@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -64,6 +65,12 @@ class ToolkitTest {
             .follows(Sent.class, sent -> sent.transfer().toString())
             .commands(Command.class, ACCOUNT);
     worker = store.worker(process).start();
+  }
+
+  /** A restore restarts the store, and reconnecting must not use up the short timeout of a call. */
+  @BeforeEach
+  void reconnect() {
+    assertThat(balance("account-ann")).isEqualTo(100);
   }
 
   @AfterAll

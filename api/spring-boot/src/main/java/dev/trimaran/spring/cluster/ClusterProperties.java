@@ -1,5 +1,6 @@
 package dev.trimaran.spring.cluster;
 
+import dev.trimaran.spring.selection.ClusterSelection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -82,7 +83,7 @@ record ClusterProperties(
 
   /** A test cluster replaces the application's own cluster, and has neither TLS nor logins. */
   ClusterProperties effectiveIn(Environment environment) {
-    if (uri == null || !uri.equals(environment.getProperty("trimaran.test.cluster-uri"))) {
+    if (!ClusterSelection.isTestCluster(environment)) {
       return this;
     }
     return new ClusterProperties(

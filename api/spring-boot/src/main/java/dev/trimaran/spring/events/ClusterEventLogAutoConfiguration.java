@@ -28,7 +28,9 @@ class ClusterEventLogAutoConfiguration {
   static final class Selected implements Condition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      // A test cluster sets trimaran.events.endpoints if it runs an event store.
       return ClusterSelection.hasCluster(context.getEnvironment())
+          && !ClusterSelection.isTestCluster(context.getEnvironment())
           && !new OnEventLogProperties().getMatchOutcome(context, metadata).isMatch();
     }
   }

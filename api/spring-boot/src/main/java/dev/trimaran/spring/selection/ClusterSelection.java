@@ -22,6 +22,12 @@ public final class ClusterSelection {
     return property(environment, "uri").isBound() || property(environment, "directory").isBound();
   }
 
+  /** Returns whether a test cluster has set the URI. */
+  public static boolean isTestCluster(Environment environment) {
+    String uri = environment.getProperty("trimaran.test.cluster-uri");
+    return uri != null && uri.equals(property(environment, "uri").orElse(""));
+  }
+
   /** Returns whether the properties name any server. */
   public static boolean hasClient(Environment environment) {
     return hasCache(environment) || property(environment, "etcd").isBound();

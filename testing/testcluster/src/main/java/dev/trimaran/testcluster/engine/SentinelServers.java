@@ -3,7 +3,6 @@ package dev.trimaran.testcluster.engine;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testcluster.engine.Layout.Port;
 import dev.trimaran.testcluster.engine.Replication.Topology;
-import dev.trimaran.testcluster.spi.ClusterPlan;
 import dev.trimaran.testcluster.spi.Interceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,10 +75,7 @@ final class SentinelServers extends CacheServers {
   }
 
   private void publishSwitch(int oldPort, int newPort) {
-    String message =
-        "%s 127.0.0.1 %s 127.0.0.1 %s"
-            .formatted(ClusterPlan.SENTINEL_MASTER_NAME, oldPort, newPort);
-    sessions.forEach(session -> session.publish("+switch-master", message));
+    sessions.forEach(session -> session.publishSwitch(oldPort, newPort));
   }
 
   List<Integer> sentinelPorts() {

@@ -33,6 +33,9 @@ final class SentinelSession {
   private final Set<String> patterns = new CopyOnWriteArraySet<>();
   private volatile boolean isResp3;
 
+  /** The primary's port in the last reply to a lookup, or 0 once the client has subscribed. */
+  private int reportedPort;
+
   SentinelSession(Socket client, SentinelServers servers) {
     this.client = client;
     this.servers = servers;
@@ -48,7 +51,9 @@ final class SentinelSession {
         if (!words.isEmpty()) {
           String name = words.getFirst().toLowerCase(Locale.ROOT);
           send(answer(name, words.subList(1, words.size())));
-          if (name.equals("quit")) {
+          if (name.matches("p?subscribe")) {
+            publishMissedSwitch();
+          } else if (name.equals("quit")) {
             return;
           }
         }
@@ -62,7 +67,20 @@ final class SentinelSession {
     Connection.close(client);
   }
 
-  void publish(String channel, String message) {
+  /**
+   * Failovers are immediate here, so one can fall between a client's lookup and its subscription.
+   */
+  private void publishMissedSwitch() {
+    int port = servers.topology().primary().port();
+    if (reportedPort != 0 && reportedPort != port) {
+      publishSwitch(reportedPort, port);
+    }
+    reportedPort = 0;
+  }
+
+  void publishSwitch(int oldPort, int newPort) {
+    String channel = "+switch-master";
+    String message = "%s %s %s %s %s".formatted(SENTINEL_MASTER_NAME, HOST, oldPort, HOST, newPort);
     if (channels.contains(channel)) {
       send(push(List.of("message", channel, message)));
     }
@@ -210,7 +228,10 @@ final class SentinelSession {
                   .toList());
       case "failover" ->
           servers.failOver() ? OK : "-NOGOODSLAVE No suitable replica to promote\r\n";
-      default -> encode(List.of(HOST, Integer.toString(topology.primary().port())));
+      default -> {
+        reportedPort = topology.primary().port();
+        yield encode(List.of(HOST, Integer.toString(reportedPort)));
+      }
     };
   }
 

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
@@ -87,7 +88,11 @@ final class ClusterPropertiesFactory implements ContextCustomizerFactory {
       if (clusters.size() == 1 && clusters.getFirst() instanceof ApplicationHost host) {
         properties.put("trimaran.cluster.uri", host.uri());
         properties.put("trimaran.test.cluster-uri", host.uri());
-        if (!properties.containsKey(REDIS_URL) && !environment.containsProperty(DISTRIBUTED)) {
+        boolean usesCache =
+            properties.containsKey(REDIS_URL)
+                && Stream.of("uri", "directory", "redis")
+                    .anyMatch(name -> environment.containsProperty("trimaran.cluster." + name));
+        if (!usesCache && !environment.containsProperty(DISTRIBUTED)) {
           properties.put(DISTRIBUTED, "false");
         }
       }

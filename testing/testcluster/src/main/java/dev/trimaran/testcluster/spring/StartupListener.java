@@ -6,8 +6,13 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Parameter;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.springframework.beans.factory.annotation.ParameterResolutionDelegate;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -96,12 +101,37 @@ abstract class StartupListener extends AbstractTestExecutionListener {
     }
   }
 
+  /**
+   * Returns the clusters in the order in which JUnit locks them, because another could deadlock.
+   */
   private static List<ApplicationHost> hosts(TestContext test) {
-    return ClusterPropertiesFactory.clusters(test.getTestClass(), StartupListener::isRegistered)
-        .stream()
+    Class<?> type = test.getTestClass();
+    if (ClusterPropertiesFactory.clusters(type, StartupListener::isRegistered).isEmpty()) {
+      return List.of(); // JUnit may be missing.
+    }
+    return registeredFields(type)
+        .flatMap(field -> ClusterPropertiesFactory.clusters(type, field::equals).stream())
+        .distinct()
         .filter(ApplicationHost.class::isInstance)
         .map(ApplicationHost.class::cast)
         .toList();
+  }
+
+  private static Stream<Field> registeredFields(@Nullable Class<?> type) {
+    if (type == null) {
+      return Stream.empty();
+    }
+    List<Field> own =
+        ReflectionSupport.findFields(
+            type, StartupListener::isRegistered, HierarchyTraversalMode.TOP_DOWN);
+    return Stream.concat(
+        registeredFields(type.getEnclosingClass()),
+        own.stream().sorted(Comparator.comparingInt(StartupListener::order)));
+  }
+
+  private static int order(Field field) {
+    Order order = field.getAnnotation(Order.class);
+    return order == null ? Order.DEFAULT : order.value();
   }
 
   private static boolean needsContext(Parameter parameter) {
