@@ -143,7 +143,7 @@ final class ClusterExtension extends TrimaranCluster
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    throw new UnsupportedOperationException();
+    throw new IllegalStateException("unreachable, because supportsParameter returns false");
   }
 
   @Override

@@ -35,7 +35,7 @@ final class Replication {
     DISCONNECTED_REPLICA
   }
 
-  /** What one node reports. The port is the one that clients use. */
+  /** The replication status of one node, with its client port. */
   record Status(int port, Role role, boolean isUp, long offset) {}
 
   /** The status of all nodes at one moment. The epoch counts the failovers. */

@@ -96,7 +96,7 @@ final class ClusterPropertiesFactory implements ContextCustomizerFactory {
           properties.put(DISTRIBUTED, "false");
         }
       }
-      // These take precedence over the URI, so the application's values would bypass the cluster.
+      // Both properties override the URI, so the application's values would bypass the cluster.
       Map.of(
               "trimaran.cluster.redis",
               REDIS_URL,
