@@ -33,22 +33,39 @@ async function picture(page) {
   return drawn.join("\n").replaceAll(/<!--.*?-->/g, "");
 }
 
-/** Steps back from a new leader to the first pre-vote, and forward again. */
+/**
+ * Steps back from a new leader to the first pre-vote, and forward again. Trace lines that arrive late, as after a switch
+ * to another node, change past moments, so the walk is repeated until the election has arrived in full.
+ */
 async function rewind(page, winner) {
   await page.keyboard.press("2");
+  await until("an election with the same pictures in both directions", async () => {
+    const problem = await walkElection(page, winner);
+    if (problem) console.log(" ", problem);
+    return !problem;
+  });
+}
+
+/** Returns what was wrong, or undefined. */
+async function walkElection(page, winner) {
+  await page.keyboard.press("l");
   await page.keyboard.press("[");
-  await shows(page, "#moment", `${winner} is leader`);
   const pictures = [await picture(page)];
+  if (!pictures[0].includes(`${winner} is leader`)) return `the last election was not won by ${winner}`;
   while (!/sends to n\d: pre-vote\?/.test(await text(page, "#moment"))) {
-    assert.ok(pictures.length < 60, "no election was recorded");
+    if (pictures.length === 60) return "no pre-vote was recorded";
     await page.keyboard.press("ArrowLeft");
     pictures.push(await picture(page));
   }
-  assert.ok(pictures.some((each) => each.includes(": vote granted")));
-  assert.equal(new Set(pictures).size, pictures.length);
+  if (!pictures.some((each) => each.includes(": vote granted"))) return "no vote was recorded";
+  if (new Set(pictures).size < pictures.length) return "two steps have the same picture";
   for (const before of pictures.toReversed().slice(1)) {
     await page.keyboard.press("ArrowRight");
-    assert.equal(await picture(page), before);
+    const after = await picture(page);
+    if (after === before) continue;
+    const at = before.split("").findIndex((character, i) => character !== after[i]);
+    const [was, is] = [before, after].map((each) => each.slice(Math.max(0, at - 60), at + 60));
+    return `a picture changed from '${was}' to '${is}'`;
   }
 }
 
