@@ -1,9 +1,10 @@
 package dev.trimaran.events.toolkit.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.PostgresServer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,16 +32,7 @@ final class PostgresProjectionIT extends FaultContract {
 
   @BeforeAll
   static void start() throws Exception {
-    Optional<Path> binaries = PostgresServer.binaries();
-    String missing =
-        "No projections into PostgreSQL, which isn't installed (Debian: apt install postgresql)";
-    if (binaries.isEmpty() && System.getenv("CI") == null) {
-      System.out.println(missing);
-      abort(missing);
-    }
-    server =
-        PostgresServer.start(
-            binaries.orElseThrow(() -> new IllegalStateException(missing)), directory);
+    server = PostgresServer.start(directory, FreePorts.pick(), "fsync=off");
   }
 
   @AfterAll
@@ -53,7 +44,7 @@ final class PostgresProjectionIT extends FaultContract {
 
   @BeforeEach
   void create() throws SQLException {
-    database = Objects.requireNonNull(server).newDatabase();
+    database = new JdbcDatabase(Objects.requireNonNull(server).newSchema());
   }
 
   @Override

@@ -1,0 +1,187 @@
+package dev.trimaran.testsupport;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * A PostgreSQL server from Debian's package, on the loopback interface. The superuser {@code test}
+ * needs no password. The test's module supplies the JDBC driver.
+ */
+public final class PostgresServer implements AutoCloseable {
+
+  private static final Path PACKAGES = Path.of("/usr/lib/postgresql");
+
+  private final Path directory;
+  private final int port;
+  private final ProcessBuilder command;
+  private final AtomicInteger names = new AtomicInteger();
+  private Process process;
+
+  private PostgresServer(Path directory, int port, ProcessBuilder command) throws IOException {
+    this.directory = directory;
+    this.port = port;
+    this.command = command;
+    this.process = command.start();
+  }
+
+  /**
+   * Starts an empty server. Skips the test if PostgreSQL is not installed, which fails in CI.
+   *
+   * @param directory a {@code @TempDir} itself, because the server may run as another user, who
+   *     could not reach a subdirectory
+   * @param port a port from {@code FreePorts}
+   * @param settings server settings of the form {@code name=value}
+   */
+  public static PostgresServer start(Path directory, int port, String... settings)
+      throws IOException, InterruptedException {
+    String data = directory.resolve("data").toString();
+    List<String> init = List.of("-D", data, "-Utest", "-Atrust", "-EUTF8", "--no-locale", "-N");
+    if (command(directory, "initdb", init).start().waitFor() != 0) {
+      throw new IOException("initdb failed: " + Files.readString(directory.resolve("log")));
+    }
+    List<String> arguments = new ArrayList<>(List.of("-D", data, "-p" + port, "-h127.0.0.1"));
+    arguments.add("--unix_socket_directories=");
+    Stream.of(settings).map(setting -> "--" + setting).forEach(arguments::add);
+    var server = new PostgresServer(directory, port, command(directory, "postgres", arguments));
+    server.awaitServing();
+    return server;
+  }
+
+  /** Returns the newest installed version of a program. */
+  private static Path find(String program) throws IOException {
+    try (Stream<Path> versions = Files.isDirectory(PACKAGES) ? Files.list(PACKAGES) : Stream.of()) {
+      return versions
+          .map(version -> version.resolve("bin").resolve(program))
+          .filter(Files::isExecutable)
+          .max(Path::compareTo)
+          .orElseThrow(PostgresServer::notInstalled);
+    }
+  }
+
+  private static RuntimeException notInstalled() {
+    String message = "PostgreSQL is not installed (Debian: apt install postgresql)";
+    if (System.getenv("CI") != null) {
+      return new IllegalStateException(message);
+    }
+    System.getLogger(PostgresServer.class.getName()).log(System.Logger.Level.WARNING, message);
+    return new TestAbortedException(message);
+  }
+
+  /** PostgreSQL does not run as root, so root starts it as the user that Debian creates. */
+  private static ProcessBuilder command(Path directory, String program, List<String> arguments)
+      throws IOException {
+    List<String> line = new ArrayList<>(List.of(find(program).toString()));
+    if (System.getProperty("user.name").equals("root")) {
+      var users = directory.getFileSystem().getUserPrincipalLookupService();
+      Files.setOwner(directory, users.lookupPrincipalByName("postgres"));
+      line.addAll(0, List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"));
+    }
+    line.addAll(arguments);
+    return new ProcessBuilder(line)
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("log").toFile()));
+  }
+
+  private void awaitServing() throws IOException, InterruptedException {
+    try {
+      Await.that("PostgreSQL accepts connections")
+          .failFast(() -> !process.isAlive())
+          .ignoreExceptionsInstanceOf(SQLException.class)
+          .untilAsserted(() -> DriverManager.getConnection(url()).close());
+    } catch (RuntimeException e) {
+      close();
+      throw new IOException("PostgreSQL did not start: " + log(), e);
+    }
+  }
+
+  /** Returns the port on which the server listens. */
+  public int port() {
+    return port;
+  }
+
+  /** Returns what the server has logged, including before a restart. */
+  public String log() throws IOException {
+    return Files.readString(directory.resolve("log"));
+  }
+
+  /** Returns the JDBC URL of the database {@code postgres}. The URL includes the user. */
+  public String url() {
+    return url("postgres");
+  }
+
+  private String url(String database) {
+    return "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?user=test";
+  }
+
+  /** Creates an empty database, and returns its JDBC URL. */
+  public String newDatabase() throws SQLException {
+    return url(create("DATABASE"));
+  }
+
+  /** Creates a schema, which is faster than a database, and returns a JDBC URL that selects it. */
+  public String newSchema() throws SQLException {
+    return url() + "&currentSchema=" + create("SCHEMA");
+  }
+
+  private String create(String kind) throws SQLException {
+    String name = "test" + names.getAndIncrement();
+    execute("CREATE " + kind + " " + name);
+    return name;
+  }
+
+  /** Executes SQL in the database {@code postgres}. */
+  public void execute(String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url());
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /** Sends SIGKILL to all processes of the server, which loses the WAL that is still in memory. */
+  public void kill() throws IOException, InterruptedException {
+    Signals.send("STOP", process); // A stopped postmaster starts no further processes.
+    List<ProcessHandle> children = process.children().toList();
+    children.forEach(ProcessHandle::destroyForcibly);
+    // A new server does not start while an old process is attached to the shared memory.
+    for (ProcessHandle child : children) {
+      Path status = Path.of("/proc", Long.toString(child.pid()), "status");
+      Await.until(
+          "PostgreSQL process " + child.pid() + " has exited",
+          () -> !child.isAlive() || Files.readString(status).contains("(zombie)"));
+    }
+    process.destroyForcibly().waitFor();
+  }
+
+  /** Shuts the server down if it is running, and starts it with the same data and port. */
+  public void restart() throws IOException, InterruptedException {
+    stop("INT");
+    process = command.start();
+    awaitServing();
+  }
+
+  /** Stops the server without waiting for its clients or for a checkpoint. */
+  @Override
+  public void close() throws IOException, InterruptedException {
+    stop("QUIT");
+  }
+
+  private void stop(String signal) throws IOException, InterruptedException {
+    if (process.isAlive()) {
+      Signals.send(signal, process);
+      if (!process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        kill();
+      }
+    }
+  }
+}
