@@ -394,6 +394,28 @@
         <artifactId>micrometer-core</artifactId>
         <version>1.17.0</version>
       </dependency>
+      <!-- The starter passes traces to event handlers; its tests use Brave. The versions match Spring Boot 4.1.0. -->
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-tracing</artifactId>
+        <version>1.7.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-tracing-bridge-brave</artifactId>
+        <version>1.7.0</version>
+      </dependency>
+      <!-- The starter's event log in PostgreSQL: Spring's transactions, and the default pool of Spring Boot 4.1.0 -->
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-jdbc</artifactId>
+        <version>${spring-boot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>7.0.2</version>
+      </dependency>
       <!-- Tests: sessions stored in Redis -->
       <dependency>
         <groupId>org.springframework.session</groupId>

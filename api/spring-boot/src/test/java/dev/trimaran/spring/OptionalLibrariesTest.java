@@ -24,7 +24,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @Tag("slow")
 class OptionalLibrariesTest {
   private static final String OPTIONAL =
-      "spring-integration|micrometer-core|spring-boot-health|reactor-core|api/embedded|trimaran-embedded|";
+      "spring-integration|micrometer-(core|tracing)|spring-boot-(health|jdbc|sql)|spring-jdbc|HikariCP|"
+          + "reactor-core|api/embedded|trimaran-embedded|";
 
   @Test
   void theLocalCacheNeedsNoClient() throws Exception {
