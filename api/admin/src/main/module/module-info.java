@@ -1,6 +1,7 @@
 /** Backup, restore, import and local clusters. */
 open module dev.trimaran.admin {
   requires transitive dev.trimaran.client;
+  requires transitive java.sql;
   requires dev.trimaran.cache.core;
   requires dev.trimaran.pki;
 
