@@ -1,12 +1,15 @@
 package dev.trimaran.cli.migration;
 
 import dev.trimaran.admin.migration.Import;
+import dev.trimaran.admin.migration.job.ImportJob;
 import dev.trimaran.admin.migration.model.Cutover;
 import dev.trimaran.admin.migration.model.ImportOptions;
 import dev.trimaran.admin.migration.model.ImportReport;
+import dev.trimaran.admin.migration.model.PostgresSource;
 import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
+import dev.trimaran.client.config.Service;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -24,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "import",
     description = {
-      "Copies the data of a running Redis, Valkey, etcd or KurrentDB into a running cluster.",
+      "Copies a running Redis, Valkey, etcd, KurrentDB or PostgreSQL event log into a cluster.",
       "The import never writes to the source, and ends by comparing both sides. To resume an"
           + " interrupted import, run the same command again. The options without 'source' in their"
           + " names apply to the target."
@@ -34,6 +37,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  trimaran import redis://old-cache:6379",
       "  trimaran import etcd://old-1:2379,old-2:2379 --follow",
+      "  trimaran import postgresql://app@db:5432/bank --follow",
       "  trimaran import 'kurrentdb://old-events:2113?tls=false' --dir ./cluster"
     })
 public final class ImportCommand extends ConsoleCommand {
@@ -78,19 +82,30 @@ public final class ImportCommand extends ConsoleCommand {
 
   @Override
   public void run() throws IOException {
-    String password = System.getenv().getOrDefault(Source.PASSWORD_VARIABLE, "");
-    Source source = sourceOptions.parse(password, targetOptions.timeout);
     ImportReport report;
     try (var progress = new ProgressLine(output())) {
       Optional<Cutover> cutover =
           follow ? Optional.of(new CutoverPrompt(console(), progress)) : Optional.empty();
       var options =
           new ImportOptions(overwrite, skipUnsupported, Optional.ofNullable(state), cutover);
-      var job = new Import(source, targetOptions.select(source.service()), options, progress);
-      report = translate == null ? job.run() : job.translate(translate);
+      report = run(options, progress);
     }
     output().result(data(report), out -> print(out, report));
     report.requireNoDifferences();
+  }
+
+  private ImportReport run(ImportOptions options, ProgressLine progress) throws IOException {
+    if (PostgresSource.hasScheme(sourceOptions.url.strip())) {
+      if (translate != null) {
+        throw ImportJob.inapplicable("--translate", "every event keeps its position");
+      }
+      PostgresSource source = sourceOptions.parsePostgres(System.getenv(), targetOptions.timeout);
+      return Import.fromPostgres(source, targetOptions.select(Service.EVENTS), options, progress);
+    }
+    String password = System.getenv().getOrDefault(Source.PASSWORD_VARIABLE, "");
+    Source source = sourceOptions.parse(password, targetOptions.timeout);
+    var job = new Import(source, targetOptions.select(source.service()), options, progress);
+    return translate == null ? job.run() : job.translate(translate);
   }
 
   static Map<String, Object> data(ImportReport report) {

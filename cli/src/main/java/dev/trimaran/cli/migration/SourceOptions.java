@@ -2,6 +2,7 @@ package dev.trimaran.cli.migration;
 
 import static dev.trimaran.client.failure.TrimaranException.usage;
 
+import dev.trimaran.admin.migration.model.PostgresSource;
 import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
@@ -11,7 +12,9 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.ClientConfigs;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -24,14 +27,15 @@ import picocli.CommandLine.Parameters;
 final class SourceOptions {
 
   private static final String URL_HINT =
-      "give a URL such as redis://HOST:6379, etcd://HOST:2379 or kurrentdb://HOST:2113";
+      "give a URL such as redis://HOST:6379, etcd://HOST:2379, kurrentdb://HOST:2113 or"
+          + " postgresql://HOST/DATABASE";
 
   @Parameters(
       paramLabel = "URL",
       description =
           "Address of the source. The scheme selects the system: redis://, rediss://, valkey:// or"
               + " valkeys:// for the cache; etcd://, http:// or https:// for the key-value store;"
-              + " kurrentdb:// or esdb:// for the event store.")
+              + " kurrentdb://, esdb:// or postgresql:// for the event store.")
   String url = "";
 
   @Option(
@@ -94,11 +98,35 @@ final class SourceOptions {
           "a password for the source is given without a user",
           "add --source-user NAME, or unset " + Source.PASSWORD_VARIABLE);
     }
-    Credentials credentials = transport(endpoints).withLogin(user, secret);
+    Credentials credentials = transport(endpoints.credentials()).withLogin(user, secret);
     return new Source(
         service,
         new ServiceConfig(endpoints.addresses(), credentials, timeout),
         endpoints.database());
+  }
+
+  /** Parses a PostgreSQL URL and the source's options. */
+  PostgresSource parsePostgres(Map<String, String> environment, Duration timeout) {
+    Map<String, String> settings = new HashMap<>();
+    Stream.of(Source.PASSWORD_VARIABLE, "PGPASSWORD")
+        .map(name -> environment.getOrDefault(name, ""))
+        .filter(password -> !password.isEmpty())
+        .findFirst()
+        .ifPresent(password -> settings.put("password", password));
+    if (sourceUser != null) {
+      settings.put("user", sourceUser);
+    }
+    if (transport(Credentials.NONE).usesTls()) {
+      settings.put("sslmode", "verify-full");
+    }
+    if (sourceAuthority != null) {
+      settings.put("sslrootcert", sourceAuthority.toString());
+    }
+    if (sourceCertificate != null && sourceKey != null) {
+      settings.put("sslcert", sourceCertificate.toString());
+      settings.put("sslkey", sourceKey.toString());
+    }
+    return PostgresSource.parse(url.strip(), settings, timeout);
   }
 
   private static Service service(String url) {
@@ -115,13 +143,13 @@ final class SourceOptions {
             () -> usage("cannot import from a URL with the scheme '" + scheme + "'", URL_HINT));
   }
 
-  private Credentials transport(Endpoints endpoints) {
+  private Credentials transport(Credentials inUrl) {
     if ((sourceCertificate == null) != (sourceKey == null)) {
       throw usage(
           "a client certificate and its private key must be given together",
           "specify both --source-cert and --source-key");
     }
-    Credentials credentials = endpoints.credentials().withoutLogin();
+    Credentials credentials = inUrl.withoutLogin();
     if (sourceAuthority != null) {
       credentials = credentials.withTrusted(sourceAuthority);
     }

@@ -2,9 +2,11 @@ package dev.trimaran.admin.migration;
 
 import dev.trimaran.admin.migration.etcd.EtcdImporter;
 import dev.trimaran.admin.migration.events.EventImporter;
+import dev.trimaran.admin.migration.events.PostgresImporter;
 import dev.trimaran.admin.migration.job.ImportJob;
 import dev.trimaran.admin.migration.model.ImportOptions;
 import dev.trimaran.admin.migration.model.ImportReport;
+import dev.trimaran.admin.migration.model.PostgresSource;
 import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.admin.migration.model.Target;
 import dev.trimaran.admin.migration.redis.RedisImporter;
@@ -13,13 +15,22 @@ import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 
-/** Copies the data of a running Redis, Valkey, etcd or KurrentDB. It never writes to the source. */
+/**
+ * Copies the data of a running Redis, Valkey, etcd or KurrentDB, or an event log in PostgreSQL. It
+ * never writes to the source.
+ */
 public final class Import {
 
   private final ImportJob job;
 
   public Import(Source source, Target target, ImportOptions options, ProgressListener progress) {
     job = new ImportJob(source, target, options, progress);
+  }
+
+  /** Like {@link #run}, for an event log in PostgreSQL. Every event keeps its position. */
+  public static ImportReport fromPostgres(
+      PostgresSource source, Target target, ImportOptions options, ProgressListener progress) {
+    return PostgresImporter.run(source, new ImportJob(null, target, options, progress));
   }
 
   /**

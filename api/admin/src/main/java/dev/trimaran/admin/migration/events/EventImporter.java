@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 public final class EventImporter {
 
   /** How long {@code --follow} waits between reads once it has caught up. */
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /** How many of the source's newest events are searched for the target's newest event. */
   private static final int SAME_STORE_WINDOW = 256;

@@ -43,7 +43,7 @@ record LogEvent(LogPosition position, RecordedEvent content) {
     return bytes(UUID.randomUUID());
   }
 
-  private static ByteString bytes(UUID id) {
+  static ByteString bytes(UUID id) {
     return ByteString.copyFrom(
         ByteBuffer.allocate(16)
             .putLong(id.getMostSignificantBits())

@@ -14,6 +14,9 @@
  * <p>The markers are the only state of an import. The last marker says where to resume, the
  * comparison uses them to pair the events of both sides, and a binary search over them translates a
  * checkpoint. See docs/events/migrating-from-kurrentdb.md.
+ *
+ * <p>{@link dev.trimaran.admin.migration.events.PostgresImporter} imports an event log from
+ * PostgreSQL. It preserves positions, and therefore writes no markers.
  */
 @NullMarked
 package dev.trimaran.admin.migration.events;

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -25,14 +26,16 @@ public final class ImportJob {
 
   private static final long NOTE_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
-  private final Source source;
+  private final @Nullable Source source;
   private final Target target;
   private final ImportOptions options;
   private final ProgressListener progress;
   private final AtomicLong notedNanos = new AtomicLong(System.nanoTime() - NOTE_INTERVAL_NANOS);
   private @Nullable ImportState state;
 
-  public ImportJob(Source source, Target target, ImportOptions options, ProgressListener progress) {
+  /** Creates a job. The source is null for PostgreSQL, which is not reached through our client. */
+  public ImportJob(
+      @Nullable Source source, Target target, ImportOptions options, ProgressListener progress) {
     this.source = source;
     this.target = target;
     this.options = options;
@@ -40,7 +43,7 @@ public final class ImportJob {
   }
 
   public Source source() {
-    return source;
+    return Objects.requireNonNull(source);
   }
 
   public Target target() {
@@ -155,7 +158,9 @@ public final class ImportJob {
     } else if (protectsData) {
       throw TrimaranException.wrongState(
           "TARGET_NOT_EMPTY",
-          "the target's " + source.service().title() + " already has data, so nothing was imported",
+          "the target's "
+              + source().service().title()
+              + " already has data, so nothing was imported",
           "import into an empty cluster, or add --overwrite; to resume an interrupted import, pass"
               + " its state file to --state");
     }
@@ -164,7 +169,7 @@ public final class ImportJob {
   }
 
   private Path stateFile() {
-    String name = source.config().addresses().getFirst().replaceAll("[^\\w.]+", "-");
+    String name = source().config().addresses().getFirst().replaceAll("[^\\w.]+", "-");
     return options.stateFile().orElse(Path.of("trimaran-import-" + name + ".state"));
   }
 
