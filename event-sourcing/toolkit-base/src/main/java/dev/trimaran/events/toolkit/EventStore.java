@@ -13,6 +13,9 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.process.HandlerBuilder;
+import dev.trimaran.events.toolkit.process.HandlerGroup;
+import dev.trimaran.events.toolkit.process.HandlerListener;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
@@ -22,6 +25,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /**
  * An application's view of the event store: an {@link EventLog} whose events are instances of the
@@ -40,30 +44,45 @@ public final class EventStore implements AutoCloseable {
 
   private final RetryPolicy retries;
   private final Snapshots snapshots;
-  private final List<ProcessListener> listeners;
+  private final Extensions extensions;
+
+  /** The state that a derived store inherits, other than its policies. */
+  private record Extensions(
+      List<ProcessListener> processListeners,
+      List<HandlerListener> handlerListeners,
+      EventSerializer writer,
+      HandlerGroup handlers) {}
 
   private EventStore(
       EventLog log,
       EventSerializer events,
       RetryPolicy retries,
       Snapshots snapshots,
-      List<ProcessListener> listeners) {
+      Extensions extensions) {
     this.log = log;
     this.events = events;
     this.retries = retries;
     this.snapshots = snapshots;
-    this.listeners = listeners;
-    this.handler = new CommandHandler(log, events, retries, snapshots);
+    this.extensions = extensions;
+    this.handler = new CommandHandler(log, extensions.writer(), retries, snapshots);
   }
 
-  /** Creates an event store on top of the given log. Closing the store closes the log. */
+  /**
+   * Creates an event store on top of the given log. Closing the store closes its event handlers and
+   * then the log.
+   */
   public static EventStore over(EventLog log, EventSerializer events) {
-    return new EventStore(log, events, RetryPolicy.DEFAULT, Snapshots.NONE, List.of());
+    return new EventStore(
+        log,
+        events,
+        RetryPolicy.DEFAULT,
+        Snapshots.NONE,
+        new Extensions(List.of(), List.of(), events, new HandlerGroup(log, events)));
   }
 
   /** Returns a store that uses the same log and retries conflicts according to the given policy. */
   public EventStore retrying(RetryPolicy policy) {
-    return new EventStore(log, events, policy, snapshots, listeners);
+    return new EventStore(log, events, policy, snapshots, extensions);
   }
 
   /**
@@ -72,14 +91,46 @@ public final class EventStore implements AutoCloseable {
    * snapshot.
    */
   public EventStore keeping(Snapshots snapshotConfig) {
-    return new EventStore(log, events, retries, snapshotConfig, listeners);
+    return new EventStore(log, events, retries, snapshotConfig, extensions);
   }
 
   /** Returns a store whose {@linkplain #worker workers} also report to the given listener. */
   public EventStore reportingTo(ProcessListener listener) {
-    List<ProcessListener> allListeners = new ArrayList<>(listeners);
+    List<ProcessListener> allListeners = new ArrayList<>(extensions.processListeners());
     allListeners.add(listener);
-    return new EventStore(log, events, retries, snapshots, allListeners);
+    return with(allListeners, extensions.handlerListeners(), extensions.writer());
+  }
+
+  /**
+   * Returns a store whose {@linkplain #handler event handlers} also report to the given listener.
+   */
+  public EventStore reportingHandlersTo(HandlerListener listener) {
+    List<HandlerListener> allListeners = new ArrayList<>(extensions.handlerListeners());
+    allListeners.add(listener);
+    return with(extensions.processListeners(), allListeners, extensions.writer());
+  }
+
+  /**
+   * Returns a store that passes the context of each new event through a function, for example to
+   * add the current span of a tracer. The function runs on the thread that writes the event.
+   */
+  public EventStore withContext(UnaryOperator<EventContext> adjust) {
+    return with(
+        extensions.processListeners(),
+        extensions.handlerListeners(),
+        new ContextualEvents(extensions.writer(), adjust));
+  }
+
+  private EventStore with(
+      List<ProcessListener> processListeners,
+      List<HandlerListener> handlerListeners,
+      EventSerializer writer) {
+    return new EventStore(
+        log,
+        events,
+        retries,
+        snapshots,
+        new Extensions(processListeners, handlerListeners, writer, extensions.handlers()));
   }
 
   /**
@@ -139,7 +190,7 @@ public final class EventStore implements AutoCloseable {
     UUID id = UUID.randomUUID();
     EventContext context = EventContext.current().begunBy(id);
     for (Object event : newEvents) {
-      proposed.add(events.write(id, event, context));
+      proposed.add(extensions.writer().write(id, event, context));
       id = UUID.randomUUID();
     }
     return log.append(Append.to(stream, expected, proposed));
@@ -172,8 +223,18 @@ public final class EventStore implements AutoCloseable {
    */
   public <S, E> ProcessWorker<S, E> worker(ProcessDefinition<S, E> processes, InstantSource clock) {
     var worker = new ProcessWorker<>(processes, log, events, handler, clock);
-    listeners.forEach(worker::reportingTo);
+    extensions.processListeners().forEach(worker::reportingTo);
     return worker;
+  }
+
+  /**
+   * Begins the definition of an event handler, which runs a side effect for each event.
+   *
+   * @param name identifies the handler's checkpoint in the log, so it must not change between
+   *     starts; 1 to 200 letters, digits, dots, hyphens and underscores
+   */
+  public HandlerBuilder handler(String name) {
+    return extensions.handlers().handler(name, extensions.handlerListeners());
   }
 
   /** Returns the underlying log, which exposes events as bytes. */
@@ -188,6 +249,7 @@ public final class EventStore implements AutoCloseable {
 
   @Override
   public void close() {
+    extensions.handlers().close();
     log.close();
   }
 }

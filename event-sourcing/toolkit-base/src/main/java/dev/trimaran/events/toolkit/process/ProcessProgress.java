@@ -18,7 +18,10 @@ import java.util.List;
 record ProcessProgress(
     String owner, long position, long deadlinesFrom, long undoneFrom, List<Stuck> stuck) {
 
-  static final ProcessProgress START = new ProcessProgress("", 0, 0, 0, List.of());
+  /** Returns progress that consists of a position only, like that of an event handler. */
+  static ProcessProgress at(long position) {
+    return new ProcessProgress("", position, 0, 0, List.of());
+  }
 
   ProcessProgress withOwner(String newOwner) {
     return new ProcessProgress(newOwner, position, deadlinesFrom, undoneFrom, stuck);

@@ -88,7 +88,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     this.clock = clock;
     this.dispatcher =
         new Dispatcher<>(definition, events, new ProcessRunner<>(definition, log, handler));
-    this.lease = new WorkerLease(log, definition.name(), definition.lease(), clock);
+    this.lease =
+        new WorkerLease(log, "process:" + definition.name(), definition.lease(), clock, () -> 0);
     this.query =
         new EventQuery(
             List.of(
@@ -215,29 +216,29 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   }
 
   private void failed(Throwable reason) {
-    report(listener -> listener.failed(definition.name(), reason));
+    report(listeners, listener -> listener.failed(definition.name(), reason));
   }
 
   private void reportProgress(int events) {
     hasReported = true;
     int stuck = dispatcher.stuckProcesses().all().size();
     long behind = Math.max(0, end - position);
-    report(listener -> listener.progressed(definition.name(), events, behind, stuck));
+    report(listeners, listener -> listener.progressed(definition.name(), events, behind, stuck));
   }
 
   private void reportEnded() {
     if (hasReported) {
       hasReported = false;
-      report(listener -> listener.ended(definition.name()));
+      report(listeners, listener -> listener.ended(definition.name()));
     }
   }
 
-  private void report(Consumer<ProcessListener> call) {
+  static void report(List<? extends ProcessListener> listeners, Consumer<ProcessListener> call) {
     for (ProcessListener listener : listeners) {
       try {
         call.accept(listener);
       } catch (RuntimeException e) {
-        LOG.log(System.Logger.Level.WARNING, "a process listener threw an exception", e);
+        LOG.log(System.Logger.Level.WARNING, "a process or handler listener threw an exception", e);
       }
     }
   }

@@ -7,18 +7,23 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 
 /**
- * Elects one active worker among the workers of a process manager. The active worker holds a lease,
- * which it renews by writing its progress to a shared stream. Each write is conditional on the
- * revision of the previous write. If a worker has been replaced, its next write therefore fails.
+ * Elects one active worker among the workers of a process manager or event handler. The active
+ * worker holds a lease, which it renews by writing its progress to a shared stream. Each write is
+ * conditional on the revision of the previous write. If a worker has been replaced, its next write
+ * therefore fails.
  *
  * <p>A standby worker takes over when it has seen no write for the lease duration. The standby
  * measures that time on its own clock, so clocks do not have to be synchronized.
@@ -35,15 +40,22 @@ final class WorkerLease {
   private final String stream;
   private final Duration lease;
   private final InstantSource clock;
+  private final LongSupplier start;
   private final String workerId = UUID.randomUUID().toString();
-  private ProcessProgress progress = ProcessProgress.START;
+  private ProcessProgress progress = ProcessProgress.at(0);
   private long revision = UNKNOWN_REVISION;
   private Instant lastWriteTime = Instant.MIN;
   private boolean held;
 
-  WorkerLease(EventLog log, String definition, Duration lease, InstantSource clock) {
+  /**
+   * Creates a lease. {@code start} supplies the first position to read if there is no saved
+   * progress.
+   */
+  WorkerLease(
+      EventLog log, String stream, Duration lease, InstantSource clock, LongSupplier start) {
     this.log = log;
-    this.stream = "process:" + definition;
+    this.stream = stream;
+    this.start = start;
     this.lease = lease;
     this.clock = clock;
   }
@@ -55,21 +67,43 @@ final class WorkerLease {
 
   /** Tries to acquire the lease, and returns whether this worker is now active. */
   boolean claim() {
-    Page newest = log.read(Read.stream(stream).upToDate().backwards().atMost(1));
-    if (newest.last() != revision) {
-      revision = newest.last();
-      lastWriteTime = clock.instant();
-      progress =
-          newest.events().isEmpty()
-              ? ProcessProgress.START
-              : (ProcessProgress) JSON.read(newest.events().getFirst()).getFirst();
-    }
+    Page newest = refresh();
     boolean free =
         progress.owner().isEmpty()
             || progress.owner().equals(workerId)
             || predatesReset(newest)
             || !clock.instant().isBefore(lastWriteTime.plus(lease));
     return free && write(progress);
+  }
+
+  /** Saves the starting position, unless there is saved progress. Does not acquire the lease. */
+  void create() {
+    if (refresh().events().isEmpty()) {
+      append(progress, "", List.of());
+    }
+  }
+
+  /** Reads the lease, and returns whether its newest write is from this worker. */
+  boolean isLastWriter() {
+    refresh();
+    return progress.owner().equals(workerId);
+  }
+
+  private Page refresh() {
+    Page newest = log.read(Read.stream(stream).upToDate().backwards().atMost(1));
+    if (newest.last() != revision) {
+      progress =
+          newest.events().isEmpty()
+              ? ProcessProgress.at(start.getAsLong())
+              : progressOf(newest.events().getFirst());
+      revision = newest.last();
+      lastWriteTime = clock.instant();
+    }
+    return newest;
+  }
+
+  static ProcessProgress progressOf(RecordedEvent event) {
+    return (ProcessProgress) JSON.read(event).getFirst();
   }
 
   /** A lease that a test cluster has restored may name a worker that has been closed since. */
@@ -96,23 +130,29 @@ final class WorkerLease {
 
   /** Saves the progress. Returns false if another worker has taken over. */
   boolean write(ProcessProgress newProgress) {
-    return write(newProgress, workerId);
+    return write(newProgress, List.of());
+  }
+
+  /** Saves the progress atomically with other writes, which the lease therefore also fences. */
+  boolean write(ProcessProgress newProgress, List<StreamAppend> others) {
+    return revision != UNKNOWN_REVISION && append(newProgress, workerId, others);
   }
 
   /** Releases the lease, so that another worker can take over immediately. */
   void release() {
     if (held) {
-      write(progress, "");
-      held = false;
+      append(progress, "", List.of());
     }
   }
 
-  private boolean write(ProcessProgress newProgress, String owner) {
+  private boolean append(ProcessProgress newProgress, String owner, List<StreamAppend> others) {
     var expected =
         revision == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(revision);
     var event = JSON.write(UUID.randomUUID(), newProgress.withOwner(owner), EventContext.NONE);
-    held =
-        switch (log.append(Append.to(stream, expected, List.of(event)))) {
+    List<StreamAppend> writes = new ArrayList<>(others);
+    writes.addFirst(new StreamAppend(stream, expected, List.of(event)));
+    boolean saved =
+        switch (log.append(new Append(writes, null))) {
           case AppendResult.Written written -> {
             revision = written.revisions().getFirst();
             lastWriteTime = clock.instant();
@@ -128,7 +168,8 @@ final class WorkerLease {
             yield false;
           }
         };
-    if (held && Long.bitCount(revision + 1) == 1) {
+    held = saved && !owner.isEmpty();
+    if (saved && Long.bitCount(revision + 1) == 1) {
       log.append(
           // Limit the stream to its newest event. The limit is set again each time the stream's
           // event count doubles, in case an earlier attempt was lost.

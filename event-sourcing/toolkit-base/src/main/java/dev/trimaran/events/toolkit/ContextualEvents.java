@@ -1,0 +1,39 @@
+package dev.trimaran.events.toolkit;
+
+import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+/** A serializer that adjusts the context of each event that it writes. */
+record ContextualEvents(EventSerializer events, UnaryOperator<EventContext> adjust)
+    implements EventSerializer {
+
+  @Override
+  public ProposedEvent write(UUID id, Object event, EventContext context) {
+    return events.write(id, event, adjust.apply(context));
+  }
+
+  @Override
+  public List<Object> read(RecordedEvent event) {
+    return events.read(event);
+  }
+
+  @Override
+  public boolean knows(String type) {
+    return events.knows(type);
+  }
+
+  @Override
+  public EventContext contextOf(RecordedEvent event) {
+    return events.contextOf(event);
+  }
+
+  @Override
+  public List<String> typesOf(Class<?> type) {
+    return events.typesOf(type);
+  }
+}

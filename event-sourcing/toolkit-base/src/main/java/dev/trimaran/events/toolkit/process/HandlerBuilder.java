@@ -1,0 +1,127 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.serialization.SerializationException;
+import dev.trimaran.events.toolkit.subscription.Backoff;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Defines and starts an event handler: code with a side effect that runs for each event.
+ *
+ * <pre>{@code
+ * store.handler("welcome-mail")
+ *     .on(Opened.class, (opened, call) -> mail.send(opened.owner(), call.idempotencyKey()))
+ *     .start();
+ * }</pre>
+ *
+ * <p>Each method modifies and returns this builder. See {@link HandlerWorker} for the guarantees.
+ */
+public final class HandlerBuilder {
+
+  private static final Duration MIN_LEASE = Duration.ofMillis(100);
+
+  private final HandlerGroup group;
+  private final String name;
+  private final List<HandlerListener> listeners;
+  private final List<HandlerDefinition.Binding<?>> bindings = new ArrayList<>();
+  private boolean fromNow;
+  private Backoff backoff =
+      new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30), Integer.MAX_VALUE);
+  private Duration lease = ProcessDefinition.LEASE;
+  private Duration closeTimeout = Duration.ofSeconds(20);
+
+  HandlerBuilder(HandlerGroup group, String name, List<HandlerListener> listeners) {
+    this.group = group;
+    this.name = name;
+    this.listeners = listeners;
+  }
+
+  /**
+   * Adds a function for an event class, or for all records of a sealed interface. If several
+   * functions match an event, they run in the order in which they were added, and a retry repeats
+   * all of them.
+   */
+  public <E> HandlerBuilder on(Class<E> type, HandlerFunction<? super E> function) {
+    bindings.add(
+        new HandlerDefinition.Binding<E>(type, Objects.requireNonNull(function, "function")));
+    return this;
+  }
+
+  /**
+   * Omits the events that precede the handler's very first start. By default, a new handler
+   * receives all events in the log. Later starts always continue from the checkpoint.
+   */
+  public HandlerBuilder fromNow() {
+    fromNow = true;
+    return this;
+  }
+
+  /**
+   * Sets the retry policy. By default, a failed event is retried indefinitely, with a delay that
+   * grows from 100 ms to 30 seconds. If the attempts run out, the stream waits for {@link
+   * HandlerAdmin} or for the next failover or restart.
+   */
+  public HandlerBuilder retrying(Backoff policy) {
+    backoff = Objects.requireNonNull(policy, "policy");
+    return this;
+  }
+
+  /**
+   * Sets how long a standby waits after the active instance has crashed: 10 seconds by default, and
+   * at least 100 ms. Use the same value on all instances. A call may take longer than the lease.
+   */
+  public HandlerBuilder lease(Duration duration) {
+    Checks.argument(
+        duration.compareTo(MIN_LEASE) >= 0,
+        "a handler's lease must be at least 100 ms, but is " + duration);
+    lease = Timeouts.clamp(duration);
+    return this;
+  }
+
+  /**
+   * Sets how long closing waits for a running call, 20 seconds by default. The call is then
+   * interrupted, and the next active instance repeats it.
+   */
+  public HandlerBuilder closeTimeout(Duration timeout) {
+    Checks.argument(!timeout.isNegative(), "a handler's close timeout must not be negative");
+    closeTimeout = Timeouts.clamp(timeout);
+    return this;
+  }
+
+  /**
+   * Starts the handler in the background. Its starting position is durable when this method
+   * returns.
+   *
+   * @throws IllegalArgumentException if there is no function, or the store already runs a handler
+   *     with this name
+   * @throws SerializationException if an event class is not registered with the store's serializer
+   * @throws EventLogException if the checkpoint cannot be read or created
+   */
+  public HandlerWorker start() {
+    List<String> types =
+        bindings.stream()
+            .flatMap(binding -> group.events.typesOf(binding.type()).stream())
+            .distinct()
+            .sorted()
+            .toList();
+    Checks.argument(
+        !types.isEmpty(), "handler " + name + " handles no events: call on(...) before start()");
+    var definition =
+        new HandlerDefinition(
+            name,
+            group.events,
+            types,
+            List.copyOf(bindings),
+            listeners,
+            fromNow,
+            backoff,
+            lease,
+            closeTimeout);
+    return new HandlerWorker(group, definition).start();
+  }
+}

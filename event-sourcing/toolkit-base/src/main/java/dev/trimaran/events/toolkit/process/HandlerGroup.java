@@ -1,0 +1,54 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The running event handlers of one application instance. Each {@code EventStore} has a group, so
+ * applications call {@code EventStore.handler} instead of using this class.
+ */
+public final class HandlerGroup implements AutoCloseable {
+
+  final EventLog log;
+  final EventSerializer events;
+  private final Map<String, HandlerWorker> running = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
+  /** Creates an empty group. */
+  public HandlerGroup(EventLog log, EventSerializer events) {
+    this.log = log;
+    this.events = events;
+  }
+
+  /** Begins the definition of a handler that reports to the given listeners. */
+  public HandlerBuilder handler(String name, List<HandlerListener> listeners) {
+    return new HandlerBuilder(this, HandlerLog.checkName(name), List.copyOf(listeners));
+  }
+
+  void add(HandlerWorker worker) {
+    Checks.argument(
+        !closed, "cannot start handler " + worker.name() + ": the event store is closed");
+    Checks.argument(
+        running.putIfAbsent(worker.name(), worker) == null,
+        "a handler named "
+            + worker.name()
+            + " is already running on this EventStore, and only one of the two would receive events: choose another name");
+  }
+
+  void remove(HandlerWorker worker) {
+    running.remove(worker.name(), worker);
+  }
+
+  /** Closes all handlers, but not the log. */
+  @Override
+  public void close() {
+    closed = true;
+    List<HandlerWorker> workers = List.copyOf(running.values());
+    workers.forEach(HandlerWorker::beginClose);
+    workers.forEach(HandlerWorker::close);
+  }
+}

@@ -1,0 +1,26 @@
+package dev.trimaran.events.toolkit.process;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The state of an event handler at its last checkpoint.
+ *
+ * @param name the handler's name
+ * @param leased whether an instance has acquired the lease and has not released it. It stays true
+ *     after a crash
+ * @param updated when the checkpoint was written; an active instance writes it at least three times
+ *     per lease
+ * @param position the log position of the next event to read
+ * @param lag the number of events of the handler's types from that position on. If they exceed one
+ *     page of at most 1,000 events, the rest of the log is counted regardless of type. Earlier
+ *     events that wait in stuck streams are not included
+ * @param stuck the streams that are set aside, each with its failed event
+ */
+public record HandlerStatus(
+    String name, boolean leased, Instant updated, long position, long lag, List<Stuck> stuck) {
+
+  public HandlerStatus {
+    stuck = List.copyOf(stuck);
+  }
+}
