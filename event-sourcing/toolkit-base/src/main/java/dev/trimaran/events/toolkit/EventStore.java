@@ -121,6 +121,15 @@ public final class EventStore implements AutoCloseable {
         new ContextualEvents(extensions.writer(), adjust));
   }
 
+  /**
+   * Returns a store with the same serializer, retry policy and {@linkplain #withContext context
+   * function} on another log, such as a view that appends in the application's transaction. It
+   * keeps no snapshots and has no listeners.
+   */
+  public EventStore withLog(EventLog other) {
+    return over(other, events).retrying(retries).with(List.of(), List.of(), extensions.writer());
+  }
+
   private EventStore with(
       List<ProcessListener> processListeners,
       List<HandlerListener> handlerListeners,

@@ -68,9 +68,13 @@ final class GrpcRequests {
     return name.endsWith(GOSSIP) || name.endsWith("/GetSupportedMethods");
   }
 
-  /** Recognizes the polls of the toolkit's subscriptions, and the leases of its process workers. */
+  /**
+   * Recognizes the polls of the toolkit's subscriptions, and the leases of its workers and
+   * handlers.
+   */
   private static boolean isToolkitBackground(Object message) {
     return switch (message) {
+      case ReadEventsRequest read when read.getStream().startsWith("handler:") -> true;
       case ReadEventsRequest read when read.getBackwards() ->
           read.getMaxEvents() == 1
               && (read.hasMatching()
@@ -85,6 +89,8 @@ final class GrpcRequests {
 
   private static boolean isWorkerLease(StreamAppend write) {
     return write.getStream().startsWith("$$process:")
+        || write.getStream().startsWith("handler:")
+        || write.getStream().startsWith("$$handler:")
         || (write.getStream().startsWith("process:")
             && write.getEventsList().stream()
                 .allMatch(event -> event.getType().equals("ProcessProgress")));

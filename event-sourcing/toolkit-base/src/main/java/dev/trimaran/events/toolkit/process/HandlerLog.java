@@ -29,7 +29,15 @@ final class HandlerLog {
    * @param stuck the streams whose next event has failed
    * @param resuming the streams that were stuck and still have events to catch up on
    */
-  record State(List<String> types, List<Stuck> stuck, List<Stuck> resuming) {}
+  record State(List<String> types, List<Stuck> stuck, List<Stuck> resuming) {
+
+    /** Returns the position of the first unhandled event, given that of the first unread event. */
+    long handledBefore(long unread) {
+      return Stream.concat(stuck.stream(), resuming.stream())
+          .mapToLong(Stuck::position)
+          .reduce(unread, Math::min);
+    }
+  }
 
   /**
    * An operator's request. It names the failed event's position, so executing it twice is harmless.
@@ -156,9 +164,7 @@ final class HandlerLog {
     State state = state();
     Page page = firstPage(Read.matching(query(state.types())).from(position).atMost(1));
     long unread = page.events().isEmpty() ? page.last() + 1 : page.events().getFirst().position();
-    return Stream.concat(state.stuck().stream(), state.resuming().stream())
-        .mapToLong(Stuck::position)
-        .reduce(unread, Math::min);
+    return state.handledBefore(unread);
   }
 
   private Page firstPage(Read read) {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,6 +32,10 @@ final class HandlerRun {
   private final long resetNumber = EventStoreResets.count();
   private volatile @Nullable HandlerDelivery delivery;
   private volatile boolean stopping;
+  private final Semaphore wakeUp = new Semaphore(0);
+
+  /** The position before which no instance will repeat an event. */
+  private volatile long savedBefore;
 
   /** The stuck streams at the last checkpoint, which are those that can be retried or skipped. */
   private volatile List<Stuck> stuck = List.of();
@@ -98,7 +103,10 @@ final class HandlerRun {
       lock.unlock();
     }
     Duration interval = delivery == null ? STANDBY_INTERVAL : CHECKPOINT_INTERVAL;
-    Thread.sleep(Collections.min(List.of(interval, definition.lease().dividedBy(6))));
+    Duration delay = Collections.min(List.of(interval, definition.lease().dividedBy(6)));
+    if (wakeUp.tryAcquire(delay.toNanos(), TimeUnit.NANOSECONDS)) {
+      wakeUp.drainPermits();
+    }
   }
 
   private void claim() {
@@ -150,6 +158,25 @@ final class HandlerRun {
       report(
           checkpoint, active.isCaughtUp() ? 0 : streams.lag(definition.query(), cursor.position()));
     }
+    savedBefore = checkpoint.state().handledBefore(checkpoint.position());
+  }
+
+  /**
+   * Returns whether a checkpoint covers a position. Requests an early checkpoint if that would
+   * cover it.
+   */
+  boolean isSaved(long position) {
+    HandlerDelivery active = delivery;
+    if (savedBefore > position) {
+      return true;
+    }
+    if (active == null) {
+      return streams.handledBefore() > position;
+    }
+    if (active.cursor.handledBefore() > position) {
+      wakeUp.release();
+    }
+    return false;
   }
 
   private void report(HandlerCursor.Checkpoint checkpoint, long lag) {
@@ -179,6 +206,7 @@ final class HandlerRun {
   private void end() {
     if (delivery != null) {
       delivery = null;
+      savedBefore = 0;
       stuck = List.of();
       definition.report(listener -> listener.ended(definition.name()));
     }

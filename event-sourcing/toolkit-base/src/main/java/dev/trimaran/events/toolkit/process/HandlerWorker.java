@@ -56,27 +56,21 @@ public final class HandlerWorker implements AutoCloseable {
 
   /** Returns whether this instance holds the lease, rather than being a standby. */
   public boolean isActive() {
-    return activeCursor().isPresent();
-  }
-
-  private Optional<HandlerCursor> activeCursor() {
     return run.delivery()
-        .map(active -> active.cursor)
-        .filter(cursor -> cursor.hasLease() && !cursor.isStopped());
+        .filter(active -> active.cursor.hasLease() && !active.cursor.isStopped())
+        .isPresent();
   }
 
   /**
    * Waits until all events up to and including a log position have been handled or skipped, by any
-   * instance.
+   * instance, and the checkpoint records that.
    *
    * @return false if the timeout elapsed first, for example because a stream is stuck
    * @throws EventLogException if this instance is not active and cannot read the checkpoint
    */
   public boolean await(long position, Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    var streams = new HandlerLog(group.log, name());
-    while (activeCursor().map(HandlerCursor::handledBefore).orElseGet(streams::handledBefore)
-        <= position) {
+    while (!run.isSaved(position)) {
       long remainingNanos = deadline - System.nanoTime();
       if (remainingNanos <= 0) {
         return false;
