@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An event store. The in-memory, embedded and remote implementations behave identically.
+ * An event store. The in-memory, embedded, remote and PostgreSQL implementations pass the same contract tests.
  * Implementations are thread-safe. All methods block, so prefer to call them from virtual threads.
  *
  * <p>A read sees every event that this instance has previously acknowledged or returned, regardless

@@ -6,7 +6,7 @@ import java.util.UUID;
 /**
  * An event stored in the log. Its arrays are shared and must not be modified.
  *
- * @param position the event's position in the log; positions start at 0 and increase
+ * @param position the event's position in the log; positions increase, and are never negative
  * @param stream the stream that the event was appended to
  * @param revision the event's number within its stream; revisions start at 0 and have no gaps
  * @param created the time at which a node accepted the event, by that node's clock. Clocks can

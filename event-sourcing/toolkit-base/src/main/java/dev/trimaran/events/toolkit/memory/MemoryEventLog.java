@@ -1,6 +1,8 @@
 package dev.trimaran.events.toolkit.memory;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.limits.RequestLimits;
+import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendCondition;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -55,7 +57,7 @@ public final class MemoryEventLog implements EventLog {
   public AppendResult append(Append append) {
     lock.lock();
     try {
-      MemoryLimits.check(append);
+      RequestLimits.check(append);
       AppendResult before = findDuplicateResult(append.writes());
       if (before != null) {
         return before;
@@ -111,7 +113,7 @@ public final class MemoryEventLog implements EventLog {
   private long conflictingPosition(@Nullable AppendCondition condition) {
     if (condition != null) {
       for (int i = all.size() - 1; i > condition.after(); i--) {
-        if (condition.none().matches(all.get(i).event())) {
+        if (!isSystem(all.get(i)) && condition.none().matches(all.get(i).event())) {
           return i;
         }
       }
@@ -129,6 +131,7 @@ public final class MemoryEventLog implements EventLog {
                 all.size(), write.stream(), stream.revision() + 1, clock.instant(), event);
         stream.add(recorded);
         all.add(recorded);
+        applyMetadata(recorded);
       }
       revisions.add(stream(write.stream()).revision());
     }
@@ -136,11 +139,20 @@ public final class MemoryEventLog implements EventLog {
     return new AppendResult.Written(revisions, all.size() - 1L, false);
   }
 
+  private void applyMetadata(RecordedEvent event) {
+    if (event.stream().startsWith(StreamMetadata.PREFIX)) {
+      stream(event.stream()).limit(1);
+      streams
+          .computeIfAbsent(StreamMetadata.describedStream(event.stream()), unused -> new MemoryStream())
+          .limit(StreamMetadata.maxCount(event.event().data()));
+    }
+  }
+
   @Override
   public AppendResult delete(String name, ExpectedRevision expected) {
     lock.lock();
     try {
-      MemoryLimits.checkStreamName(name);
+      RequestLimits.checkStreamName(name);
       MemoryStream stream = stream(name);
       if (!stream.matches(expected)) {
         return new AppendResult.Refused(
@@ -158,7 +170,7 @@ public final class MemoryEventLog implements EventLog {
     lock.lock();
     try {
       Checks.argument(before >= 0, "the revision to truncate before must not be negative");
-      MemoryLimits.checkStreamName(name);
+      RequestLimits.checkStreamName(name);
       stream(name).truncate(before);
     } finally {
       lock.unlock();
@@ -182,7 +194,7 @@ public final class MemoryEventLog implements EventLog {
               stream.events(), stream.firstVisibleRevision(), stream.last(), unused -> true, read);
         }
         case Selection.Matching(var query) -> {
-          MemoryLimits.check(query);
+          RequestLimits.check(query);
           yield page(all, 0, all.size() - 1L, e -> !isSystem(e) && query.matches(e.event()), read);
         }
       };

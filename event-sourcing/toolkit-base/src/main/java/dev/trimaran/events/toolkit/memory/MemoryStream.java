@@ -22,6 +22,7 @@ final class MemoryStream {
   private int firstVisibleRevision;
 
   private boolean deleted;
+  private long maxCount = Long.MAX_VALUE;
 
   /**
    * Returns the revision of the last event, visible or not, or -1 if there has never been an event.
@@ -44,7 +45,11 @@ final class MemoryStream {
   }
 
   int firstVisibleRevision() {
-    return firstVisibleRevision;
+    return (int) Math.max(firstVisibleRevision, events.size() - maxCount);
+  }
+
+  void limit(long newest) {
+    maxCount = newest;
   }
 
   void add(RecordedEvent event) {

@@ -1,4 +1,4 @@
-package dev.trimaran.events.toolkit.memory;
+package dev.trimaran.events.toolkit.limits;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Makes the in-memory log enforce the default size limits of a real cluster, so that tests catch
- * violations early.
+ * The default size limits of a cluster.
  */
-final class MemoryLimits {
+public final class RequestLimits {
 
   private static final int MAX_EVENT_BYTES = 16 << 20;
   private static final int MAX_APPEND_BYTES = 32 << 20;
@@ -29,14 +28,14 @@ final class MemoryLimits {
   private static final List<String> RESERVED_PREFIXES =
       List.of("$$$$", "$ce-", "$et-", "$idx-ce-", "$idx-et-");
 
-  private MemoryLimits() {}
+  private RequestLimits() {}
 
   /**
    * Checks an append against the limits.
    *
    * @throws EventLogException if a limit is exceeded
    */
-  static void check(Append append) {
+  public static void check(Append append) {
     check(!append.writes().isEmpty(), "an append must name at least one stream");
     long events = 0;
     long bytes = 0;
@@ -58,7 +57,8 @@ final class MemoryLimits {
     }
   }
 
-  static void check(EventQuery query) {
+  /** Checks the number of types and tags in a query. */
+  public static void check(EventQuery query) {
     int terms = 0;
     for (EventQuery.Item item : query.items()) {
       terms += Math.max(1, item.types().size() + item.tags().size());
@@ -73,7 +73,7 @@ final class MemoryLimits {
    *
    * @throws EventLogException if the name is reserved or too long
    */
-  static void checkStreamName(String stream) {
+  public static void checkStreamName(String stream) {
     boolean reserved =
         RESERVED_NAMES.contains(stream) || RESERVED_PREFIXES.stream().anyMatch(stream::startsWith);
     check(!reserved, "cannot write to the stream \"" + stream + "\": the name is reserved");
@@ -107,7 +107,8 @@ final class MemoryLimits {
             + MAX_STREAM_NAME_BYTES);
   }
 
-  private static void check(boolean valid, String message) {
+  /** Rejects a request as invalid unless the condition holds. */
+  public static void check(boolean valid, String message) {
     if (!valid) {
       throw new EventLogException(EventLogException.Kind.INVALID, message);
     }

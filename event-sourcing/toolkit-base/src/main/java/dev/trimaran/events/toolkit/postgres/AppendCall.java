@@ -1,0 +1,211 @@
+package dev.trimaran.events.toolkit.postgres;
+
+import dev.trimaran.events.toolkit.limits.StreamMetadata;
+import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.AppendCondition;
+import dev.trimaran.events.toolkit.log.AppendResult;
+import dev.trimaran.events.toolkit.log.ContentType;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.log.StreamAppend;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/** One call of {@code append_events}, whose comment in schema.sql explains the arrays. */
+final class AppendCall {
+
+  private static final long NOT_VIOLATED = -2;
+
+  private final List<Append> appends;
+  private final List<StreamAppend> writes = new ArrayList<>();
+  private final List<ProposedEvent> events = new ArrayList<>();
+  private final int[] offsets;
+
+  AppendCall(List<Append> appends) {
+    this.appends = appends;
+    appends.forEach(append -> writes.addAll(append.writes()));
+    offsets = new int[writes.size()];
+    int index = 0;
+    for (Append append : appends) {
+      Map<String, Integer> counts = new HashMap<>();
+      for (StreamAppend write : append.writes()) {
+        int count = write.events().size();
+        offsets[index++] = counts.merge(write.stream(), count, Integer::sum) - count;
+        events.addAll(write.events());
+      }
+    }
+  }
+
+  /**
+   * Sends the appends. In auto-commit mode, the commit travels with them, so the server does not
+   * hold the row lock while it waits for this process.
+   *
+   * @param setIsolation whether to enclose the call in a READ COMMITTED transaction
+   */
+  List<AppendResult> execute(Connection connection, Schema schema, Duration lockTimeout, boolean setIsolation) throws SQLException {
+    String call = "SELECT " + schema.quoted() + ".append_events(" + Schema.FORMAT + ",'" + lockTimeout.toMillis()
+        + "',?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?)";
+    String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      bindAppends(statement);
+      bindWrites(statement);
+      bindEvents(statement);
+      if (!statement.execute()) {
+        statement.getMoreResults();
+      }
+      try (ResultSet row = statement.getResultSet()) {
+        row.next();
+        return results(Arrays.asList((Long[]) row.getArray(1).getArray()).iterator());
+      }
+    }
+  }
+
+  private void bindAppends(PreparedStatement statement) throws SQLException {
+    int count = appends.size();
+    int[] first = new int[count + 1];
+    String[] queries = new String[count];
+    long[] after = new long[count];
+    first[0] = 1;
+    for (int i = 0; i < count; i++) {
+      AppendCondition condition = appends.get(i).condition();
+      first[i + 1] = first[i] + appends.get(i).writes().size();
+      queries[i] = condition == null ? "" : Pages.json(condition.none());
+      after[i] = condition == null ? Long.MAX_VALUE : condition.after();
+    }
+    statement.setObject(1, first);
+    statement.setObject(2, queries);
+    statement.setObject(3, after);
+    statement.setObject(4, flushes());
+  }
+
+  /** Independent appends share an INSERT. An append that may depend on them starts a new one. */
+  private boolean[] flushes() {
+    boolean[] flush = new boolean[appends.size()];
+    Set<String> pending = new HashSet<>();
+    for (int i = 0; i + 1 < flush.length; i++) {
+      appends.get(i).writes().forEach(write -> pending.add(affectedStream(write)));
+      Append next = appends.get(i + 1);
+      flush[i] = next.condition() != null;
+      for (StreamAppend write : next.writes()) {
+        flush[i] |= pending.contains(affectedStream(write));
+      }
+      if (flush[i]) {
+        pending.clear();
+      }
+    }
+    flush[flush.length - 1] = true;
+    return flush;
+  }
+
+  private static String affectedStream(StreamAppend write) {
+    String name = write.stream();
+    return name.startsWith(StreamMetadata.PREFIX) ? StreamMetadata.describedStream(name) : name;
+  }
+
+  private void bindWrites(PreparedStatement statement) throws SQLException {
+    int count = writes.size();
+    int[] first = new int[count + 1];
+    String[] streams = new String[count];
+    long[] expected = new long[count];
+    int[] writeOfEvent = new int[events.size()];
+    first[0] = 1;
+    for (int i = 0; i < count; i++) {
+      StreamAppend write = writes.get(i);
+      first[i + 1] = first[i] + write.events().size();
+      Arrays.fill(writeOfEvent, first[i] - 1, first[i + 1] - 1, i + 1);
+      streams[i] = write.stream();
+      expected[i] =
+          switch (write.expected()) {
+            case ExpectedRevision.Exactly(long revision) -> revision;
+            case ExpectedRevision.NoStream ignored -> -1;
+            case ExpectedRevision.Any ignored -> -2;
+            case ExpectedRevision.StreamExists ignored -> -3;
+          };
+    }
+    statement.setObject(5, first);
+    statement.setObject(6, streams);
+    statement.setObject(7, expected);
+    statement.setObject(8, offsets);
+    statement.setObject(9, writeOfEvent);
+  }
+
+  private void bindEvents(PreparedStatement statement) throws SQLException {
+    int count = events.size();
+    String[] ids = new String[count];
+    boolean[] json = new boolean[count];
+    String[] types = new String[count];
+    String[] tags = new String[count];
+    byte[][] data = new byte[count][];
+    byte[][] metadata = new byte[count][];
+    boolean tagged = false;
+    for (int i = 0; i < count; i++) {
+      ProposedEvent event = events.get(i);
+      ids[i] = event.id().toString();
+      json[i] = event.contentType() == ContentType.JSON;
+      types[i] = event.type();
+      data[i] = event.data();
+      metadata[i] = event.metadata();
+      if (!event.tags().isEmpty()) {
+        tags[i] = arrayLiteral(event.tags());
+        tagged = true;
+      }
+    }
+    statement.setObject(10, ids);
+    statement.setObject(11, json);
+    statement.setObject(12, types);
+    statement.setObject(13, tagged ? tags : new String[0]);
+    statement.setObject(14, data);
+    statement.setObject(15, metadata);
+  }
+
+  /** PostgreSQL has no ragged arrays, so the tags of each event travel as one value. */
+  private static String arrayLiteral(List<String> values) {
+    var literal = new StringJoiner("\",\"", "{\"", "\"}");
+    values.forEach(value -> literal.add(value.replace("\\", "\\\\").replace("\"", "\\\"")));
+    return literal.toString();
+  }
+
+  private List<AppendResult> results(Iterator<Long> numbers) {
+    List<AppendResult> results = new ArrayList<>(appends.size());
+    int index = 0;
+    for (Append append : appends) {
+      List<Long> written = new ArrayList<>();
+      List<Long> repeated = new ArrayList<>();
+      List<AppendResult.Violation> violations = new ArrayList<>();
+      for (StreamAppend write : append.writes()) {
+        long previous = numbers.next();
+        long actual = numbers.next();
+        long duplicate = numbers.next();
+        if (actual != NOT_VIOLATED) {
+          violations.add(new AppendResult.Violation(written.size(), write.stream(), write.expected(), actual));
+        }
+        written.add(previous + offsets[index++] + write.events().size());
+        repeated.add(write.events().isEmpty() ? previous : duplicate);
+      }
+      int outcome = numbers.next().intValue();
+      long position = numbers.next();
+      results.add(
+          switch (outcome) {
+            case 0 -> new AppendResult.Written(written, position < PostgresEventLog.FIRST_POSITION ? Page.NONE : position, false);
+            case 1 -> new AppendResult.Written(repeated, position, true);
+            case 2 -> new AppendResult.Refused(violations);
+            case 3 -> new AppendResult.ConditionFailed(position);
+            default -> throw new IllegalStateException("unknown outcome of an append: " + outcome);
+          });
+    }
+    return results;
+  }
+}

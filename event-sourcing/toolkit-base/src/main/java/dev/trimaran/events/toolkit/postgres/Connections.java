@@ -1,0 +1,199 @@
+package dev.trimaran.events.toolkit.postgres;
+
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.EventLogException.Kind;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
+
+/** Borrows connections, returns them with their settings unchanged, and retries if one is lost. */
+final class Connections {
+
+  private static final long MAX_PAUSE_MS = 250;
+  private static final int VALIDATION_SECONDS = 5;
+
+  /** Statements to run in auto-commit mode. */
+  interface Work<T> {
+    T run(Connection connection) throws SQLException;
+  }
+
+  /** One attempt at a request that is safe to repeat. */
+  interface Attempt<T> {
+    T run() throws SQLException;
+  }
+
+  /** The connection failed during a request, which may or may not have been committed. */
+  static final class LostException extends SQLException {
+    private static final long serialVersionUID = 1;
+
+    LostException(Throwable cause) {
+      super(cause.getMessage(), "08006", cause);
+    }
+  }
+
+  private final DataSource dataSource;
+  private final Duration timeout;
+  private final int networkTimeoutMs;
+
+  /** The time at which each waiting thread asked the data source for a connection. */
+  private final Map<Thread, Long> borrowers = new ConcurrentHashMap<>();
+
+  private volatile boolean closed;
+
+  Connections(DataSource dataSource, Duration timeout, Duration lockTimeout) {
+    this.dataSource = dataSource;
+    this.timeout = timeout;
+    this.networkTimeoutMs = (int) timeout.plus(lockTimeout).toMillis();
+  }
+
+  <T> T query(Work<T> work) {
+    return retrying(false, () -> use(work));
+  }
+
+  /**
+   * Repeats a request whose connection was lost. A repeated append finds its own event IDs if it
+   * was committed, and waits for the row lock if it is still running. Only a result settles the
+   * outcome: an error of a later attempt says nothing about the first one.
+   */
+  <T> T retrying(boolean write, Attempt<T> attempt) {
+    checkOpen();
+    boolean inDoubt = false;
+    long deadline = 0;
+    for (int failures = 0; ; failures++) {
+      try {
+        return attempt.run();
+      } catch (SQLException e) {
+        if (failures == 0) {
+          deadline = System.nanoTime() + timeout.toNanos();
+        }
+        EventLogException failure = Failures.translate(e);
+        boolean lost = e instanceof LostException;
+        inDoubt |= write && lost;
+        boolean tooManyClients = Failures.state(e).equals("53300");
+        boolean retry = lost || tooManyClients || (inDoubt && failure.kind() == Kind.UNAVAILABLE);
+        if (!retry || closed || Thread.currentThread().isInterrupted() || System.nanoTime() - deadline > 0) {
+          throw inDoubt ? indefinite(failure) : failure;
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(10L * failures, MAX_PAUSE_MS)));
+      }
+    }
+  }
+
+  private static EventLogException indefinite(EventLogException cause) {
+    return new EventLogException(
+        Kind.INDEFINITE,
+        "the connection to PostgreSQL was lost, and the events may have been written; retry with the same event IDs. The last error was: " + cause.getMessage(),
+        cause);
+  }
+
+  <T> T use(Work<T> work) throws SQLException {
+    Connection connection = borrow();
+    boolean autoCommit = true;
+    int previousTimeoutMs = -1;
+    try {
+      previousTimeoutMs = connection.getNetworkTimeout();
+      connection.setNetworkTimeout(Runnable::run, networkTimeoutMs);
+      autoCommit = connection.getAutoCommit();
+      if (!autoCommit) {
+        checkNoPendingWrites(connection);
+        connection.setAutoCommit(true);
+      }
+      return work.run(connection);
+    } catch (SQLException e) {
+      // The SQLSTATE is not enough: a server that panics during a commit can report any error.
+      boolean lost = Failures.state(e).startsWith("08") || !isAlive(connection);
+      throw lost ? new LostException(e) : e;
+    } finally {
+      release(connection, autoCommit, previousTimeoutMs);
+    }
+  }
+
+  private Connection borrow() throws SQLException {
+    borrowers.put(Thread.currentThread(), System.nanoTime());
+    try {
+      return dataSource.getConnection();
+    } finally {
+      borrowers.remove(Thread.currentThread());
+    }
+  }
+
+  /** A transaction-aware data source returns the caller's connection, which we must not commit. */
+  private static void checkNoPendingWrites(Connection connection) throws SQLException {
+    try {
+      // JDBC forbids this call during a transaction, so it detects one without a round trip.
+      connection.setReadOnly(connection.isReadOnly());
+    } catch (SQLException inTransaction) {
+      if (!value(connection, "SELECT txid_current_if_assigned()").isEmpty()) {
+        throw new SQLException(
+            "the data source returned a connection with uncommitted writes; give the log the underlying pool, and use inTransaction to join a transaction",
+            "TR000", inTransaction);
+      }
+    }
+  }
+
+  private static boolean isAlive(Connection connection) {
+    try {
+      return connection.isValid(VALIDATION_SECONDS);
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
+  private static void release(Connection connection, boolean autoCommit, int timeoutMs) {
+    try (connection) {
+      if (!autoCommit) {
+        connection.setAutoCommit(false);
+      }
+      if (timeoutMs >= 0) {
+        connection.setNetworkTimeout(Runnable::run, timeoutMs);
+      }
+    } catch (SQLException ignored) {
+      // The connection is broken, which does not change the outcome of the finished request.
+    }
+  }
+
+  /** Returns whether a thread has been waiting for a connection for longer than the given time. */
+  boolean isStarved(Duration time) {
+    long now = System.nanoTime();
+    return borrowers.values().stream().anyMatch(since -> now - since > time.toNanos());
+  }
+
+  /** Returns the only value of a query, or an empty string for NULL. */
+  static String value(Connection connection, String query) throws SQLException {
+    try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(query)) {
+      return row.next() ? Objects.requireNonNullElse(row.getString(1), "") : "";
+    }
+  }
+
+  /** Ends a failed transaction that a BEGIN statement started. Returns false if that fails too. */
+  static boolean rollBack(Connection connection) {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("ROLLBACK");
+      return true;
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
+  void checkOpen() {
+    if (closed) {
+      throw new EventLogException(Kind.INVALID, "the event log is closed");
+    }
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,197 @@
+package dev.trimaran.events.toolkit.postgres;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.AppendResult;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.Timeouts;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Objects;
+import javax.sql.DataSource;
+
+/**
+ * An {@link EventLog} in a PostgreSQL database, which any number of processes can share.
+ *
+ * <pre>{@code
+ * var store = EventStore.over(PostgresEventLog.open(dataSource), JsonEvents.of(BankEvent.class));
+ * }</pre>
+ *
+ * <p>Each call borrows a connection, so the data source should be a pool. The application provides
+ * the PostgreSQL JDBC driver. Crypto-shredding, system streams, and stream settings other than
+ * {@code $maxCount} and {@code $tb} are rejected as {@link EventLogException.Kind#INVALID}.
+ */
+public final class PostgresEventLog implements EventLog {
+
+  /** The schema that holds the log unless {@link Builder#schema} names another. */
+  public static final String DEFAULT_SCHEMA = "trimaran";
+
+  /**
+   * The position of the first event. Lower positions stay free for the user accounts of a Trimaran
+   * store, so that an import into that store can preserve every position.
+   */
+  public static final long FIRST_POSITION = 100;
+
+  private final Schema schema;
+  private final Duration lockTimeout;
+  private final Duration timeout;
+  private final Connections connections;
+  private final Wakeups wakeups;
+  private final GroupCommit commits;
+
+  private PostgresEventLog(Builder builder, Connections connections) {
+    this.connections = connections;
+    schema = builder.schema;
+    lockTimeout = builder.lockTimeout;
+    timeout = builder.timeout;
+    wakeups = new Wakeups(connections, schema, builder.pollInterval);
+    commits = new GroupCommit(connections, schema, lockTimeout, timeout);
+  }
+
+  /** Opens the log with the default settings, as {@link Builder#open} does. */
+  public static PostgresEventLog open(DataSource dataSource) {
+    return builder(dataSource).open();
+  }
+
+  /** Returns a builder with the default settings. */
+  public static Builder builder(DataSource dataSource) {
+    return new Builder(Objects.requireNonNull(dataSource, "dataSource"));
+  }
+
+  /** Returns the SQL script that creates a log in the given schema, for a tool such as Flyway. */
+  public static String schemaSql(String schema) {
+    return new Schema(schema).script();
+  }
+
+  /**
+   * Returns a view of this log that reads and appends in the connection's current transaction. Its
+   * events become durable and visible when the caller commits, and a rollback leaves no trace.
+   *
+   * <p><b>An append blocks all other writers until the transaction ends</b>, so append last. Other
+   * writers fail after their {@linkplain Builder#lockTimeout lock timeout}, and PostgreSQL ends a
+   * transaction that then stays idle for the {@linkplain Builder#timeout timeout}. An append that
+   * is rejected or times out leaves the transaction usable.
+   *
+   * <p>The view is not thread-safe, cannot wait for events, and never closes the connection.
+   *
+   * @param connection a connection to this log's database, with auto-commit off and the isolation
+   *     level {@code READ COMMITTED}
+   */
+  public EventLog inTransaction(Connection connection) {
+    connections.checkOpen();
+    return new TransactionLog(Objects.requireNonNull(connection, "connection"), schema, lockTimeout, timeout);
+  }
+
+  @Override
+  public AppendResult append(Append append) {
+    Restrictions.check(append);
+    AppendResult result = connections.retrying(true, () -> commits.append(append));
+    if (result instanceof AppendResult.Written written) {
+      wakeups.committed(written.position());
+    }
+    return result;
+  }
+
+  @Override
+  public AppendResult delete(String stream, ExpectedRevision expected) {
+    return Truncations.delete(this, stream, expected);
+  }
+
+  @Override
+  public void truncate(String stream, long before) {
+    Truncations.truncate(this, stream, before);
+  }
+
+  @Override
+  public Page read(Read read) {
+    Restrictions.check(read);
+    return connections.query(connection -> Pages.read(connection, schema, read));
+  }
+
+  @Override
+  public boolean awaitBeyond(long position, Duration wait) throws InterruptedException {
+    Checks.argument(!wait.isNegative(), "the timeout must not be negative");
+    return wakeups.awaitBeyond(position, Timeouts.clamp(wait));
+  }
+
+  /** Stops listening for events and rejects further calls. The data source stays open. */
+  @Override
+  public void close() {
+    connections.close();
+    wakeups.close();
+  }
+
+  /** The settings of a log. Each duration must be between one millisecond and one day. */
+  public static final class Builder {
+
+    private final DataSource dataSource;
+    private Schema schema = new Schema(DEFAULT_SCHEMA);
+    private boolean createSchema = true;
+    private Duration lockTimeout = Duration.ofSeconds(5);
+    private Duration timeout = Duration.ofSeconds(30);
+    private Duration pollInterval = Duration.ofMillis(250);
+
+    private Builder(DataSource dataSource) {
+      this.dataSource = dataSource;
+    }
+
+    /** Sets the log's schema: up to 63 lowercase letters, digits and underscores. */
+    public Builder schema(String name) {
+      schema = new Schema(name);
+      return this;
+    }
+
+    /** Sets whether to create the schema and its tables if they are missing. The default is true. */
+    public Builder createSchema(boolean create) {
+      createSchema = create;
+      return this;
+    }
+
+    /** Sets how long an append waits for another writer's transaction. The default is 5 seconds. */
+    public Builder lockTimeout(Duration duration) {
+      lockTimeout = checked("lockTimeout", duration);
+      return this;
+    }
+
+    /**
+     * Sets how long to wait for a response, in addition to the lock timeout, and how long to retry
+     * after a lost connection. The default is 30 seconds. The data source has its own timeout for
+     * connecting.
+     */
+    public Builder timeout(Duration duration) {
+      timeout = checked("timeout", duration);
+      return this;
+    }
+
+    /** Sets how often a subscriber polls if no notification arrives. The default is 250 ms. */
+    public Builder pollInterval(Duration duration) {
+      pollInterval = checked("pollInterval", duration);
+      return this;
+    }
+
+    private static Duration checked(String name, Duration duration) {
+      Checks.argument(
+          duration.compareTo(Duration.ofMillis(1)) >= 0 && duration.compareTo(Duration.ofDays(1)) <= 0,
+          name + " must be between 1 millisecond and 1 day, but is " + duration);
+      return duration;
+    }
+
+    /**
+     * Connects, checks the server's settings, and creates the log if it is missing.
+     *
+     * @throws EventLogException if the database is unreachable or a standby, {@code
+     *     synchronous_commit} is off, or the log cannot be created or has an unsupported format
+     */
+    public PostgresEventLog open() {
+      var connections = new Connections(dataSource, timeout, lockTimeout);
+      connections.query(connection -> {
+        schema.prepare(connection, createSchema);
+        return schema;
+      });
+      return new PostgresEventLog(this, connections);
+    }
+  }
+}

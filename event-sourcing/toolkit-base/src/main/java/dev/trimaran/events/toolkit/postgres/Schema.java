@@ -1,0 +1,107 @@
+package dev.trimaran.events.toolkit.postgres;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.limits.RequestLimits;
+import dev.trimaran.events.toolkit.log.EventLogException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+
+/** The PostgreSQL schema that holds a log. Its name is also the log's notification channel. */
+record Schema(String name) {
+
+  static final int FORMAT = 1;
+
+  private static final System.Logger LOG = System.getLogger(PostgresEventLog.class.getName());
+  private static final int MIN_SERVER_VERSION = 13;
+  private static final String PLANS =
+      "SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off\n"
+          + "SET plan_cache_mode = force_generic_plan";
+
+  Schema {
+    Checks.argument(
+        name.matches("(?!pg_)[a-z_][a-z0-9_]{0,62}"),
+        "the schema name \"" + name + "\" is invalid: use up to 63 lowercase letters, digits and"
+            + " underscores, and do not start with a digit or pg_");
+  }
+
+  String quoted() {
+    return '"' + name + '"';
+  }
+
+  String script() {
+    try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream("schema.sql"))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .replace("{schema}", quoted())
+          .replace("{plans}", PLANS)
+          .replace("{first}", Long.toString(PostgresEventLog.FIRST_POSITION));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Checks the server and the log's format, after creating the log if that is needed and allowed. */
+  void prepare(Connection connection, boolean create) throws SQLException {
+    checkServer(connection);
+    if (!exists(connection)) {
+      RequestLimits.check(create, "the schema " + name + " has no event log, and schema creation is disabled; run " + scriptSource());
+      create(connection);
+    }
+    String format = Connections.value(connection, "SELECT max(format) FROM " + quoted() + ".event_log");
+    RequestLimits.check(!format.isEmpty(), Failures.MISSING_ROW);
+    RequestLimits.check(
+        format.equals(Integer.toString(FORMAT)),
+        "the event log in the schema " + name + " has format " + format
+            + ", but this release supports only format " + FORMAT + "; upgrade the Trimaran libraries");
+  }
+
+  private static void checkServer(Connection connection) throws SQLException {
+    var server = connection.getMetaData();
+    RequestLimits.check(
+        server.getDatabaseProductName().equals("PostgreSQL") && server.getDatabaseMajorVersion() >= MIN_SERVER_VERSION,
+        "the event log needs PostgreSQL " + MIN_SERVER_VERSION + " or later, but the data source connects to "
+            + server.getDatabaseProductName() + " " + server.getDatabaseProductVersion());
+    RequestLimits.check(
+        Connections.value(connection, "SELECT pg_is_in_recovery()::text").equals("false"),
+        "the PostgreSQL server is a standby, which may miss recent events; connect to the primary");
+    RequestLimits.check(!Connections.value(connection, "SHOW synchronous_commit").equals("off"), Failures.ASYNCHRONOUS_COMMIT);
+    // Not an error, because test databases usually run this way.
+    if (Connections.value(connection, "SHOW fsync").equals("off")) {
+      LOG.log(System.Logger.Level.WARNING, "PostgreSQL runs with fsync = off, so a power failure can lose acknowledged events");
+    }
+  }
+
+  private boolean exists(Connection connection) throws SQLException {
+    String query = "SELECT count(*) FROM pg_tables WHERE tablename = 'event_log' AND schemaname = '" + name + "'";
+    return Connections.value(connection, query).equals("1");
+  }
+
+  private void create(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      // Several instances of an application may start at once.
+      statement.execute("BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock(" + ("trimaran " + name).hashCode() + ")");
+      if (!exists(connection)) {
+        statement.execute(script());
+      }
+      statement.execute("COMMIT");
+    } catch (SQLException e) {
+      if (!Connections.rollBack(connection)) {
+        throw e;
+      }
+      throw new EventLogException(
+          Failures.translate(e).kind(),
+          "cannot create the event log in the schema " + name + " (" + Failures.summary(e)
+              + "); choose another schema, or have an administrator run " + scriptSource(),
+          e);
+    }
+  }
+
+  private String scriptSource() {
+    return "the script from PostgresEventLog.schemaSql(\"" + name + "\")";
+  }
+}
