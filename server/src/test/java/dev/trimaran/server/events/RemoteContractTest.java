@@ -2,6 +2,7 @@ package dev.trimaran.server.events;
 
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.testkit.contract.EventLogContract;
+import dev.trimaran.events.testkit.contract.HandlerContract;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.server.InProcessCluster;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What every event log promises, of three servers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
-class RemoteContractTest extends EventLogContract {
+class RemoteContractTest extends EventLogContract implements HandlerContract {
 
   @SuppressWarnings("NullAway.Init")
   private InProcessCluster servers;

@@ -184,6 +184,32 @@ class EventRestoreTest {
   }
 
   @Test
+  void aHandlerContinuesFromTheRestoredCheckpoint() throws Exception {
+    var items = new LinkedBlockingQueue<String>();
+    try (var handler =
+        store
+            .handler("mail")
+            .fromNow()
+            .lease(Duration.ofHours(1))
+            .on(Ordered.class, (event, call) -> items.add(event.item()))
+            .start()) {
+      assertThat(
+              handler.await(store.handle("orders", COUNT, new Ordered("pen")).position(), TIMEOUT))
+          .isTrue();
+      var snapshot = CLUSTER.engine().capture();
+      for (Runnable reset :
+          List.<Runnable>of(() -> {}, () -> CLUSTER.restore(snapshot), CLUSTER::reset)) {
+        reset.run();
+        assertThat(
+                handler.await(
+                    store.handle("orders", COUNT, new Ordered("rug")).position(), TIMEOUT))
+            .isTrue();
+      }
+    }
+    assertThat(items).containsExactly("pen", "rug", "rug", "rug");
+  }
+
+  @Test
   void aClientSurvivesAResetAndARestartOfTheCluster() {
     order("pen");
     CLUSTER.reset();

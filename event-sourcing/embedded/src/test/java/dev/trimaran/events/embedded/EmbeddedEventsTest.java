@@ -1,6 +1,7 @@
 package dev.trimaran.events.embedded;
 
 import dev.trimaran.events.testkit.contract.EventLogContract;
+import dev.trimaran.events.testkit.contract.HandlerContract;
 import dev.trimaran.events.toolkit.log.EventLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class EmbeddedEventsTest extends EventLogContract {
+class EmbeddedEventsTest extends EventLogContract implements HandlerContract {
 
   @SuppressWarnings("NullAway.Init")
   private EventLog log;
