@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.admin.migration.model.Cutover;
 import dev.trimaran.admin.migration.model.ImportReport;
+import dev.trimaran.admin.migration.model.PostgresSource;
 import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.cli.output.Console;
@@ -68,6 +69,32 @@ class ImportCommandTest {
                         assertThat(e.message() + e.hint())
                             .contains(message)
                             .doesNotContain("secret")));
+  }
+
+  private static PostgresSource postgres(String line) {
+    return CommandLine.populateCommand(new SourceOptions(), line.split(" "))
+        .parsePostgres(Map.of("PGPASSWORD", "secret"), Duration.ofSeconds(1));
+  }
+
+  @Test
+  void checksAPostgresUrlWithoutShowingItsPassword() {
+    assertThat(postgres("postgres://u@[::1]/bank?schema=a%20b"))
+        .hasToString("[::1]:5432/bank")
+        .returns(Optional.of("a b"), PostgresSource::schema);
+    Map.of(
+            "postgresql://u:secret@a/b", "cannot contain a password",
+            "jdbc:postgresql://a/b?password=secret", "cannot contain a password",
+            "postgresql://u:1/secret@a/b", "one host and a database",
+            "postgresql://a", "one host and a database",
+            "postgresql://a:99999/b", "port between",
+            "postgresql://a/b%", "hexadecimal",
+            "postgresql://a/b?sslMode=require", "'sslMode'",
+            "postgresql://u@a/b --source-user v", "given twice",
+            "postgresql://a/b --source-key k", "given together")
+        .forEach((line, message) ->
+            assertThatThrownBy(() -> postgres(line))
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("secret"));
   }
 
   @Test
