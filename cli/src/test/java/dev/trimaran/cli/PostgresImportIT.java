@@ -25,8 +25,8 @@ import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
-import dev.trimaran.testsupport.FreePorts;
 import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,7 +144,7 @@ class PostgresImportIT {
     append("many", 1000);
     target.restart();
     append("many", 1);
-    execute("UPDATE %s.event_log SET moved_to = 'Trimaran'");
+    execute("UPDATE %s.event_log SET read_only = true");
 
     assertThat(running.assertSucceeds()).contains(EQUAL).doesNotContain("still accepts writes");
     assertThatThrownBy(() -> append("many", 1)).isInstanceOf(EventLogException.class);

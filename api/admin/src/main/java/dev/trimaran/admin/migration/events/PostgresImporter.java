@@ -6,6 +6,7 @@ import dev.trimaran.admin.migration.model.PostgresSource;
 import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.events.client.log.RecordedEvent;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,14 +69,14 @@ public final class PostgresImporter {
     awaitAccounts();
     synchronize();
     long before = comparison.events();
-    if (next > PostgresLog.FIRST_POSITION) {
+    if (next > PostgresEventLog.FIRST_POSITION) {
       job.progress().note("resuming at position " + next);
     }
     PostgresLog.Head head = catchUp();
-    if (job.follows() && !head.isMoved()) {
+    if (job.follows() && !head.isReadOnly()) {
       job.progress().note("this statement stops all writers and cuts over: " + source.cutoverSql());
     }
-    for (boolean isLast = !job.follows(); !isLast && !head.isMoved(); ) {
+    for (boolean isLast = !job.follows(); !isLast && !head.isReadOnly(); ) {
       job.progress().status("following: " + comparison.events() + " events imported");
       isLast = job.awaitCutover(EventImporter.POLL_INTERVAL);
       head = catchUp();
@@ -170,11 +171,11 @@ public final class PostgresImporter {
     PostgresLog.Head head = source.head();
     if (head.end() != next) {
       report.difference("position " + next, "the source has been written to since the copy");
-    } else if (hasOpenAppend && !head.isMoved()) {
+    } else if (hasOpenAppend && !head.isReadOnly()) {
       report.difference(
           "position " + next, "a transaction in the source has not committed its append yet");
     }
-    if (!head.isMoved()) {
+    if (!head.isReadOnly()) {
       report.note(
           "the source still accepts writes; before you use the target, execute "
               + source.cutoverSql()

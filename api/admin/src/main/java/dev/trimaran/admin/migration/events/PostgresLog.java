@@ -7,6 +7,7 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.log.ContentType;
 import dev.trimaran.events.client.log.ProposedEvent;
 import dev.trimaran.events.client.log.RecordedEvent;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,15 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostgresLog implements AutoCloseable {
 
-  /** Lower positions are reserved for the target's user accounts and other system events. */
-  static final long FIRST_POSITION = 100;
-
   private static final int FORMAT = 1;
   private static final String UNDEFINED_TABLE = "42P01";
 
   private static final String HEAD =
       """
-      SELECT (SELECT max(position) FROM %1$s.events), moved_to IS NOT NULL, pg_is_in_recovery(),
+      SELECT (SELECT max(position) FROM %1$s.events), read_only, pg_is_in_recovery(),
              pg_postmaster_start_time() || '/' || tableoid, format
       FROM %1$s.event_log\
       """;
@@ -64,10 +62,10 @@ final class PostgresLog implements AutoCloseable {
    * The state of the log.
    *
    * @param end the position of the next event; no event will ever be added below it
-   * @param isMoved whether the log rejects writes
+   * @param isReadOnly whether the log rejects writes
    * @param incarnation changes with a restart, a failover or a restore, which may have lost events
    */
-  record Head(long end, boolean isMoved, String incarnation) {}
+  record Head(long end, boolean isReadOnly, String incarnation) {}
 
   private interface RowReader<T> {
     T read(ResultSet row) throws SQLException;
@@ -76,12 +74,13 @@ final class PostgresLog implements AutoCloseable {
   PostgresLog(PostgresSource source, ImportJob job) {
     this.source = source;
     this.job = job;
-    this.schema = '"' + source.schema().orElse("trimaran").replace("\"", "\"\"") + '"';
+    this.schema =
+        '"' + source.schema().orElse(PostgresEventLog.DEFAULT_SCHEMA).replace("\"", "\"\"") + '"';
   }
 
   /** Returns the statement that waits for running appends and makes the log reject writes. */
   String cutoverSql() {
-    return "UPDATE " + schema + ".event_log SET moved_to = 'Trimaran'";
+    return "UPDATE " + schema + ".event_log SET read_only = true";
   }
 
   Head head() {
@@ -102,7 +101,7 @@ final class PostgresLog implements AutoCloseable {
           "PostgreSQL at " + source + " is a standby, which may not have the latest events",
           "import from the primary");
     }
-    long end = Math.max(FIRST_POSITION, row.getLong(1) + 1);
+    long end = Math.max(PostgresEventLog.FIRST_POSITION, row.getLong(1) + 1);
     return new Head(end, row.getBoolean(2), row.getString(4));
   }
 

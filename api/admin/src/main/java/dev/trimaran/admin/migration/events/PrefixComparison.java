@@ -1,6 +1,7 @@
 package dev.trimaran.admin.migration.events;
 
 import dev.trimaran.events.client.log.RecordedEvent;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -80,7 +81,7 @@ final class PrefixComparison {
       return false;
     }
     String stream = copy.getStream();
-    if (next < PostgresLog.FIRST_POSITION) {
+    if (next < PostgresEventLog.FIRST_POSITION) {
       // The metadata of an application's stream could hide imported events.
       return stream.startsWith("$") && (!stream.startsWith("$$") || stream.startsWith("$$$"));
     }

@@ -76,6 +76,8 @@ public final class PostgresSource {
     source.set("connectTimeout", seconds);
     source.set("socketTimeout", seconds);
     source.set("ApplicationName", "trimaran");
+    // Named statements fail behind a transaction pooler, and keep plans made for an empty table.
+    source.set("prepareThreshold", "0");
     return source;
   }
 
