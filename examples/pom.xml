@@ -11,7 +11,7 @@
     <module>raft</module>
     <module>locks</module>
     <module>cache</module>
-    <module>events</module>
+    <module>bank</module>
     <module>spring-boot</module>
   </modules>
 </project>

@@ -105,7 +105,8 @@
                     <include>cache/cluster/src/main/java/**</include>
                     <include>event-sourcing/core/src/main/java/**</include>
                     <include>event-sourcing/toolkit-base/src/main/java/**</include>
-                    <include>event-sourcing/examples/src/main/java/dev/trimaran/events/examples/bank/Account.java</include>
+                    <include>event-sourcing/examples/src/main/java/dev/trimaran/events/examples/bank/Transfers.java</include>
+                    <include>examples/bank/src/main/java/**</include>
                   </includes>
                 </resource>
               </resources>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.trimaran.examples</groupId>
-  <artifactId>events</artifactId>
+  <artifactId>bank</artifactId>
   <version>1</version>
 
   <properties>
@@ -11,10 +11,31 @@
   </properties>
 
   <dependencies>
+    <!-- The toolkit and the embedded log. On PostgreSQL, trimaran-event-sourcing-toolkit-base is sufficient. -->
     <dependency>
       <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-embedded</artifactId>
+      <artifactId>trimaran-event-sourcing-embedded</artifactId>
       <version>0.4.0</version>
+    </dependency>
+    <!-- Stores the read model when the events are in the embedded log -->
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <version>3.54.1.0</version>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- The JDBC driver for PostgreSQL -->
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.14</version>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- The connection pool for PostgreSQL -->
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>7.0.2</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -59,7 +80,7 @@
           <executable>${java.home}/bin/java</executable>
           <commandlineArgs>
             --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.defaultLogLevel=error
-            -cp %classpath dev.trimaran.examples.events.Warehouse
+            -cp %classpath dev.trimaran.examples.bank.Main
           </commandlineArgs>
         </configuration>
       </plugin>
