@@ -21,7 +21,7 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Tests deleting and truncating streams. */
+/** Tests deleting, truncating and limiting streams. */
 interface DeletionContract extends LogUnderTest {
 
   private static List<Long> revisions(List<RecordedEvent> events) {
@@ -84,6 +84,33 @@ interface DeletionContract extends LogUnderTest {
     log().truncate(absent, 7);
     written(log(), all(any(absent, event("Happened"))));
     assertThat(stream(log(), absent)).hasSize(1);
+  }
+
+  @Test
+  default void maxCountHidesAllButTheNewestEvents() {
+    String stream = fresh("order");
+    Append first = Append.to(stream, ExpectedRevision.NO_STREAM, events(5));
+    written(log(), first);
+    written(log(), Append.limit(stream, 2));
+    assertThat(revisions(stream(log(), stream))).containsExactly(3L, 4L);
+    assertThat(log().append(Append.limit(stream, 1))).isInstanceOf(AppendResult.Refused.class);
+    written(log(), Append.to(stream, ExpectedRevision.exactly(4), events(1)));
+    Page back = log().read(Read.stream(stream).backwards());
+    assertThat(revisions(back.events())).containsExactly(5L, 4L);
+    assertThat(back.end()).isTrue();
+    assertThat(written(log(), first).repeated()).isTrue();
+  }
+
+  @Test
+  default void maxCountAppliesToANewStreamAndSurvivesTruncationAndDeletion() {
+    String stream = fresh("order");
+    written(log(), Append.limit(stream, 2));
+    written(log(), Append.to(stream, ExpectedRevision.NO_STREAM, events(3)));
+    log().truncate(stream, 2);
+    assertThat(revisions(stream(log(), stream))).containsExactly(2L);
+    log().delete(stream, ExpectedRevision.ANY);
+    written(log(), Append.to(stream, ExpectedRevision.NO_STREAM, events(3)));
+    assertThat(revisions(stream(log(), stream))).containsExactly(4L, 5L);
   }
 
   @Test

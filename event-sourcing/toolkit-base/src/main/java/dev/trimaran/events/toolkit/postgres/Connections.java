@@ -25,9 +25,9 @@ final class Connections {
     T run(Connection connection) throws SQLException;
   }
 
-  /** One attempt at a request that is safe to repeat. */
+  /** One attempt at a request that is safe to repeat. An earlier one may be in doubt. */
   interface Attempt<T> {
-    T run() throws SQLException;
+    T run(boolean inDoubt) throws SQLException;
   }
 
   /** The connection failed during a request, which may or may not have been committed. */
@@ -55,7 +55,7 @@ final class Connections {
   }
 
   <T> T query(Work<T> work) {
-    return retrying(false, () -> use(work));
+    return retrying(false, inDoubt -> use(work));
   }
 
   /**
@@ -69,7 +69,7 @@ final class Connections {
     long deadline = 0;
     for (int failures = 0; ; failures++) {
       try {
-        return attempt.run();
+        return attempt.run(inDoubt);
       } catch (SQLException e) {
         if (failures == 0) {
           deadline = System.nanoTime() + timeout.toNanos();
@@ -79,10 +79,14 @@ final class Connections {
         inDoubt |= write && lost;
         boolean tooManyClients = Failures.state(e).equals("53300");
         boolean retry = lost || tooManyClients || (inDoubt && failure.kind() == Kind.UNAVAILABLE);
-        if (!retry || closed || Thread.currentThread().isInterrupted() || System.nanoTime() - deadline > 0) {
+        if (!retry
+            || closed
+            || Thread.currentThread().isInterrupted()
+            || System.nanoTime() - deadline > 0) {
           throw inDoubt ? indefinite(failure) : failure;
         }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(10L * failures, MAX_PAUSE_MS)));
+        LockSupport.parkNanos(
+            TimeUnit.MILLISECONDS.toNanos(Math.min(10L * failures, MAX_PAUSE_MS)));
       }
     }
   }
@@ -90,7 +94,8 @@ final class Connections {
   private static EventLogException indefinite(EventLogException cause) {
     return new EventLogException(
         Kind.INDEFINITE,
-        "the connection to PostgreSQL was lost, and the events may have been written; retry with the same event IDs. The last error was: " + cause.getMessage(),
+        "the connection to PostgreSQL was lost, and the events may have been written; retry with the same event IDs. The last error was: "
+            + cause.getMessage(),
         cause);
   }
 
@@ -134,7 +139,8 @@ final class Connections {
       if (!value(connection, "SELECT txid_current_if_assigned()").isEmpty()) {
         throw new SQLException(
             "the data source returned a connection with uncommitted writes; give the log the underlying pool, and use inTransaction to join a transaction",
-            "TR000", inTransaction);
+            "TR000",
+            inTransaction);
       }
     }
   }
@@ -168,7 +174,8 @@ final class Connections {
 
   /** Returns the only value of a query, or an empty string for NULL. */
   static String value(Connection connection, String query) throws SQLException {
-    try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(query)) {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
       return row.next() ? Objects.requireNonNullElse(row.getString(1), "") : "";
     }
   }
@@ -185,7 +192,7 @@ final class Connections {
 
   void checkOpen() {
     if (closed) {
-      throw new EventLogException(Kind.INVALID, "the event log is closed");
+      throw new EventLogException(Kind.UNAVAILABLE, "the event log was closed");
     }
   }
 

@@ -4,11 +4,13 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -82,17 +84,37 @@ public final class PostgresEventLog implements EventLog {
    */
   public EventLog inTransaction(Connection connection) {
     connections.checkOpen();
-    return new TransactionLog(Objects.requireNonNull(connection, "connection"), schema, lockTimeout, timeout);
+    return new TransactionLog(
+        Objects.requireNonNull(connection, "connection"), schema, lockTimeout, timeout);
   }
 
   @Override
   public AppendResult append(Append append) {
     Restrictions.check(append);
-    AppendResult result = connections.retrying(true, () -> commits.append(append));
+    AppendResult result = connections.retrying(true, inDoubt -> attempt(append, inDoubt));
     if (result instanceof AppendResult.Written written) {
       wakeups.committed(written.position());
     }
     return result;
+  }
+
+  private AppendResult attempt(Append append, boolean inDoubt) throws SQLException {
+    AppendResult result = commits.append(append);
+    if (inDoubt
+        && result instanceof AppendResult.Refused(var violations)
+        && violations.stream().allMatch(PostgresEventLog::isPremature)) {
+      throw new EventLogException(
+          EventLogException.Kind.INDEFINITE,
+          "the stream has not reached the expected revision, but an attempt whose connection was lost may still arrive and succeed; retry with the same event IDs");
+    }
+    return result;
+  }
+
+  /** Returns whether later appends could still fulfill the expectation. */
+  private static boolean isPremature(AppendResult.Violation violation) {
+    return violation.expected() instanceof ExpectedRevision.Exactly(long revision)
+        ? violation.actual() < revision
+        : violation.expected().equals(ExpectedRevision.STREAM_EXISTS);
   }
 
   @Override
@@ -144,7 +166,9 @@ public final class PostgresEventLog implements EventLog {
       return this;
     }
 
-    /** Sets whether to create the schema and its tables if they are missing. The default is true. */
+    /**
+     * Sets whether to create the schema and its tables if they are missing. The default is true.
+     */
     public Builder createSchema(boolean create) {
       createSchema = create;
       return this;
@@ -174,7 +198,8 @@ public final class PostgresEventLog implements EventLog {
 
     private static Duration checked(String name, Duration duration) {
       Checks.argument(
-          duration.compareTo(Duration.ofMillis(1)) >= 0 && duration.compareTo(Duration.ofDays(1)) <= 0,
+          duration.compareTo(Duration.ofMillis(1)) >= 0
+              && duration.compareTo(Duration.ofDays(1)) <= 0,
           name + " must be between 1 millisecond and 1 day, but is " + duration);
       return duration;
     }
