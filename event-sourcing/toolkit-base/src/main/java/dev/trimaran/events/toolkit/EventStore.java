@@ -105,6 +105,9 @@ public final class EventStore implements AutoCloseable {
    * Returns a store whose {@linkplain #handler event handlers} also report to the given listener.
    */
   public EventStore reportingHandlersTo(HandlerListener listener) {
+    if (extensions.handlerListeners().contains(listener)) {
+      return this;
+    }
     List<HandlerListener> allListeners = new ArrayList<>(extensions.handlerListeners());
     allListeners.add(listener);
     return with(extensions.processListeners(), allListeners, extensions.writer());

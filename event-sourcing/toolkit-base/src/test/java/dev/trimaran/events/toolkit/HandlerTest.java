@@ -11,6 +11,7 @@ import dev.trimaran.events.toolkit.process.HandlerWorker;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.testsupport.Await;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +79,36 @@ class HandlerTest extends HandlerFixture {
         .isEqualTo(
             new EventContext(
                 Optional.of("request"), Optional.of(cause.toString()), Optional.of(trace)));
+  }
+
+  @Test
+  void theIdempotencyKeyHasTheDocumentedFormat() throws Exception {
+    var key = new AtomicReference<UUID>();
+    pay("a", 1);
+    catchUp(mail(store, (event, call) -> key.set(call.idempotencyKey())).start());
+    String text = log.read(Read.stream("a")).events().getFirst().id() + " handler mail 0 0";
+    assertThat(key).hasValue(UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void aRestartDuringABacklogLosesNoEvent() throws Exception {
+    var first = new AtomicReference<HandlerWorker>();
+    first.set(
+        mail(
+                store,
+                (event, call) -> {
+                  if (event.number() == 1) {
+                    failIf(!handled.contains(3));
+                    Objects.requireNonNull(first.get()).close();
+                  }
+                })
+            .start());
+    pay("a", 1, 2);
+    pay("b", 3);
+    Await.until(
+        "the lease is released", () -> handled.contains(1) && !admin.status("mail").leased());
+    catchUp(mail(instance(log)).start());
+    assertThat(handled).containsExactly(3, 1, 2);
   }
 
   @Test

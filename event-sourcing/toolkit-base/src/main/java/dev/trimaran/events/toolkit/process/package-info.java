@@ -21,6 +21,10 @@
  * <p>After a crash, the worker repeats any unfinished work. Repeating is safe because each step and
  * each command has an id that is derived from the input, so duplicates are detected.
  *
+ * <p>An {@linkplain dev.trimaran.events.toolkit.process.HandlerBuilder event handler} runs under
+ * the same kind of lease. It has no state and records no steps: it calls code with a side effect,
+ * at least once for each event.
+ *
  * <p>See {@code docs/internals/toolkit.md} for details.
  */
 @NullMarked
