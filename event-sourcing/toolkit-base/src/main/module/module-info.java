@@ -7,8 +7,10 @@ open module dev.trimaran.events.toolkit {
   exports dev.trimaran.events.toolkit;
   exports dev.trimaran.events.toolkit.context;
   exports dev.trimaran.events.toolkit.decider;
+  exports dev.trimaran.events.toolkit.limits;
   exports dev.trimaran.events.toolkit.log;
   exports dev.trimaran.events.toolkit.memory;
+  exports dev.trimaran.events.toolkit.postgres;
   exports dev.trimaran.events.toolkit.process;
   exports dev.trimaran.events.toolkit.projection;
   exports dev.trimaran.events.toolkit.reset;
