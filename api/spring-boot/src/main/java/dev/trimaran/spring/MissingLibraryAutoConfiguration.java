@@ -23,12 +23,20 @@ class MissingLibraryAutoConfiguration {
     REMOTE(
         "events.endpoints",
         "dev.trimaran.events.toolkit.remote.RemoteEventLog",
-        "trimaran-event-sourcing-toolkit"),
+        "dev.trimaran:trimaran-event-sourcing-toolkit"),
     EMBEDDED(
         "events.directory",
         "dev.trimaran.events.embedded.EmbeddedEvents",
-        "trimaran-event-sourcing-embedded"),
-    CACHE("cache.", "dev.trimaran.cache.node.Cache", "trimaran-cache-node");
+        "dev.trimaran:trimaran-event-sourcing-embedded"),
+    POSTGRESQL(
+        "events.postgresql",
+        "dev.trimaran.events.toolkit.postgres.PostgresEventLog",
+        "dev.trimaran:trimaran-event-sourcing-toolkit-base"),
+    JDBC(
+        "events.postgresql",
+        "org.springframework.jdbc.datasource.DataSourceUtils",
+        "org.springframework.boot:spring-boot-starter-jdbc"),
+    CACHE("cache.", "dev.trimaran.cache.node.Cache", "dev.trimaran:trimaran-cache-node");
 
     private final String property;
     private final String type;
@@ -49,8 +57,7 @@ class MissingLibraryAutoConfiguration {
         throw new InvalidConfigurationPropertyValueException(
             "trimaran." + name,
             value,
-            "The library for this property is not on the class path: add the dependency"
-                + " dev.trimaran:"
+            "The library for this property is not on the class path: add the dependency "
                 + artifact);
       }
     }

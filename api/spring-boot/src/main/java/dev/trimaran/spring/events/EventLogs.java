@@ -106,7 +106,7 @@ final class EventLogs {
     }
   }
 
-  private static RuntimeException invalid(String property, Object value, Exception reason) {
+  static RuntimeException invalid(String property, Object value, Exception reason) {
     // The message of a FileSystemException may contain only the path, so include the exception's
     // class name.
     String text =

@@ -1,5 +1,6 @@
 package dev.trimaran.spring.events;
 
+import dev.trimaran.events.toolkit.process.HandlerListener;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -8,7 +9,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
-/** Publishes metrics for projections and process managers if the application uses Micrometer. */
+/**
+ * Publishes metrics for projections, process managers and handlers if the application uses
+ * Micrometer.
+ */
 @AutoConfiguration(
     afterName =
         "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
@@ -24,5 +28,10 @@ class EventMetricsAutoConfiguration {
   @Bean
   ProcessListener processMeters(MeterRegistry registry) {
     return ProgressMeters.ofProcesses(registry);
+  }
+
+  @Bean
+  HandlerListener trimaranHandlerMeters(MeterRegistry registry) {
+    return ProgressMeters.ofHandlers(registry);
   }
 }

@@ -3,6 +3,7 @@ package dev.trimaran.spring.events;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.process.HandlerListener;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
@@ -15,6 +16,7 @@ import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -71,6 +73,7 @@ class EventStoreAutoConfiguration {
     LOG.log(
         System.Logger.Level.WARNING,
         "Events are kept in memory and will be lost when the application stops. Set"
+            + " trimaran.events.postgresql.enabled,"
             + " trimaran.events.directory or trimaran.events.endpoints to keep them, or"
             + " trimaran.events.in-memory=true to confirm this choice.");
     return new MemoryEventLog();
@@ -88,7 +91,9 @@ class EventStoreAutoConfiguration {
       EventLog log, EventSerializer events, ObjectProvider<ProcessListener> listeners) {
     EventStore store = EventStore.over(log, events);
     for (ProcessListener listener : listeners.orderedStream().toList()) {
-      store = store.reportingTo(listener);
+      if (!(listener instanceof HandlerListener)) {
+        store = store.reportingTo(listener);
+      }
     }
     return store;
   }
@@ -108,7 +113,25 @@ class EventStoreAutoConfiguration {
 
   @Bean
   static BeanFactoryPostProcessor trimaranProjectorsAfterMigrations() {
-    return new ProjectorsAfterMigrations();
+    return new AfterMigrations();
+  }
+
+  @Bean
+  static EventStorePostProcessor trimaranHandlerListeners(
+      ObjectProvider<HandlerListener> listeners) {
+    return new EventStorePostProcessor(bean -> {
+      EventStore store = bean;
+      for (HandlerListener listener : listeners.orderedStream().toList()) {
+        store = store.reportingHandlersTo(listener);
+      }
+      return store;
+    });
+  }
+
+  @Bean
+  RunningHandlers trimaranRunningHandlers(
+      ConfigurableListableBeanFactory beans, EventStoreProperties properties) {
+    return new RunningHandlers(beans, properties.autoStart());
   }
 
   @Bean

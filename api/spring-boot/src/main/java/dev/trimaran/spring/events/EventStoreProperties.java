@@ -8,7 +8,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Properties for the event store, which can be a remote cluster, an embedded store, or in memory.
+ * Properties for the event store, which can be a remote cluster, an embedded store, in PostgreSQL,
+ * or in memory.
  *
  * @param endpoints Addresses of cluster nodes, each as host:port. The list does not have to include
  *     every node.
@@ -23,10 +24,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param tlsKey PEM file with the unencrypted private key of the client certificate.
  * @param tlsCrl PEM file with a revocation list. Nodes whose certificates it names are rejected.
  *     Enables TLS.
- * @param timeout Total timeout of a call to the cluster, including all retries.
+ * @param timeout Total timeout of a call to the cluster or to PostgreSQL, including all retries.
  * @param inMemory Whether to keep events in memory, in a store private to this application context.
- *     Overrides endpoints and directory. Intended for tests.
- * @param autoStart Whether to start Projection and ProcessDefinition beans automatically.
+ *     Overrides endpoints, directory and postgresql. Intended for tests.
+ * @param autoStart Whether to start projections, process managers and event handlers automatically.
+ * @param postgresql The event log in PostgreSQL.
  */
 @ConfigurationProperties(prefix = "trimaran.events", ignoreUnknownFields = false)
 record EventStoreProperties(
@@ -41,7 +43,26 @@ record EventStoreProperties(
     @Nullable Path tlsCrl,
     @DefaultValue("10s") Duration timeout,
     @DefaultValue("false") boolean inMemory,
-    @DefaultValue("true") boolean autoStart) {
+    @DefaultValue("true") boolean autoStart,
+    @DefaultValue Postgresql postgresql) {
+
+  /**
+   * Properties for the event log in PostgreSQL.
+   *
+   * @param enabled Whether to store events in the database of the application's DataSource.
+   * @param schema Database schema of the log's tables.
+   * @param createSchema Whether to create the schema if it is missing.
+   * @param lockTimeout How long an append waits for another transaction that has appended.
+   * @param pollInterval How often subscribers check for events if no notification arrives.
+   * @param poolSize Maximum number of connections in the log's own HikariCP pool. Defaults to 5.
+   */
+  record Postgresql(
+      @DefaultValue("false") boolean enabled,
+      @DefaultValue("trimaran") String schema,
+      @DefaultValue("true") boolean createSchema,
+      @DefaultValue("5s") Duration lockTimeout,
+      @DefaultValue("250ms") Duration pollInterval,
+      @Nullable Integer poolSize) {}
 
   @Override
   public String toString() {

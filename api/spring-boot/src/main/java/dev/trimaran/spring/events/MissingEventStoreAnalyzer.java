@@ -52,7 +52,8 @@ final class MissingEventStoreAnalyzer
     if (isMissing(EventLog.class)) {
       steps.add(
           "Set trimaran.events.endpoints to the nodes of a cluster, or set"
-              + " trimaran.events.directory to embed the event store in this process.");
+              + " trimaran.events.directory to embed the event store in this process."
+              + " To use the application's database, set trimaran.events.postgresql.enabled=true.");
     }
     if (type != EventLog.class && isMissing(EventSerializer.class)) {
       steps.add("Define a bean of type EventSerializer, such as JsonEvents.of(YourEvent.class).");

@@ -1,5 +1,6 @@
 package dev.trimaran.spring.events;
 
+import dev.trimaran.events.toolkit.process.HandlerListener;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import io.micrometer.core.instrument.Counter;
@@ -10,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The Micrometer meters that report the progress of projections or process managers. Only one
- * application instance at a time runs each projection or process manager. On the other instances,
- * the gauges {@code behind} and {@code stuck} are {@code NaN}, so that they do not trigger alerts.
+ * The Micrometer meters that report the progress of projections, process managers or handlers. Only
+ * one application instance at a time runs each of them. On the other instances, the gauges {@code
+ * behind} and {@code stuck} are {@code NaN}, so that they do not trigger alerts.
  */
 final class ProgressMeters {
 
@@ -23,7 +24,8 @@ final class ProgressMeters {
   /**
    * Creates the meters.
    *
-   * @param kind {@code projection} or {@code process}, used as the tag key and in the meter names
+   * @param kind {@code projection}, {@code process} or {@code handler}, used as the tag key and in
+   *     the meter names
    */
   private ProgressMeters(MeterRegistry registry, String kind) {
     this.registry = registry;
@@ -55,7 +57,7 @@ final class ProgressMeters {
           .tags(tags)
           .register(registry);
       Gauge.builder(prefix + ".stuck", this, meters -> meters.stuck)
-          .description("Number of quarantined streams or stuck processes")
+          .description("Number of streams or processes that are set aside after a failure")
           .tags(tags)
           .register(registry);
     }
@@ -99,22 +101,39 @@ final class ProgressMeters {
   }
 
   static ProcessListener ofProcesses(MeterRegistry registry) {
-    var meters = new ProgressMeters(registry, "process");
-    return new ProcessListener() {
-      @Override
-      public void progressed(String process, int events, long behind, int stuck) {
-        meters.progressed(process, events, behind, stuck);
-      }
+    return new Listener(new ProgressMeters(registry, "process"));
+  }
 
-      @Override
-      public void failed(String process, Throwable reason) {
-        meters.metersFor(process).failures.increment();
-      }
+  static HandlerListener ofHandlers(MeterRegistry registry) {
+    return new OfHandlers(registry);
+  }
 
-      @Override
-      public void ended(String process) {
-        meters.ended(process);
-      }
-    };
+  private static final class OfHandlers extends Listener implements HandlerListener {
+    OfHandlers(MeterRegistry registry) {
+      super(new ProgressMeters(registry, "handler"));
+    }
+  }
+
+  private static class Listener implements ProcessListener {
+    private final ProgressMeters meters;
+
+    Listener(ProgressMeters meters) {
+      this.meters = meters;
+    }
+
+    @Override
+    public void progressed(String process, int events, long behind, int stuck) {
+      meters.progressed(process, events, behind, stuck);
+    }
+
+    @Override
+    public void failed(String process, Throwable reason) {
+      meters.metersFor(process).failures.increment();
+    }
+
+    @Override
+    public void ended(String process) {
+      meters.ended(process);
+    }
   }
 }

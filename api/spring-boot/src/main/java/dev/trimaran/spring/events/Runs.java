@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The running projections or process workers of an application context, by name. They must be
- * restartable after a stop, because Spring's test framework stops cached application contexts and
- * later starts them again.
+ * The running projections, process workers or event handlers of an application context, by name.
+ * They must be restartable after a stop, because Spring's test framework stops cached application
+ * contexts and later starts them again.
  *
  * @param <R> the type of a running projection or worker
  */
@@ -32,7 +32,7 @@ final class Runs<R> {
   /**
    * Creates an empty collection.
    *
-   * @param kind {@code projection} or {@code process}, for error messages
+   * @param kind {@code projection}, {@code process} or {@code handler}, for error messages
    */
   Runs(String kind, Consumer<R> close) {
     this.kind = kind;
@@ -40,26 +40,40 @@ final class Runs<R> {
   }
 
   /** Starts all definitions. If one fails to start, those that have already started are stopped. */
-  synchronized <D> void start(List<D> definitions, Function<D, String> name, Function<D, R> start) {
-    if (running) {
-      return;
-    }
+  <D> void start(List<D> definitions, Function<D, String> name, Function<D, R> start) {
     Set<String> names = new HashSet<>();
     for (D definition : definitions) {
       if (!names.add(name.apply(definition))) {
-        throw new IllegalStateException(
-            "two beans define the %s '%s': give each its own name"
-                .formatted(kind, name.apply(definition)));
+        throw duplicate(name.apply(definition));
       }
     }
+    start(definitions, definition -> Map.entry(name.apply(definition), start.apply(definition)));
+  }
+
+  /** Starts definitions whose names are known only when they have started. */
+  synchronized <D> void start(List<D> definitions, Function<D, Map.Entry<String, R>> start) {
+    if (running) {
+      return;
+    }
     try {
-      definitions.forEach(definition -> runs.put(name.apply(definition), start.apply(definition)));
+      for (D definition : definitions) {
+        Map.Entry<String, R> run = start.apply(definition);
+        if (runs.putIfAbsent(run.getKey(), run.getValue()) != null) {
+          close.accept(run.getValue());
+          throw duplicate(run.getKey());
+        }
+      }
       running = true;
     } finally {
       if (!running) {
         stop();
       }
     }
+  }
+
+  private IllegalStateException duplicate(String name) {
+    return new IllegalStateException(
+        "two beans define the %s '%s': give each its own name".formatted(kind, name));
   }
 
   synchronized void stop() {

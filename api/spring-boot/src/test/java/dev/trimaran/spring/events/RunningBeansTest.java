@@ -177,7 +177,7 @@ class RunningBeansTest {
             () -> empty[0] = Projector.list(database).isEmpty(),
             definition -> {
               definition.setLazyInit(true);
-              definition.setAttribute(ProjectorsAfterMigrations.INITIALIZER, "detector");
+              definition.setAttribute(AfterMigrations.INITIALIZER, "detector");
             })
         .run(context -> assertThat(context).hasNotFailed());
     assertThat(empty[0]).isTrue();

@@ -1,0 +1,59 @@
+package dev.trimaran.spring.events;
+
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.process.HandlerListener;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.Span;
+import io.micrometer.tracing.TraceContext;
+import io.micrometer.tracing.Tracer;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Passes a command's trace to its event handlers, through the metadata of the events. */
+@AutoConfiguration(
+    afterName =
+        "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
+@ConditionalOnClass(EventStore.class)
+class EventTracingAutoConfiguration {
+
+  @Bean
+  @ConditionalOnBean(ObservationRegistry.class)
+  HandlerListener trimaranHandlerObservations(ObservationRegistry registry) {
+    return new HandlerObservations(registry);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(Tracer.class)
+  static class Writing {
+    private static final int TRACE_ID_DIGITS = 32;
+
+    @Bean
+    static EventStorePostProcessor trimaranEventTracing(ObjectProvider<Tracer> tracers) {
+      return new EventStorePostProcessor(store -> {
+        Tracer tracer = tracers.getIfUnique();
+        return tracer == null ? store : store.withContext(context -> withSpan(context, tracer));
+      });
+    }
+
+    private static EventContext withSpan(EventContext context, Tracer tracer) {
+      Span current = tracer.currentSpan();
+      if (current == null) {
+        return context;
+      }
+      TraceContext span = current.context();
+      String trace =
+          "0".repeat(Math.max(0, TRACE_ID_DIGITS - span.traceId().length())) + span.traceId();
+      if (context.traceParent().filter(parent -> !parent.contains(trace)).isPresent()) {
+        // The application has selected another trace with EventContext.withTraceParent.
+        return context;
+      }
+      String flags = Boolean.TRUE.equals(span.sampled()) ? "01" : "00";
+      return context.withTraceParent(String.join("-", "00", trace, span.spanId(), flags));
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package dev.trimaran.spring.events;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.process.HandlerBuilder;
+import dev.trimaran.events.toolkit.process.HandlerCall;
+import dev.trimaran.events.toolkit.serialization.SerializationException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.Ordered;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.OrderUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** An {@link EventHandler} method of a bean, whose class behind any proxy is {@code type}. */
+record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler annotation) {
+
+  private static final System.Logger LOG = System.getLogger(HandlerMethod.class.getName());
+
+  /** Idempotency keys depend on this order, and the order of reflection can differ between runs. */
+  private static final Comparator<HandlerMethod> ORDER =
+      Comparator.comparingInt(HandlerMethod::order)
+          .thenComparing(HandlerMethod::beanName)
+          .thenComparing(each -> each.method.getName())
+          .thenComparing(each -> each.method.toString());
+
+  /** Validates the annotated methods of all beans, and returns one builder per handler name. */
+  static List<HandlerBuilder> handlers(ConfigurableListableBeanFactory beans) {
+    Map<String, HandlerBuilder> handlers = new TreeMap<>();
+    Map<String, HandlerMethod> firstMethods = new TreeMap<>();
+    for (HandlerMethod each : find(beans)) {
+      try {
+        EventStore store = beans.getBeanProvider(EventStore.class).getIfUnique();
+        if (store == null) {
+          throw new IllegalStateException(
+              "there is no unique EventStore bean; define a JsonEvents bean, or mark one store as primary");
+        }
+        String name =
+            Objects.requireNonNullElse(beans.resolveEmbeddedValue(each.annotation.value()), "");
+        HandlerMethod first = firstMethods.computeIfAbsent(name, key -> each);
+        Checks.argument(
+            first.annotation.fromNow() == each.annotation.fromNow(),
+            "fromNow differs from "
+                + first
+                + ", which has the same handler name; use the same value");
+        each.validate(beans);
+        Checks.argument(
+            !store.events().typesOf(each.eventClass()).isEmpty(),
+            "its first parameter matches no events; add the class to the JsonEvents bean");
+        each.addTo(handlers.computeIfAbsent(name, store::handler), beans.getBean(each.beanName));
+      } catch (IllegalArgumentException | IllegalStateException | SerializationException e) {
+        throw new IllegalStateException(
+            "cannot start the @EventHandler method " + each + ": " + e.getMessage(), e);
+      }
+    }
+    return List.copyOf(handlers.values());
+  }
+
+  /**
+   * Inspects types instead of instances, so that lazy beans are found without creating them all.
+   */
+  private static List<HandlerMethod> find(ConfigurableListableBeanFactory beans) {
+    List<HandlerMethod> found = new ArrayList<>();
+    MethodIntrospector.MetadataLookup<EventHandler> lookup =
+        method -> AnnotatedElementUtils.findMergedAnnotation(method, EventHandler.class);
+    for (String name : beans.getBeanNamesForType(Object.class)) {
+      try {
+        Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
+        if (type != null
+            && !type.getName().startsWith("org.springframework.")
+            && AnnotationUtils.isCandidateClass(type, EventHandler.class)) {
+          MethodIntrospector.selectMethods(type, lookup)
+              .forEach((method, annotation) ->
+                  found.add(new HandlerMethod(name, type, method, annotation)));
+        }
+      } catch (IllegalStateException | LinkageError e) {
+        // The methods of a library's bean may refer to optional classes that are absent.
+        LOG.log(
+            System.Logger.Level.DEBUG, "cannot search the bean " + name + " for event handlers", e);
+      }
+    }
+    found.sort(ORDER);
+    return found;
+  }
+
+  private int order() {
+    return Objects.requireNonNullElse(
+        OrderUtils.getOrder(method), OrderUtils.getOrder(type, Ordered.LOWEST_PRECEDENCE));
+  }
+
+  private Class<?> eventClass() {
+    return ResolvableType.forMethodParameter(method, 0, type).toClass();
+  }
+
+  private void validate(ConfigurableListableBeanFactory beans) {
+    Class<?>[] parameters = method.getParameterTypes();
+    Checks.argument(
+        parameters.length == 1 || (parameters.length == 2 && parameters[1] == HandlerCall.class),
+        "its parameters must be the event and, optionally, a HandlerCall");
+    Checks.argument(
+        method.getReturnType() == void.class,
+        "its result would be ignored; finish the work in the method and return void");
+    Checks.argument(
+        !AnnotatedElementUtils.hasAnnotation(method, Async.class)
+            && !AnnotatedElementUtils.hasAnnotation(type, Async.class),
+        "the event would count as handled before the method has run; remove @Async");
+    Checks.argument(
+        beans.isSingleton(beanName),
+        "its bean is not a singleton; move the method to a singleton bean");
+    Checks.argument(
+        !AopUtils.isCglibProxy(beans.getBean(beanName))
+            || (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
+        "the call would bypass the bean's proxy; the method must not be private, static or final");
+  }
+
+  private void addTo(HandlerBuilder handler, Object bean) {
+    Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
+    ReflectionUtils.makeAccessible(invocable);
+    if (annotation.fromNow()) {
+      handler.fromNow();
+    }
+    handler.on(
+        eventClass(),
+        (event, call) -> {
+          try {
+            if (invocable.getParameterCount() == 1) {
+              invocable.invoke(bean, event);
+            } else {
+              invocable.invoke(bean, event, call);
+            }
+          } catch (InvocationTargetException e) {
+            ReflectionUtils.rethrowException(e.getTargetException());
+          }
+        });
+  }
+
+  @Override
+  public String toString() {
+    return ClassUtils.getQualifiedMethodName(method);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.trimaran.spring.events;
+
+import dev.trimaran.events.toolkit.process.HandlerBuilder;
+import dev.trimaran.events.toolkit.process.HandlerWorker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs the {@link EventHandler} methods and the {@link HandlerBuilder} beans for the lifetime of
+ * the application. To wait for a handler, for example in a test, inject {@code RunningHandlers}:
+ *
+ * <pre>{@code
+ * handlers.get("receipts").await(decision.position(), Duration.ofSeconds(10));
+ * }</pre>
+ */
+public final class RunningHandlers implements SmartLifecycle {
+
+  private final ConfigurableListableBeanFactory beans;
+  private final boolean autoStart;
+  private final Runs<HandlerWorker> runs = new Runs<>("handler", HandlerWorker::close);
+
+  RunningHandlers(ConfigurableListableBeanFactory beans, boolean autoStart) {
+    this.beans = beans;
+    this.autoStart = autoStart;
+  }
+
+  /**
+   * Returns the handler with the given name. It is valid until the application stops.
+   *
+   * @throws IllegalStateException if this bean is not running that handler
+   */
+  public HandlerWorker get(String handler) {
+    return runs.get(handler);
+  }
+
+  @Override
+  public void start() {
+    List<HandlerBuilder> handlers = new ArrayList<>(HandlerMethod.handlers(beans));
+    handlers.addAll(beans.getBeansOfType(HandlerBuilder.class).values());
+    runs.start(
+        handlers,
+        handler -> {
+          HandlerWorker worker = handler.start();
+          return Map.entry(worker.name(), worker);
+        });
+  }
+
+  @Override
+  public void stop() {
+    runs.stop();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return runs.isRunning();
+  }
+
+  @Override
+  public boolean isAutoStartup() {
+    return autoStart;
+  }
+
+  /** Starts before the process managers, whose events a handler that starts from now would miss. */
+  @Override
+  public int getPhase() {
+    return Runs.PHASE - 1;
+  }
+}

@@ -1,0 +1,202 @@
+package dev.trimaran.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.events.toolkit.process.HandlerCall;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.spring.events.EventHandler;
+import dev.trimaran.spring.events.TransactionalEvents;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.PostgresServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The event log in the application's PostgreSQL database, whose pool has only one connection. */
+class PostgresEventsIT {
+  private static final String PREFIX = "trimaran.events.postgresql.";
+
+  @TempDir private static Path directory = Path.of("");
+  private static PostgresServer server;
+
+  record Opened(String owner) {}
+
+  @BeforeAll
+  static void start() throws Exception {
+    server = PostgresServer.start(directory, FreePorts.pick());
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    server.close();
+  }
+
+  private static ApplicationContextRunner application(String url) {
+    return Applications.runner()
+        .withConfiguration(
+            AutoConfigurations.of(
+                DataSourceAutoConfiguration.class,
+                DataSourceInitializationAutoConfiguration.class,
+                DataSourceTransactionManagerAutoConfiguration.class,
+                TransactionAutoConfiguration.class))
+        .withBean(JsonEvents.class, () -> JsonEvents.of(Opened.class))
+        .withPropertyValues(
+            PREFIX + "enabled=true",
+            "spring.datasource.url=" + url,
+            "spring.datasource.hikari.maximum-pool-size=1");
+  }
+
+  private static void open(EventStore store, String stream) {
+    store.append(stream, ExpectedRevision.ANY, List.of(new Opened(stream)));
+  }
+
+  @Test
+  void onlyTransactionalEventsJoinTheTransaction() throws Exception {
+    String url = server.newDatabase();
+    DataSource proxy = new TransactionAwareDataSourceProxy(new DriverManagerDataSource(url));
+    for (var runner :
+        List.of(
+            application(url),
+            application(url)
+                .withBean(DataSource.class, () -> proxy)
+                .withPropertyValues(PREFIX + "schema=second"))) {
+      runner.run(context -> {
+        EventStore store = context.getBean(EventStore.class);
+        TransactionalEvents events = context.getBean(TransactionalEvents.class);
+        TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
+        transactions.executeWithoutResult(transaction -> {
+          open(store, "plain");
+          open(events.store(), "discarded");
+          assertThat(events.store().read("discarded")).hasSize(1);
+          transaction.setRollbackOnly();
+        });
+        transactions.executeWithoutResult(transaction -> open(events.store(), "committed"));
+        assertThat(store.read("plain")).hasSize(1);
+        assertThat(store.read("discarded")).isEmpty();
+        assertThat(store.read("committed")).hasSize(1);
+        assertThatThrownBy(events::store).hasMessageContaining("needs a transaction");
+        assertThat(context.getBean("eventLogHealthContributor", HealthIndicator.class).health())
+            .extracting("status")
+            .isEqualTo(Status.UP);
+      });
+    }
+  }
+
+  static class Owners {
+    private final JdbcTemplate database;
+
+    Owners(DataSource database) {
+      this.database = new JdbcTemplate(database);
+    }
+
+    @Transactional
+    @EventHandler("owners")
+    void on(Opened opened, HandlerCall call) {
+      database.update("INSERT INTO attempts VALUES (?)", call.attempt());
+      if (call.attempt() == 1) {
+        throw new IllegalStateException("the first attempt fails");
+      }
+    }
+  }
+
+  record Service(EventStore store) {}
+
+  @Test
+  void aMigrationCreatesTheSchemaAndATransactionalHandlerRollsBack(@TempDir Path scripts)
+      throws Exception {
+    Path script =
+        Files.writeString(
+            scripts.resolve("schema.sql"),
+            PostgresEventLog.schemaSql("trimaran") + "CREATE TABLE attempts (n INT);");
+    var runner =
+        application(server.newDatabase())
+            .withBean(Service.class)
+            .withBean(Owners.class)
+            .withPropertyValues(PREFIX + "create-schema=false");
+    runner.run(context -> assertThat(context).getFailure().hasMessageContaining("schema"));
+    runner
+        .withPropertyValues(
+            "spring.sql.init.mode=always",
+            "spring.sql.init.separator=^^^ END OF SCRIPT ^^^",
+            "spring.sql.init.schema-locations=" + script.toUri())
+        .run(context -> {
+          open(context.getBean(EventStore.class), "a");
+          var database = new JdbcTemplate(context.getBean(DataSource.class));
+          Await.until("a committed call", () -> !database.queryForList("TABLE attempts").isEmpty());
+          assertThat(database.queryForList("TABLE attempts", Integer.class)).containsExactly(2);
+        });
+  }
+
+  @Test
+  void inMemoryOverridesPostgresqlAndPostgresqlOverridesTheCluster() {
+    var runner =
+        application(server.url())
+            .withPropertyValues("trimaran.cluster.uri=" + Applications.unusedUri());
+    runner.run(context ->
+        assertThat(context).getBean(EventLog.class).isInstanceOf(PostgresEventLog.class));
+    runner
+        .withPropertyValues("trimaran.events.in-memory=true")
+        .run(context ->
+            context
+                .getBean(TransactionTemplate.class)
+                .executeWithoutResult(transaction ->
+                    assertThat(context.getBean(TransactionalEvents.class).store().log())
+                        .isInstanceOf(MemoryEventLog.class)));
+  }
+
+  @Test
+  void aWrongSettingFailsStartupAndIsNamed() {
+    for (String setting :
+        List.of(
+            "trimaran.events.directory=" + directory,
+            "trimaran.events.username=me",
+            PREFIX + "pool-size=0",
+            PREFIX + "lock-timeout=-1s",
+            PREFIX + "schema=",
+            PREFIX + "shema=a")) {
+      application(server.url())
+          .withPropertyValues(setting)
+          .run(context ->
+              assertThat(context).getFailure().hasStackTraceContaining(setting.split("=", -1)[0]));
+    }
+    Map.of(
+            PREFIX + "schema=a",
+            "enabled=true",
+            "trimaran.events.postgresql=true",
+            "enabled=true",
+            PREFIX + "enabled=true",
+            "needs one DataSource")
+        .forEach((setting, advice) ->
+            Applications.runner()
+                .withPropertyValues(setting)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining(advice)));
+    application("jdbc:h2:mem:")
+        .run(context -> assertThat(context).getFailure().hasMessageContaining("PostgreSQL"));
+  }
+}
