@@ -20,6 +20,7 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
+import dev.trimaran.cli.projection.HandlerCommand;
 import dev.trimaran.cli.projection.ProjectionCommand;
 import dev.trimaran.cli.ring.RingCommand;
 import dev.trimaran.cli.status.StatusCommand;
@@ -67,6 +68,7 @@ final class Cli {
             StreamCommand.tree(),
             SubscriptionCommand.tree(),
             ProjectionCommand.tree(),
+            HandlerCommand.tree(),
             MemberCommand.tree(),
             CertCommand.tree(),
             Subcommand.leaf("completion", () -> new CompletionCommand(this::withAllSubcommands)),

@@ -127,7 +127,7 @@ final class DatabaseOptions {
     }
   }
 
-  private static TrimaranException toCliError(EventLogException failure) {
+  static TrimaranException toCliError(EventLogException failure) {
     String message = String.valueOf(failure.getMessage());
     return switch (failure.kind()) {
       case UNAVAILABLE ->

@@ -35,6 +35,7 @@ public final class StreamCommand {
             Subcommand.leaf("forget", () -> new ForgetCommand()),
             Subcommand.leaf("keys", () -> new KeysCommand()),
             Subcommand.leaf("scavenge", () -> new ScavengeCommand()),
+            Subcommand.leaf("schema", () -> new SchemaCommand()),
             Subcommand.leaf("backup", () -> new BackupCommand()),
             Subcommand.leaf("verify", () -> new VerifyCommand()),
             Subcommand.leaf("restore", () -> new RestoreCommand())));

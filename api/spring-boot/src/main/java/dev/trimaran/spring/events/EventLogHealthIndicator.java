@@ -3,6 +3,7 @@ package dev.trimaran.spring.events;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
@@ -25,6 +26,7 @@ final class EventLogHealthIndicator extends AbstractHealthIndicator {
 
   @Override
   protected void doHealthCheck(Health.Builder health) {
-    health.up().withDetail("events", log.read(READ_LAST_EVENT).last() + 1);
+    long first = log instanceof PostgresEventLog ? PostgresEventLog.FIRST_POSITION : 0;
+    health.up().withDetail("events", Math.max(0, log.read(READ_LAST_EVENT).last() + 1 - first));
   }
 }

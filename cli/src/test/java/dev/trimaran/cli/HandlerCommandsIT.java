@@ -1,0 +1,98 @@
+package dev.trimaran.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.events.toolkit.projection.JdbcDatabase;
+import dev.trimaran.events.toolkit.remote.RemoteConfig;
+import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code trimaran handler} against a running handler, on both kinds of server. */
+class HandlerCommandsIT {
+
+  record Opened(String owner) {}
+
+  @Test
+  void managesTheHandlersOfATrimaranStore(@TempDir Path directory) throws Exception {
+    try (var cluster = InProcessCluster.eventStore(directory, 1)) {
+      manage(
+          RemoteEventLog.connect(RemoteConfig.of(cluster.addresses())),
+          " --timeout 60 --endpoints " + cluster.addresses());
+    }
+  }
+
+  @Test
+  void managesTheHandlersOfALogInPostgresql(@TempDir Path directory) throws Exception {
+    try (var server = PostgresServer.start(directory, FreePorts.pick())) {
+      String target = " --timeout 60 --db " + server.url() + "&schema=bank";
+      Invocation.of("handler list" + target).assertFails(1, "bank");
+      Invocation.of("handler list --user me" + target).assertFails(2, "--user applies to");
+      Invocation.of("handler list" + target + "&password=a").assertFails(2, "PGPASSWORD");
+      Invocation.of("handler list" + target.replace("user=", "user=no")).assertFails(6, "denied");
+      Invocation.of("stream schema --schema a;b").assertFails(2, "--schema");
+      server.execute(Invocation.of("stream schema --schema bank").success());
+      var database = new JdbcDatabase(server.url());
+      manage(PostgresEventLog.builder(database).schema("bank").createSchema(false).open(), target);
+      server.kill();
+      Invocation.of("handler list --timeout 0.1 --db " + server.url())
+          .assertFails(3, "cannot reach");
+    }
+  }
+
+  private static void manage(EventLog log, String target) throws Exception {
+    var down = new AtomicBoolean(true);
+    List<String> sent = new CopyOnWriteArrayList<>();
+    try (var store = EventStore.over(log, JsonEvents.of(Opened.class))) {
+      store.append("a", ExpectedRevision.ANY, List.of(new Opened("ann")));
+      store.append("b", ExpectedRevision.ANY, List.of(new Opened("bad"), new Opened("bob")));
+      var handler =
+          store
+              .handler("mail")
+              .retrying(Backoff.NONE)
+              .on(
+                  Opened.class,
+                  (event, call) -> {
+                    if (down.get()) {
+                      throw new IOException("mailbox\nfull");
+                    }
+                    sent.add(event.owner());
+                  })
+              .start();
+      Await.until(
+          "two stuck streams",
+          () ->
+              Invocation.of("handler list" + target)
+                  .success()
+                  .matches("(?s).*mail +\\d+ +0 +2 +held.*"));
+      assertThat(Invocation.of("handler explain mail" + target).success())
+          .containsPattern("\nb +\\d+ .*mailbox full");
+      Invocation.of("handler explain male" + target).assertFails(4, "[mail]");
+      Invocation.of("handler retry mail c" + target).assertFails(4, "not stuck");
+
+      down.set(false);
+      Invocation.of("handler retry mail a" + target).success();
+      Invocation.of("handler retry mail b --skip" + target).success();
+      Await.until("both streams", () -> sent.containsAll(List.of("ann", "bob")));
+      handler.close();
+      assertThat(sent).hasSize(2);
+      store.append("c", ExpectedRevision.ANY, List.of(new Opened("cy")));
+      assertThat(Invocation.of("handler list -o json" + target).success())
+          .contains("\"lag\":1,\"leased\":false");
+    }
+  }
+}
