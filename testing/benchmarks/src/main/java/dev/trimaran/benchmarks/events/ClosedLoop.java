@@ -82,7 +82,7 @@ final class ClosedLoop {
 
     @Override
     public void run() {
-      while (!ended) {
+      do {
         long from = System.nanoTime();
         String error = outcome();
         if (error != null) {
@@ -91,7 +91,7 @@ final class ClosedLoop {
         } else if (recording) {
           micros.recordValue(Math.min((System.nanoTime() - from) / 1_000, MAX_LATENCY_MICROS));
         }
-      }
+      } while (!ended);
     }
 
     private @Nullable String outcome() {

@@ -17,6 +17,8 @@ record EventRow(Kind kind, int clients, int events) {
   enum Kind {
     /** Appends to the client's own stream, specifying the expected revision. */
     APPEND,
+    /** Appends on the condition that no new event has a given tag. */
+    CONDITION,
     /** Reads a whole stream. */
     READ,
     /** Reads the log from its start. */
@@ -32,6 +34,7 @@ record EventRow(Kind kind, int clients, int events) {
     String operation =
         switch (kind) {
           case APPEND -> "append " + Row.count(events, "event");
+          case CONDITION -> "append with a tag condition";
           case READ -> "read a stream of " + events;
           case CATCH_UP -> "read the whole log";
         };

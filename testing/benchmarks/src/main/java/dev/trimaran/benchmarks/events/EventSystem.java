@@ -12,7 +12,7 @@ interface EventSystem extends AutoCloseable {
   void start() throws IOException, InterruptedException;
 
   default boolean supports(EventRow row) {
-    return true;
+    return row.kind() != EventRow.Kind.CONDITION;
   }
 
   /** Writes the streams that the read workloads will read, if the system supports reads. */

@@ -33,18 +33,20 @@ import picocli.CommandLine.Option;
       "Measures reads of single streams, reads of the whole log, and appends that check the stream's"
           + " expected revision. For Kafka, only appends are measured.",
       "Programs: trimaran (one node), trimaran3 (three nodes), trimaran-calls (one node, with a"
-          + " separate gRPC call per append), released, postgres, postgres3 (a primary and two"
-          + " standbys), kafka."
+          + " separate gRPC call per append), trimaran-postgres (the toolkit's log in PostgreSQL),"
+          + " released, postgres (a plain table), postgres3 (a primary and two standbys), kafka."
     },
     footer = {
       "",
-      "Example:",
+      "Examples:",
+      "  trimaran bench events --against trimaran-postgres,postgres",
       "  trimaran bench events --against trimaran3,postgres3 --writers 1,64"
     })
 public final class EventsCommand extends SuiteCommand {
 
   private static final int BATCH_EVENTS = 100;
   private static final int MAX_WRITERS = 256;
+  private static final String POSTGRES_LOG = "trimaran-postgres";
 
   @Mixin private final ScheduleOptions durations = new ScheduleOptions();
 
@@ -68,7 +70,8 @@ public final class EventsCommand extends SuiteCommand {
       split = ",",
       description =
           "Comma-separated list of the workloads to measure: \"append 1\" or \"append 100\" (events"
-              + " per append), read (one stream) or catch_up (the whole log). By default, all are measured.")
+              + " per append), read (one stream), catch_up (the whole log) or condition (an append"
+              + " with a tag condition, only for trimaran-postgres). The default is all except condition.")
   private List<String> only = List.of();
 
   @Option(
@@ -118,6 +121,7 @@ public final class EventsCommand extends SuiteCommand {
     rows.add(new EventRow(EventRow.Kind.READ, 16, EventData.STREAM_EVENTS));
     rows.add(
         new EventRow(EventRow.Kind.CATCH_UP, 1, data().filledStreams() * EventData.STREAM_EVENTS));
+    rows.add(new EventRow(EventRow.Kind.CONDITION, 1, 1));
     writers.forEach(count -> rows.add(new EventRow(EventRow.Kind.APPEND, count, 1)));
     rows.add(new EventRow(EventRow.Kind.APPEND, 1, BATCH_EVENTS));
     rows.add(new EventRow(EventRow.Kind.APPEND, 16, BATCH_EVENTS));
@@ -126,14 +130,22 @@ public final class EventsCommand extends SuiteCommand {
 
   private List<EventRow> workloads() {
     return allWorkloads().stream()
-        .filter(row -> only.isEmpty() || only.contains(row.name()))
+        .filter(row ->
+            only.isEmpty() ? row.kind() != EventRow.Kind.CONDITION : only.contains(row.name()))
         .toList();
   }
 
   @Override
   public List<String> programs() {
     return List.of(
-        TRIMARAN, "trimaran3", "trimaran-calls", RELEASED, "postgres", "postgres3", "kafka");
+        TRIMARAN,
+        "trimaran3",
+        "trimaran-calls",
+        POSTGRES_LOG,
+        RELEASED,
+        "postgres",
+        "postgres3",
+        "kafka");
   }
 
   @Override
@@ -152,6 +164,9 @@ public final class EventsCommand extends SuiteCommand {
           names.contains(name),
           "unknown row " + name + "; choose from " + String.join(", ", names));
     }
+    Checks.argument(
+        !only.contains("condition") || names().getFirst().equals(POSTGRES_LOG),
+        "only trimaran-postgres measures the row condition; specify --against trimaran-postgres,postgres");
     return workloads().stream().map(EventRow::row).toList();
   }
 
@@ -198,10 +213,16 @@ public final class EventsCommand extends SuiteCommand {
           KafkaSystem.version(kafka), true, group -> new KafkaSystem(group, kafka, dataBytes));
     }
     int nodes = name.endsWith("3") ? 3 : 1;
-    if (name.startsWith("postgres")) {
+    if (name.contains("postgres")) {
       Path binaries =
           postgres.isEmpty() ? PostgresSystem.newest() : Path.of(postgres).toAbsolutePath();
       String version = PostgresSystem.version(binaries) + ", standbys: " + (nodes - 1);
+      if (name.equals(POSTGRES_LOG)) {
+        return contender(
+            "PostgresEventLog on " + version,
+            true,
+            group -> new PostgresLogSystem(new PostgresServers(binaries, group), data()));
+      }
       return contender(
           version,
           false,

@@ -98,8 +98,15 @@ final class PostgresServers {
     return Program.of(program, line).with(arguments);
   }
 
-  private void execute(String sql) throws IOException {
-    try (Connection connection = connect();
+  /** Does the maintenance that would otherwise run during the measurements. */
+  void finishLoading() throws IOException {
+    execute("vacuum analyze");
+    execute("checkpoint");
+  }
+
+  /** Executes SQL on the primary, without a timeout. */
+  void execute(String sql) throws IOException {
+    try (Connection connection = DriverManager.getConnection(url());
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     } catch (SQLException e) {
@@ -124,11 +131,12 @@ final class PostgresServers {
 
   /** Opens a connection to the primary. */
   Connection connect() throws SQLException {
-    String url =
-        "jdbc:postgresql://127.0.0.1:"
-            + port
-            + "/postgres?reWriteBatchedInserts=true&socketTimeout=120";
-    return DriverManager.getConnection(url, USER, "");
+    return DriverManager.getConnection(url() + "&reWriteBatchedInserts=true&socketTimeout=120");
+  }
+
+  /** Returns the JDBC URL of the primary. */
+  String url() {
+    return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=" + USER;
   }
 
   /**

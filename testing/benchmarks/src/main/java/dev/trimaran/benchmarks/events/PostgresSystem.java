@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,10 +74,7 @@ final class PostgresSystem implements EventSystem {
       for (int i = 0; i < data.filledStreams(); i++) {
         appends.append(RequestFields.stream("filled", i), 0, EventData.STREAM_EVENTS);
       }
-      try (Statement statement = connection.createStatement()) {
-        connection.setAutoCommit(true);
-        statement.execute("vacuum analyze events");
-      }
+      servers.finishLoading();
     } catch (SQLException e) {
       throw new IOException("filling: " + e.getMessage(), e);
     }
@@ -118,6 +114,7 @@ final class PostgresSystem implements EventSystem {
           return true;
         };
       }
+      case CONDITION -> throw new IllegalArgumentException("unsupported workload: " + row.name());
       case READ -> PostgresEvents.streamRead(connection, data.filledStreams(), row.events());
       case CATCH_UP -> PostgresEvents.logRead(connection, row.events());
     };

@@ -109,6 +109,7 @@ final class TrimaranSystem implements EventSystem {
           usesCallPerAppend
               ? new AppendCalls("run" + runs, row.clients(), row.events(), data.dataBytes())
               : new BatchAppends("run" + runs, row.clients(), row.events(), data.dataBytes());
+      case CONDITION -> throw new IllegalArgumentException("unsupported workload: " + row.name());
       case READ -> new Reads(data.filledStreams(), row.events(), data.dataBytes(), row.clients());
       case CATCH_UP -> new Reads(0, row.events(), data.dataBytes(), row.clients());
     };

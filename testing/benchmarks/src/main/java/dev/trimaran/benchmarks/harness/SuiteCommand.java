@@ -133,8 +133,11 @@ public abstract class SuiteCommand implements Callable<Integer> {
     return new Suite(title, method, rounds, schedule, rows, contenders, notes);
   }
 
-  /** The earlier release comes last, so that a competitor runs next to both versions. */
-  private List<String> names() {
+  /**
+   * Returns the programs to run, starting with the subject. The earlier release comes last, so that
+   * a competitor runs next to both versions.
+   */
+  protected final List<String> names() {
     if (!exactly.isEmpty()) {
       Checks.argument(options.against.isEmpty(), "specify either --against or --rivals, not both");
       return exactly;
