@@ -259,9 +259,17 @@ public final class EventStore implements AutoCloseable {
     return events;
   }
 
+  /**
+   * Closes the event handlers of this store and of all stores that share its log through the same
+   * call of {@link #over}. The log stays open, but no further handlers can be started.
+   */
+  public void closeHandlers() {
+    extensions.handlers().close();
+  }
+
   @Override
   public void close() {
-    extensions.handlers().close();
+    closeHandlers();
     log.close();
   }
 }
