@@ -49,6 +49,25 @@ final class LogModel {
     return List.copyOf(sent.subList(sent.size() - count, sent.size()));
   }
 
+  /** Returns one append for each of several streams, at the stream's exact revision. */
+  List<Append> independentAppends() {
+    List<Append> appends = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      String stream = "stream-" + i;
+      long last = model.read(Read.stream(stream)).last();
+      List<ProposedEvent> events = new ArrayList<>(write(stream).events());
+      events.add(event("A"));
+      appends.add(
+          Append.to(
+              stream,
+              last < 0 ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last),
+              events));
+      expected.add(model.append(appends.getLast()));
+    }
+    sent.addAll(appends);
+    return appends;
+  }
+
   private Append append() {
     return switch (random.nextInt(10)) {
       case 0 -> pick(sent);

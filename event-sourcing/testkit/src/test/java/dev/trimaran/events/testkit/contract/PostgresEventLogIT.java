@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract against a real PostgreSQL, and the behavior that only this log has. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class PostgresEventLogIT extends EventLogContract {
+final class PostgresEventLogIT extends EventLogContract implements HandlerContract {
 
   private static final Duration DAY = Duration.ofDays(1);
   private static final Read EVERYTHING = Read.matching(EventQuery.ALL);
@@ -86,13 +86,13 @@ final class PostgresEventLogIT extends EventLogContract {
   @Test
   void batchesAgreeWithTheMemoryLog() {
     Seeds.forEach(
-        2,
+        1,
         seed -> {
           String schema = "model" + Long.toHexString(seed);
           PostgresEventLog log = in(schema).open();
           var model = new LogModel(seed);
           for (int round = 0; round < 6; round++) {
-            List<Append> appends = model.appends(40);
+            List<Append> appends = round < 2 ? model.independentAppends() : model.appends(40);
             List<Future<AppendResult>> results = batch(log, schema, appends);
             for (int i = 0; i < appends.size(); i++) {
               model.check(appends.get(i), results.get(i).get());
@@ -101,6 +101,10 @@ final class PostgresEventLogIT extends EventLogContract {
           }
           assertThat(number("SELECT count(DISTINCT xmin::text) FROM " + schema + ".events"))
               .isEqualTo(6);
+          for (Append alone : model.appends(100)) {
+            model.check(alone, log.append(alone));
+          }
+          model.checkReads(log);
         });
   }
 
@@ -158,7 +162,7 @@ final class PostgresEventLogIT extends EventLogContract {
       written(view, one("a"));
       assertThat(stream(view, "a")).hasSize(1);
       assertThat(number(first, "SELECT current_setting('lock_timeout')")).isZero();
-      rejects(Kind.UNAVAILABLE, "lockTimeout", () -> log.append(one("b")));
+      rejects(Kind.UNAVAILABLE, "lockTimeout", () -> log.append(first("b")));
       rejects(Kind.UNAVAILABLE, "lockTimeout", () -> log.inTransaction(second).append(one("b")));
       first.rollback();
       assertThat(log.awaitBeyond(-1, Duration.ZERO)).isFalse();
@@ -189,10 +193,10 @@ final class PostgresEventLogIT extends EventLogContract {
       rejects(Kind.INVALID, "auto-commit", () -> view.append(one("a")));
       connection.setAutoCommit(false);
       number(connection, "SELECT length(set_config('synchronous_commit', 'off', true))");
-      rejects(Kind.INVALID, "synchronous_commit", () -> view.append(one("a")));
+      rejects(Kind.INVALID, "synchronous_commit", () -> view.append(first("a")));
       connection.rollback();
       connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
-      rejects(Kind.INVALID, "READ COMMITTED", () -> view.append(one("a")));
+      rejects(Kind.INVALID, "READ COMMITTED", () -> view.append(first("a")));
     }
     try (HikariDataSource lossy = pool(1);
         HikariDataSource dirty = pool(1)) {
@@ -277,10 +281,25 @@ final class PostgresEventLogIT extends EventLogContract {
       written(log, append);
       reads.add(Read.matching(query));
     }
+    for (int count = 1; count <= 2; count++) {
+      written(log, Append.to(Samples.fresh("new"), ExpectedRevision.NO_STREAM, events(count)));
+    }
     for (Read read : reads) {
       log.read(read.atMost(2));
       log.read(read.backwards().atMost(2));
     }
+  }
+
+  @Test
+  void stopsAfterTheDatabaseLosesEvents() throws Exception {
+    PostgresEventLog writer = in("restored").open();
+    PostgresEventLog reader = in("restored").open();
+    written(writer, one("a"));
+    reader.read(EVERYTHING);
+    server.execute("TRUNCATE restored.events");
+    rejects(Kind.INVALID, "lost events", () -> reader.read(EVERYTHING));
+    written(writer, one("a"));
+    rejects(Kind.INVALID, "lost events", () -> writer.append(one("a")));
   }
 
   @Test
@@ -324,10 +343,10 @@ final class PostgresEventLogIT extends EventLogContract {
       PostgresEventLog log = builder.open();
       written(log, one("a"));
       server.execute("UPDATE printed.event_log SET read_only = true");
-      rejects(Kind.DENIED, "read-only", () -> log.append(one("a")));
+      rejects(Kind.DENIED, "read-only", () -> log.append(first("b")));
       server.execute("UPDATE printed.event_log SET read_only = false, format = 2");
       rejects(Kind.INVALID, "format 2", builder::open);
-      rejects(Kind.INVALID, "format", () -> log.append(one("a")));
+      rejects(Kind.INVALID, "format", () -> log.append(first("b")));
     }
   }
 
@@ -384,9 +403,9 @@ final class PostgresEventLogIT extends EventLogContract {
 
   private static Thread enqueue(Runnable append) {
     Thread thread = Thread.ofPlatform().daemon().start(append);
-    while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
-      Thread.onSpinWait();
-    }
+    Await.that("the append is queued")
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> thread.getState() == Thread.State.TIMED_WAITING);
     return thread;
   }
 
@@ -422,6 +441,11 @@ final class PostgresEventLogIT extends EventLogContract {
     assertThatThrownBy(call)
         .hasMessageContaining(message)
         .isInstanceOfSatisfying(EventLogException.class, e -> assertThat(e.kind()).isEqualTo(kind));
+  }
+
+  /** Returns an append that takes the shortcut for a single event. */
+  private static Append first(String stream) {
+    return Append.to(stream, ExpectedRevision.NO_STREAM, events(1));
   }
 
   private static Append one(String stream) {

@@ -10,9 +10,7 @@ import dev.trimaran.events.toolkit.log.StreamAppend;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The default size limits of a cluster.
- */
+/** The default size limits of a cluster. */
 public final class RequestLimits {
 
   private static final int MAX_EVENT_BYTES = 16 << 20;

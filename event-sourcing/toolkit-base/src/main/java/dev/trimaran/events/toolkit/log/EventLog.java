@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An event store. The in-memory, embedded, remote and PostgreSQL implementations pass the same contract tests.
- * Implementations are thread-safe. All methods block, so prefer to call them from virtual threads.
+ * An event store. The in-memory, embedded, remote and PostgreSQL implementations pass the same
+ * contract tests. Implementations are thread-safe. All methods block, so prefer to call them from
+ * virtual threads.
  *
  * <p>A read sees every event that this instance has previously acknowledged or returned, regardless
  * of which cluster node serves the read.

@@ -143,7 +143,8 @@ public final class MemoryEventLog implements EventLog {
     if (event.stream().startsWith(StreamMetadata.PREFIX)) {
       stream(event.stream()).limit(1);
       streams
-          .computeIfAbsent(StreamMetadata.describedStream(event.stream()), unused -> new MemoryStream())
+          .computeIfAbsent(
+              StreamMetadata.describedStream(event.stream()), unused -> new MemoryStream())
           .limit(StreamMetadata.maxCount(event.event().data()));
     }
   }

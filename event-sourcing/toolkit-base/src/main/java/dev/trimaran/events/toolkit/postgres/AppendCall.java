@@ -55,22 +55,78 @@ final class AppendCall {
    *
    * @param setIsolation whether to enclose the call in a READ COMMITTED transaction
    */
-  List<AppendResult> execute(Connection connection, Schema schema, Duration lockTimeout, boolean setIsolation) throws SQLException {
-    String call = "SELECT " + schema.quoted() + ".append_events(" + Schema.FORMAT + ",'" + lockTimeout.toMillis()
-        + "',?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?)";
+  List<AppendResult> execute(
+      Connection connection, Schema schema, Duration lockTimeout, boolean setIsolation)
+      throws SQLException {
+    boolean independent = isIndependent();
+    boolean single = independent && writes.size() == 1 && events.size() == 1;
+    String call =
+        "SELECT "
+            + schema.quoted()
+            + (single ? ".append_event(" : ".append_events(")
+            + Schema.FORMAT
+            + ",'"
+            + lockTimeout.toMillis()
+            + (single
+                ? "',?,?,?,?,?,?,?,?)"
+                : "'," + independent + ",?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?)");
     String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      bindAppends(statement);
-      bindWrites(statement);
-      bindEvents(statement);
+      if (single) {
+        bindSingle(statement);
+      } else {
+        bindAppends(statement);
+        bindWrites(statement);
+        bindEvents(statement);
+      }
       if (!statement.execute()) {
         statement.getMoreResults();
       }
       try (ResultSet row = statement.getResultSet()) {
         row.next();
-        return results(Arrays.asList((Long[]) row.getArray(1).getArray()).iterator());
+        Long[] numbers = (Long[]) row.getArray(1).getArray();
+        return numbers.length == 1
+            ? allWritten(numbers[0])
+            : results(Arrays.asList(numbers).iterator());
       }
     }
+  }
+
+  /**
+   * Returns whether the appends are the usual kind: events for distinct streams at exact revisions.
+   */
+  private boolean isIndependent() {
+    Set<String> streams = new HashSet<>();
+    for (StreamAppend write : writes) {
+      if (expected(write) < -1
+          || write.events().isEmpty()
+          || write.stream().startsWith(StreamMetadata.PREFIX)
+          || !streams.add(write.stream())) {
+        return false;
+      }
+    }
+    return appends.stream().allMatch(append -> append.condition() == null);
+  }
+
+  private static long expected(StreamAppend write) {
+    return switch (write.expected()) {
+      case ExpectedRevision.Exactly(long revision) -> revision;
+      case ExpectedRevision.NoStream ignored -> -1;
+      case ExpectedRevision.Any ignored -> -2;
+      case ExpectedRevision.StreamExists ignored -> -3;
+    };
+  }
+
+  private void bindSingle(PreparedStatement statement) throws SQLException {
+    ProposedEvent event = events.getFirst();
+    statement.setString(1, writes.getFirst().stream());
+    statement.setLong(2, expected(writes.getFirst()));
+    statement.setObject(3, event.id());
+    statement.setBoolean(4, event.contentType() == ContentType.JSON);
+    statement.setString(5, event.type());
+    statement.setObject(6, event.tags().toArray(String[]::new));
+    statement.setBytes(7, event.data());
+    statement.setBytes(8, event.metadata());
   }
 
   private void bindAppends(PreparedStatement statement) throws SQLException {
@@ -127,13 +183,7 @@ final class AppendCall {
       first[i + 1] = first[i] + write.events().size();
       Arrays.fill(writeOfEvent, first[i] - 1, first[i + 1] - 1, i + 1);
       streams[i] = write.stream();
-      expected[i] =
-          switch (write.expected()) {
-            case ExpectedRevision.Exactly(long revision) -> revision;
-            case ExpectedRevision.NoStream ignored -> -1;
-            case ExpectedRevision.Any ignored -> -2;
-            case ExpectedRevision.StreamExists ignored -> -3;
-          };
+      expected[i] = expected(write);
     }
     statement.setObject(5, first);
     statement.setObject(6, streams);
@@ -178,6 +228,20 @@ final class AppendCall {
     return literal.toString();
   }
 
+  private List<AppendResult> allWritten(long lastPosition) {
+    List<AppendResult> results = new ArrayList<>(appends.size());
+    long position = lastPosition - events.size();
+    for (Append append : appends) {
+      List<Long> revisions = new ArrayList<>();
+      for (StreamAppend write : append.writes()) {
+        revisions.add(expected(write) + write.events().size());
+        position += write.events().size();
+      }
+      results.add(new AppendResult.Written(revisions, position, false));
+    }
+    return results;
+  }
+
   private List<AppendResult> results(Iterator<Long> numbers) {
     List<AppendResult> results = new ArrayList<>(appends.size());
     int index = 0;
@@ -190,7 +254,8 @@ final class AppendCall {
         long actual = numbers.next();
         long duplicate = numbers.next();
         if (actual != NOT_VIOLATED) {
-          violations.add(new AppendResult.Violation(written.size(), write.stream(), write.expected(), actual));
+          violations.add(
+              new AppendResult.Violation(written.size(), write.stream(), write.expected(), actual));
         }
         written.add(previous + offsets[index++] + write.events().size());
         repeated.add(write.events().isEmpty() ? previous : duplicate);
@@ -199,7 +264,11 @@ final class AppendCall {
       long position = numbers.next();
       results.add(
           switch (outcome) {
-            case 0 -> new AppendResult.Written(written, position < PostgresEventLog.FIRST_POSITION ? Page.NONE : position, false);
+            case 0 ->
+                new AppendResult.Written(
+                    written,
+                    position < PostgresEventLog.FIRST_POSITION ? Page.NONE : position,
+                    false);
             case 1 -> new AppendResult.Written(repeated, position, true);
             case 2 -> new AppendResult.Refused(violations);
             case 3 -> new AppendResult.ConditionFailed(position);

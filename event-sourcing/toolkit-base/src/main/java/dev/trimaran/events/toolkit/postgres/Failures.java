@@ -14,7 +14,9 @@ final class Failures {
       "synchronous_commit is off, so a crash of PostgreSQL could lose acknowledged events; set it to on for the server, database, role or connection";
 
   static final String MISSING_ROW =
-      "the table event_log is empty, but appends lock its row; exclude the table from cleanup scripts, and run INSERT INTO event_log (format) VALUES (" + Schema.FORMAT + ")";
+      "the table event_log is empty, but appends lock its row; exclude the table from cleanup scripts, and run INSERT INTO event_log (format) VALUES ("
+          + Schema.FORMAT
+          + ")";
 
   private Failures() {}
 
@@ -27,7 +29,9 @@ final class Failures {
     return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
   }
 
-  /** Returns whether the content of one append, rather than the server, may have caused the error. */
+  /**
+   * Returns whether the content of one append, rather than the server, may have caused the error.
+   */
   static boolean isCausedByData(SQLException e) {
     return state(e).matches("(22|23|54)...|P0001");
   }
@@ -36,14 +40,24 @@ final class Failures {
   static EventLogException translate(SQLException e) {
     String message =
         switch (state(e)) {
-          case WRONG_ISOLATION -> "cannot append in a REPEATABLE READ or SERIALIZABLE transaction, because its snapshot may miss events; use READ COMMITTED";
+          case WRONG_ISOLATION ->
+              "cannot append in a REPEATABLE READ or SERIALIZABLE transaction, because its snapshot may miss events; use READ COMMITTED";
           case "TR002" -> ASYNCHRONOUS_COMMIT;
-          case "TR003" -> "the event log is read-only (event_log.read_only), probably because it has been imported into a Trimaran store; connect to that store";
-          case "TR004" -> "the event log has been migrated to another format; upgrade the Trimaran libraries";
+          case "TR003" ->
+              "the event log is read-only (event_log.read_only), probably because it has been imported into a Trimaran store; connect to that store";
+          case "TR004" ->
+              "the event log has been migrated to another format; upgrade the Trimaran libraries";
           case "P0002" -> MISSING_ROW;
-          case "55P03" -> "another transaction held the event log's lock for longer than the lock timeout (lockTimeout), so nothing was written; commit promptly after appending through inTransaction, and make no plain append until then";
-          case "53100" -> "PostgreSQL's disk is full (" + summary(e) + "); free some space and retry";
-          case "42501" -> "the database role cannot use the event log (" + summary(e) + "); grant USAGE on the log's schema, and SELECT, INSERT, UPDATE and DELETE on its tables";
+          case "55P03" ->
+              "another transaction held the event log's lock for longer than the lock timeout (lockTimeout), so nothing was written; commit promptly after appending through inTransaction, and make no plain append until then";
+          case "25006" ->
+              "cannot append on a read-only connection; connect to the primary, and turn off default_transaction_read_only and the read-only setting of the pool or transaction";
+          case "53100" ->
+              "PostgreSQL's disk is full (" + summary(e) + "); free some space and retry";
+          case "42501" ->
+              "the database role cannot use the event log ("
+                  + summary(e)
+                  + "); grant USAGE on the log's schema, and SELECT, INSERT, UPDATE and DELETE on its tables";
           default -> "a request to the PostgreSQL event log failed: " + summary(e);
         };
     return new EventLogException(kind(e), message, e);
@@ -53,6 +67,8 @@ final class Failures {
     if (state(e).matches("28...|42501|TR003")) {
       return Kind.DENIED;
     }
-    return isCausedByData(e) || state(e).matches("(TR|42|3D|3F|P0)...|25P02") ? Kind.INVALID : Kind.UNAVAILABLE;
+    return isCausedByData(e) || state(e).matches("(TR|42|3D|3F|P0)...|25P02")
+        ? Kind.INVALID
+        : Kind.UNAVAILABLE;
   }
 }

@@ -34,7 +34,9 @@ final class GroupCommit {
   /** The requests that have not been sent. Its monitor also guards changes of the leader. */
   private final Deque<Request> queue = new ArrayDeque<>();
 
-  /** Null only if the queue is empty. Until it takes its batch, the leader is first in the queue. */
+  /**
+   * Null only if the queue is empty. Until it takes its batch, the leader is first in the queue.
+   */
   private volatile @Nullable Request leader;
 
   /** Whether the connections' default isolation level has turned out to be too strict. */
@@ -102,7 +104,9 @@ final class GroupCommit {
         long remaining = deadline - System.nanoTime();
         if ((interrupted || remaining <= 0) && withdraw(request)) {
           throw new SQLException(
-              "the append " + (interrupted ? "was interrupted" : "timed out") + " while it waited for earlier appends, and was not sent");
+              "the append "
+                  + (interrupted ? "was interrupted" : "timed out")
+                  + " while it waited for earlier appends, and was not sent");
         }
         LockSupport.parkNanos(this, remaining > 0 ? remaining : queueTimeout.toNanos());
         interrupted |= Thread.interrupted();
@@ -144,8 +148,12 @@ final class GroupCommit {
       }
       for (Request request : batch) {
         if (request.outcome == null) {
-          request.outcome = new Failed(failure != null ? failure
-              : new Connections.LostException(new IllegalStateException("the thread that sent the append failed")));
+          request.outcome =
+              new Failed(
+                  failure != null
+                      ? failure
+                      : new Connections.LostException(
+                          new IllegalStateException("the thread that sent the append failed")));
         }
         if (!request.equals(own)) {
           LockSupport.unpark(request.thread);

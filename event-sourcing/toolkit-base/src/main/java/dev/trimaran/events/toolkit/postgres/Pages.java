@@ -29,10 +29,16 @@ final class Pages {
   static Page read(Connection connection, Schema schema, Read read) throws SQLException {
     boolean byRevision = read.selection() instanceof Selection.Stream;
     boolean forwards = read.direction() == Direction.FORWARDS;
-    String sql = "SELECT e.position, revision, created, id, is_json, stream, type, nullif(tags, '{}'), data, metadata FROM "
-        + schema.quoted() + (byRevision ? ".read_stream" : ".read_matching") + "(?,?,?,?," + MAX_PAGE_BYTES + ") e";
+    String sql =
+        "SELECT e.position, revision, created, id, is_json, stream, type, nullif(tags, '{}'), data, metadata FROM "
+            + schema.quoted()
+            + (byRevision ? ".read_stream" : ".read_matching")
+            + "(?,?,?,?,"
+            + MAX_PAGE_BYTES
+            + ") e";
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      statement.setString(1,
+      statement.setString(
+          1,
           switch (read.selection()) {
             case Selection.Stream(String name) -> name;
             case Selection.Matching(EventQuery query) -> json(query);
@@ -60,20 +66,35 @@ final class Pages {
 
   private static RecordedEvent event(ResultSet row) throws SQLException {
     var tags = row.getArray(8);
-    var event = new ProposedEvent(
-        row.getObject(4, UUID.class), row.getString(7), row.getBoolean(5) ? ContentType.JSON : ContentType.BINARY,
-        row.getBytes(9), row.getBytes(10), tags == null ? List.of() : List.of((String[]) tags.getArray()));
-    return new RecordedEvent(row.getLong(1), row.getString(6), row.getLong(2), row.getObject(3, OffsetDateTime.class).toInstant(), event);
+    var event =
+        new ProposedEvent(
+            row.getObject(4, UUID.class),
+            row.getString(7),
+            row.getBoolean(5) ? ContentType.JSON : ContentType.BINARY,
+            row.getBytes(9),
+            row.getBytes(10),
+            tags == null ? List.of() : List.of((String[]) tags.getArray()));
+    return new RecordedEvent(
+        row.getLong(1),
+        row.getString(6),
+        row.getLong(2),
+        row.getObject(3, OffsetDateTime.class).toInstant(),
+        event);
   }
 
   static long lastPosition(Connection connection, Schema schema) throws SQLException {
-    return Long.parseLong(Connections.value(connection, "SELECT coalesce(max(e.position), -1) FROM " + schema.quoted() + ".events e"));
+    return Long.parseLong(
+        Connections.value(
+            connection,
+            "SELECT coalesce(max(e.position), -1) FROM " + schema.quoted() + ".events e"));
   }
 
   /** Encodes a query for {@code find_events}. */
   static String json(EventQuery query) {
     return query.items().isEmpty()
         ? "[[[],[]]]"
-        : JsonMapper.shared().writeValueAsString(query.items().stream().map(item -> List.of(item.types(), item.tags())).toList());
+        : JsonMapper.shared()
+            .writeValueAsString(
+                query.items().stream().map(item -> List.of(item.types(), item.tags())).toList());
   }
 }

@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,6 +44,7 @@ public final class PostgresEventLog implements EventLog {
   private final Connections connections;
   private final Wakeups wakeups;
   private final GroupCommit commits;
+  private final HighWaterMark mark = new HighWaterMark();
 
   private PostgresEventLog(Builder builder, Connections connections) {
     this.connections = connections;
@@ -91,8 +93,13 @@ public final class PostgresEventLog implements EventLog {
   @Override
   public AppendResult append(Append append) {
     Restrictions.check(append);
+    long known = mark.check();
     AppendResult result = connections.retrying(true, inDoubt -> attempt(append, inDoubt));
     if (result instanceof AppendResult.Written written) {
+      if (!written.repeated()) {
+        int events = append.writes().stream().mapToInt(write -> write.events().size()).sum();
+        mark.observe(written.position(), known + events);
+      }
       wakeups.committed(written.position());
     }
     return result;
@@ -130,13 +137,26 @@ public final class PostgresEventLog implements EventLog {
   @Override
   public Page read(Read read) {
     Restrictions.check(read);
-    return connections.query(connection -> Pages.read(connection, schema, read));
+    long known = mark.check();
+    Page page = connections.query(connection -> Pages.read(connection, schema, read));
+    if (read.selection() instanceof Selection.Matching) {
+      mark.observe(page.last(), known);
+      mark.check();
+    }
+    return page;
   }
 
   @Override
   public boolean awaitBeyond(long position, Duration wait) throws InterruptedException {
     Checks.argument(!wait.isNegative(), "the timeout must not be negative");
-    return wakeups.awaitBeyond(position, Timeouts.clamp(wait));
+    return wakeups.awaitBeyond(position, Timeouts.clamp(wait), this::lastPosition);
+  }
+
+  private long lastPosition() {
+    long known = mark.check();
+    long last = connections.query(connection -> Pages.lastPosition(connection, schema));
+    mark.observe(last, known);
+    return last;
   }
 
   /** Stops listening for events and rejects further calls. The data source stays open. */

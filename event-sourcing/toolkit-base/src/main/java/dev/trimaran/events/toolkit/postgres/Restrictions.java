@@ -31,7 +31,8 @@ final class Restrictions {
         name("the event type", event.type());
         event.tags().forEach(tag -> name("a tag", tag));
         if (hasSubject(event.metadata())) {
-          throw unsupported("crypto-shredding, which the $subject of the event " + event.type() + " requests");
+          throw unsupported(
+              "crypto-shredding, which the $subject of the event " + event.type() + " requests");
         }
         if (write.stream().startsWith(StreamMetadata.PREFIX)) {
           streamMetadata(event);
@@ -39,7 +40,9 @@ final class Restrictions {
       }
     }
     if (append.condition() != null) {
-      RequestLimits.check(append.condition().after() >= -1, "the position of an append condition must be -1 or greater");
+      RequestLimits.check(
+          append.condition().after() >= -1,
+          "the position of an append condition must be -1 or greater");
       query(append.condition().none());
     }
   }
@@ -60,7 +63,8 @@ final class Restrictions {
   }
 
   private static void stream(String stream) {
-    String name = stream.startsWith(StreamMetadata.PREFIX) ? StreamMetadata.describedStream(stream) : stream;
+    String name =
+        stream.startsWith(StreamMetadata.PREFIX) ? StreamMetadata.describedStream(stream) : stream;
     name("the stream name", name);
     if (name.startsWith("$")) {
       throw unsupported("system streams such as " + name);
@@ -70,13 +74,21 @@ final class Restrictions {
   private static void name(String description, String text) {
     int bytes = text.getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_NAME_BYTES) {
-      throw new EventLogException(Kind.INVALID, description + " has " + bytes + " bytes, but the maximum in PostgreSQL is " + MAX_NAME_BYTES);
+      throw new EventLogException(
+          Kind.INVALID,
+          description
+              + " has "
+              + bytes
+              + " bytes, but the maximum in PostgreSQL is "
+              + MAX_NAME_BYTES);
     }
     int index = 0;
     while (index < text.length()) {
       int character = text.codePointAt(index);
       if (character == 0 || Character.getType(character) == Character.SURROGATE) {
-        throw new EventLogException(Kind.INVALID, description + " contains NUL or an unpaired surrogate, which PostgreSQL cannot store");
+        throw new EventLogException(
+            Kind.INVALID,
+            description + " contains NUL or an unpaired surrogate, which PostgreSQL cannot store");
       }
       index += Character.charCount(character);
     }
@@ -99,7 +111,9 @@ final class Restrictions {
     for (String key : document.propertyNames()) {
       if (key.equals(StreamMetadata.MAX_COUNT) || key.equals(StreamMetadata.TRUNCATE_BEFORE)) {
         int min = key.equals(StreamMetadata.MAX_COUNT) ? 1 : 0;
-        RequestLimits.check(StreamMetadata.isAtLeast(document.path(key), min), key + " must be an integer of at least " + min);
+        RequestLimits.check(
+            StreamMetadata.isAtLeast(document.path(key), min),
+            key + " must be an integer of at least " + min);
       } else if (key.startsWith("$")) {
         throw unsupported("the stream setting " + key);
       }
@@ -107,6 +121,10 @@ final class Restrictions {
   }
 
   private static EventLogException unsupported(String feature) {
-    return new EventLogException(Kind.INVALID, "the PostgreSQL event log does not support " + feature + "; use a Trimaran store for this feature");
+    return new EventLogException(
+        Kind.INVALID,
+        "the PostgreSQL event log does not support "
+            + feature
+            + "; use a Trimaran store for this feature");
   }
 }

@@ -26,7 +26,9 @@ record Schema(String name) {
   Schema {
     Checks.argument(
         name.matches("(?!pg_)[a-z_][a-z0-9_]{0,62}"),
-        "the schema name \"" + name + "\" is invalid: use up to 63 lowercase letters, digits and"
+        "the schema name \""
+            + name
+            + "\" is invalid: use up to 63 lowercase letters, digits and"
             + " underscores, and do not start with a digit or pg_");
   }
 
@@ -45,46 +47,74 @@ record Schema(String name) {
     }
   }
 
-  /** Checks the server and the log's format, after creating the log if that is needed and allowed. */
+  /**
+   * Checks the server and the log's format, after creating the log if that is needed and allowed.
+   */
   void prepare(Connection connection, boolean create) throws SQLException {
     checkServer(connection);
     if (!exists(connection)) {
-      RequestLimits.check(create, "the schema " + name + " has no event log, and schema creation is disabled; run " + scriptSource());
+      RequestLimits.check(
+          create,
+          "the schema "
+              + name
+              + " has no event log, and schema creation is disabled; run "
+              + scriptSource());
       create(connection);
     }
-    String format = Connections.value(connection, "SELECT max(format) FROM " + quoted() + ".event_log");
+    String format =
+        Connections.value(connection, "SELECT max(format) FROM " + quoted() + ".event_log");
     RequestLimits.check(!format.isEmpty(), Failures.MISSING_ROW);
     RequestLimits.check(
         format.equals(Integer.toString(FORMAT)),
-        "the event log in the schema " + name + " has format " + format
-            + ", but this release supports only format " + FORMAT + "; upgrade the Trimaran libraries");
+        "the event log in the schema "
+            + name
+            + " has format "
+            + format
+            + ", but this release supports only format "
+            + FORMAT
+            + "; upgrade the Trimaran libraries");
   }
 
   private static void checkServer(Connection connection) throws SQLException {
     var server = connection.getMetaData();
     RequestLimits.check(
-        server.getDatabaseProductName().equals("PostgreSQL") && server.getDatabaseMajorVersion() >= MIN_SERVER_VERSION,
-        "the event log needs PostgreSQL " + MIN_SERVER_VERSION + " or later, but the data source connects to "
-            + server.getDatabaseProductName() + " " + server.getDatabaseProductVersion());
+        server.getDatabaseProductName().equals("PostgreSQL")
+            && server.getDatabaseMajorVersion() >= MIN_SERVER_VERSION,
+        "the event log needs PostgreSQL "
+            + MIN_SERVER_VERSION
+            + " or later, but the data source connects to "
+            + server.getDatabaseProductName()
+            + " "
+            + server.getDatabaseProductVersion());
     RequestLimits.check(
         Connections.value(connection, "SELECT pg_is_in_recovery()::text").equals("false"),
         "the PostgreSQL server is a standby, which may miss recent events; connect to the primary");
-    RequestLimits.check(!Connections.value(connection, "SHOW synchronous_commit").equals("off"), Failures.ASYNCHRONOUS_COMMIT);
+    RequestLimits.check(
+        !Connections.value(connection, "SHOW synchronous_commit").equals("off"),
+        Failures.ASYNCHRONOUS_COMMIT);
     // Not an error, because test databases usually run this way.
     if (Connections.value(connection, "SHOW fsync").equals("off")) {
-      LOG.log(System.Logger.Level.WARNING, "PostgreSQL runs with fsync = off, so a power failure can lose acknowledged events");
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "PostgreSQL runs with fsync = off, so a power failure can lose acknowledged events");
     }
   }
 
   private boolean exists(Connection connection) throws SQLException {
-    String query = "SELECT count(*) FROM pg_tables WHERE tablename = 'event_log' AND schemaname = '" + name + "'";
+    String query =
+        "SELECT count(*) FROM pg_tables WHERE tablename = 'event_log' AND schemaname = '"
+            + name
+            + "'";
     return Connections.value(connection, query).equals("1");
   }
 
   private void create(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       // Several instances of an application may start at once.
-      statement.execute("BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock(" + ("trimaran " + name).hashCode() + ")");
+      statement.execute(
+          "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock("
+              + ("trimaran " + name).hashCode()
+              + ")");
       if (!exists(connection)) {
         statement.execute(script());
       }
@@ -95,8 +125,12 @@ record Schema(String name) {
       }
       throw new EventLogException(
           Failures.translate(e).kind(),
-          "cannot create the event log in the schema " + name + " (" + Failures.summary(e)
-              + "); choose another schema, or have an administrator run " + scriptSource(),
+          "cannot create the event log in the schema "
+              + name
+              + " ("
+              + Failures.summary(e)
+              + "); choose another schema, or have an administrator run "
+              + scriptSource(),
           e);
     }
   }

@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.List;
 
 /** The log as the application's transaction sees it; see {@link PostgresEventLog#inTransaction}. */
-record TransactionLog(Connection connection, Schema schema, Duration lockTimeout, Duration idleTimeout) implements EventLog {
+record TransactionLog(
+    Connection connection, Schema schema, Duration lockTimeout, Duration idleTimeout)
+    implements EventLog {
 
   /** Keeps a frozen client from holding the row lock forever. A shorter timeout stays in effect. */
   private static final String LIMIT_IDLE_TIME =
@@ -30,14 +32,20 @@ record TransactionLog(Connection connection, Schema schema, Duration lockTimeout
   public AppendResult append(Append append) {
     Restrictions.check(append);
     try (Statement statement = connection.createStatement()) {
-      RequestLimits.check(!connection.getAutoCommit(),
+      RequestLimits.check(
+          !connection.getAutoCommit(),
           "the connection is in auto-commit mode, so it has no transaction to append in; call setAutoCommit(false) first");
-      statement.execute("SAVEPOINT trimaran_append;" + LIMIT_IDLE_TIME.formatted(idleTimeout.toMillis()));
+      statement.execute(
+          "SAVEPOINT trimaran_append;" + LIMIT_IDLE_TIME.formatted(idleTimeout.toMillis()));
       // A rollback to the savepoint also releases the row lock.
       String undo = "ROLLBACK TO trimaran_append; RELEASE trimaran_append";
       try {
-        AppendResult result = new AppendCall(List.of(append)).execute(connection, schema, lockTimeout, false).getFirst();
-        statement.execute(result instanceof AppendResult.Written ? "RELEASE trimaran_append" : undo);
+        AppendResult result =
+            new AppendCall(List.of(append))
+                .execute(connection, schema, lockTimeout, false)
+                .getFirst();
+        statement.execute(
+            result instanceof AppendResult.Written ? "RELEASE trimaran_append" : undo);
         return result;
       } catch (SQLException e) {
         if (!connection.isClosed()) {
@@ -72,7 +80,9 @@ record TransactionLog(Connection connection, Schema schema, Duration lockTimeout
 
   @Override
   public boolean awaitBeyond(long position, Duration timeout) {
-    throw new EventLogException(Kind.INVALID, "cannot wait for events inside a transaction; subscribe to the PostgresEventLog itself");
+    throw new EventLogException(
+        Kind.INVALID,
+        "cannot wait for events inside a transaction; subscribe to the PostgresEventLog itself");
   }
 
   @Override

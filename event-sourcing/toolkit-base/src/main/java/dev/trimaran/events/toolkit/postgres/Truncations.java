@@ -20,8 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Deletes and truncates a stream by appending to its metadata stream, as a cluster does. The event's
- * ID makes a retry safe, and an import copies the change like any other event.
+ * Deletes and truncates a stream by appending to its metadata stream, as a cluster does. The
+ * event's ID makes a retry safe, and an import copies the change like any other event.
  */
 final class Truncations {
 
@@ -34,14 +34,17 @@ final class Truncations {
       Page metadata = metadata(log, stream);
       boolean absent = log.read(Read.stream(stream).from(Long.MAX_VALUE)).last() == Page.NONE;
       var guard = new StreamAppend(stream, expected, List.of());
-      var change = absent
-          ? new StreamAppend(stream, ExpectedRevision.NO_STREAM, List.of())
-          : truncation(stream, metadata, StreamMetadata.DELETED);
+      var change =
+          absent
+              ? new StreamAppend(stream, ExpectedRevision.NO_STREAM, List.of())
+              : truncation(stream, metadata, StreamMetadata.DELETED);
       AppendResult result = log.append(new Append(List.of(guard, change), null));
       if (result instanceof AppendResult.Written written) {
-        return new AppendResult.Written(written.revisions().subList(0, 1), written.position(), written.repeated());
+        return new AppendResult.Written(
+            written.revisions().subList(0, 1), written.position(), written.repeated());
       }
-      if (result instanceof AppendResult.Refused(var violations) && violations.getFirst().write() == 0) {
+      if (result instanceof AppendResult.Refused(var violations)
+          && violations.getFirst().write() == 0) {
         return new AppendResult.Refused(violations.subList(0, 1));
       }
     }
@@ -72,16 +75,28 @@ final class Truncations {
 
   private static StreamAppend truncation(String stream, Page metadata, long before) {
     boolean first = metadata.events().isEmpty();
-    ObjectNode document = first
-        ? JsonMapper.shared().createObjectNode()
-        : (ObjectNode) StreamMetadata.parse(metadata.events().getLast().event().data());
-    byte[] data = JsonMapper.shared().writeValueAsBytes(document.put(StreamMetadata.TRUNCATE_BEFORE, before));
-    var event = new ProposedEvent(UUID.randomUUID(), StreamMetadata.EVENT_TYPE, ContentType.JSON, data, new byte[0], List.of());
-    return new StreamAppend(StreamMetadata.PREFIX + stream,
-        first ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(metadata.last()), List.of(event));
+    ObjectNode document =
+        first
+            ? JsonMapper.shared().createObjectNode()
+            : (ObjectNode) StreamMetadata.parse(metadata.events().getLast().event().data());
+    byte[] data =
+        JsonMapper.shared().writeValueAsBytes(document.put(StreamMetadata.TRUNCATE_BEFORE, before));
+    var event =
+        new ProposedEvent(
+            UUID.randomUUID(),
+            StreamMetadata.EVENT_TYPE,
+            ContentType.JSON,
+            data,
+            new byte[0],
+            List.of());
+    return new StreamAppend(
+        StreamMetadata.PREFIX + stream,
+        first ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(metadata.last()),
+        List.of(event));
   }
 
   private static EventLogException contended(String stream) {
-    return new EventLogException(Kind.UNAVAILABLE, "the metadata of " + stream + " keeps changing concurrently; try again");
+    return new EventLogException(
+        Kind.UNAVAILABLE, "the metadata of " + stream + " keeps changing concurrently; try again");
   }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,20 +55,22 @@ final class Wakeups {
     this.pollInterval = pollInterval;
   }
 
-  boolean awaitBeyond(long position, Duration timeout) throws InterruptedException {
+  boolean awaitBeyond(long position, Duration timeout, LongSupplier lastPosition)
+      throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     var waiter = new Waiter(position);
     // Register before the first poll, so that no commit falls between the two.
     waiters.add(waiter);
     try {
       checkInterrupt();
-      while (!waiter.passed && connections.query(connection -> Pages.lastPosition(connection, schema)) <= position) {
+      while (!waiter.passed && lastPosition.getAsLong() <= position) {
         long remaining = deadline - System.nanoTime();
         if (remaining <= 0) {
           return false;
         }
         startListener();
-        if (waiter.signal.tryAcquire(Math.min(remaining, pollInterval.toNanos()), TimeUnit.NANOSECONDS)) {
+        if (waiter.signal.tryAcquire(
+            Math.min(remaining, pollInterval.toNanos()), TimeUnit.NANOSECONDS)) {
           waiter.signal.drainPermits();
         }
       }
@@ -146,7 +149,8 @@ final class Wakeups {
     }
   }
 
-  private Duration receive(Object driver, Method getNotifications) throws ReflectiveOperationException {
+  private Duration receive(Object driver, Method getNotifications)
+      throws ReflectiveOperationException {
     long start = System.nanoTime();
     while (!connections.isClosed()
         && System.nanoTime() - start < PERIOD.toNanos()
@@ -154,7 +158,8 @@ final class Wakeups {
       if (connections.isStarved(MAX_CONNECTION_WAIT)) {
         return PERIOD;
       }
-      if (getNotifications.invoke(driver, RECEIVE_MS) instanceof Object[] received && received.length > 0) {
+      if (getNotifications.invoke(driver, RECEIVE_MS) instanceof Object[] received
+          && received.length > 0) {
         wakeAll();
       }
     }

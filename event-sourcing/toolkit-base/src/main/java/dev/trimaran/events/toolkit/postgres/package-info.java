@@ -3,8 +3,8 @@
  *
  * <p>A sequence cannot number the events, because transactions commit out of sequence order, and a
  * subscriber that has read position 8 never returns for position 7. Instead, each writer locks one
- * row, numbers its events after the last one, and holds the lock until it commits. To share the cost
- * of that commit, a process sends its concurrent appends together.
+ * row, numbers its events after the last one, and holds the lock until it commits. To share the
+ * cost of that commit, a process sends its concurrent appends together.
  *
  * <pre>
  * append ─┐                                    lock the row
@@ -12,8 +12,9 @@
  * append ─┘   (one round trip)                 NOTIFY
  * </pre>
  *
- * <p>The rules are in the functions of {@code schema.sql}. The Java classes cache nothing about the
- * log, so a rollback or another process cannot make them stale. See docs/events/postgresql.md.
+ * <p>The rules are in the functions of {@code schema.sql}. The Java classes cache no events or
+ * revisions, so a rollback or another process cannot make them stale. See
+ * docs/events/postgresql.md.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.postgres;

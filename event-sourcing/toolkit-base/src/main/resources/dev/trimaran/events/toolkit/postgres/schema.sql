@@ -168,6 +168,17 @@ DECLARE
   hits record;
 BEGIN
   header.position := coalesce((SELECT e.position FROM {schema}.events e ORDER BY 1 DESC LIMIT 1), -1);
+  IF forwards AND query = '[[[],[]]]' THEN
+    header.revision := (SELECT e.position FROM {schema}.events e
+      WHERE e.position >= start AND e.type NOT LIKE '$%' ORDER BY 1 DESC LIMIT 1);
+    RETURN NEXT header;
+    RETURN QUERY SELECT s.position, revision, created, id, is_json, stream, type, tags, data, metadata FROM (
+        SELECT *,
+          sum(length(data) + length(metadata)) OVER (ORDER BY e.position ROWS UNBOUNDED PRECEDING) total
+        FROM {schema}.events e WHERE e.position >= start AND e.type NOT LIKE '$%' ORDER BY 1 LIMIT n) s
+      WHERE total - length(data) - length(metadata) < bytes;
+    RETURN;
+  END IF;
   hits := {schema}.find_events(query::jsonb, least(start, header.position + 1), forwards, n);
   header.revision := CASE
     WHEN hits.complete THEN hits.positions[cardinality(hits.positions)]
@@ -288,6 +299,7 @@ BEGIN
 END $fn$;
 
 -- Evaluates a batch of appends in order. An append (a_) has writes (w_), which have events (e_).
+--   independent       whether only their own streams' revisions and limits can affect the appends
 --   a_first, w_first  index of the first write or event, and a final element that marks the end
 --   a_flush           whether to insert the accepted events now, because later appends must see them
 --   w_expected        a revision, or -1 for no stream, -2 for any, -3 for an existing stream
@@ -295,8 +307,9 @@ END $fn$;
 -- For each append, the result has three numbers per write: the stream's previous revision, its
 -- actual revision if the expectation failed (else -2), and the revision of the write's duplicate.
 -- The outcome (0 written, 1 repeated, 2 refused, 3 condition failed) and a position follow.
+-- If independent appends all find their exact revisions, the result is just the last position.
 CREATE FUNCTION {schema}.append_events(
-  client_format integer, lock_timeout_ms text,
+  client_format integer, lock_timeout_ms text, independent boolean,
   a_first integer[], a_query text[], a_after bigint[], a_flush boolean[],
   w_first integer[], w_stream text[], w_expected bigint[], w_offset integer[],
   e_write integer[], e_id uuid[], e_json boolean[], e_type text[], e_tags text[], e_data bytea[],
@@ -335,15 +348,37 @@ BEGIN
     RAISE 'the log has format %', log.format USING ERRCODE = 'TR004';
   END IF;
   -- Each statement from here on takes a new snapshot, which includes the previous holder's events.
+  head := coalesce((SELECT e.position FROM {schema}.events e ORDER BY 1 DESC LIMIT 1), {first} - 1);
+  IF independent THEN
+    PERFORM FROM unnest(w_stream, w_expected) w (name, expected)
+      WHERE expected <> coalesce(
+          (SELECT revision FROM {schema}.events WHERE stream = name ORDER BY 1 DESC LIMIT 1), -1)
+        OR (SELECT true FROM {schema}.stream_limits WHERE stream = name)
+      LIMIT 1;
+    IF NOT FOUND THEN
+      INSERT INTO {schema}.events
+        SELECT head + i, w_expected[w] + 1 + i - w_first[w],
+          (SELECT date_trunc('milliseconds', clock_timestamp())), e_id[i], e_json[i], w_stream[w],
+          e_type[i], coalesce(e_tags[i]::text[], '{}'), e_data[i], e_metadata[i]
+        FROM unnest(e_write) WITH ORDINALITY e (w, i);
+      IF cardinality(e_tags) > 0 THEN
+        INSERT INTO {schema}.event_tags SELECT DISTINCT head + i, unnest(e_tags[i]::text[])
+          FROM generate_subscripts(e_tags, 1) i WHERE e_type[i] NOT LIKE '$%';
+      END IF;
+      NOTIFY {schema};
+      RETURN ARRAY[head + cardinality(e_id)];
+    END IF;
+  END IF;
+
   FOR a IN 1 .. cardinality(a_flush) LOOP
     refused := false;
     duplicates := 0;
     FOR w IN a_first[a] .. a_first[a + 1] - 1 LOOP
       SELECT
-        coalesce(head, (SELECT e.position FROM {schema}.events e ORDER BY 1 DESC LIMIT 1), {first} - 1),
-        coalesce((SELECT revision FROM {schema}.events WHERE stream = w_stream[w] ORDER BY 1 DESC LIMIT 1), -1),
+        coalesce((SELECT revision FROM {schema}.events WHERE stream = w_stream[w] ORDER BY 1 DESC LIMIT 1),
+          -1),
         (SELECT deleted FROM {schema}.stream_limits WHERE stream = w_stream[w])
-        INTO head, newest, is_deleted;
+        INTO newest, is_deleted;
       w_revision[w] := newest + 1 + w_offset[w] - w_first[w];
       -- An earlier write of this append may be about to set the stream's first limits.
       IF is_deleted IS NOT NULL OR w_stream[w] LIKE '$%' OR w - 1 = ANY (limited) AND w > a_first[a] THEN
@@ -415,4 +450,39 @@ BEGIN
     limited := NULL;
   END LOOP;
   RETURN result;
+END $fn$;
+
+-- A shortcut for one event at an exact revision, which avoids the cost of the arrays.
+-- Anything unusual, including every error, is left to append_events.
+CREATE FUNCTION {schema}.append_event(
+  client_format integer, lock_timeout_ms text, name text, expected bigint,
+  e_id uuid, e_json boolean, e_type text, e_tags text[], e_data bytea, e_metadata bytea)
+RETURNS bigint[] LANGUAGE plpgsql
+{plans} SET lock_timeout = 0 AS $fn$
+DECLARE
+  ignored text := set_config('lock_timeout', lock_timeout_ms, true);
+  next_position bigint;
+BEGIN
+  PERFORM FROM {schema}.event_log WHERE singleton AND NOT read_only AND format = client_format FOR UPDATE;
+  IF FOUND AND current_setting('transaction_isolation') = 'read committed'
+      AND current_setting('synchronous_commit') <> 'off' THEN
+    INSERT INTO {schema}.events AS inserted
+      SELECT coalesce((SELECT e.position FROM {schema}.events e ORDER BY 1 DESC LIMIT 1) + 1, {first}),
+        expected + 1, date_trunc('milliseconds', clock_timestamp()), e_id, e_json, name, e_type, e_tags,
+        e_data, e_metadata
+      WHERE expected = coalesce(
+          (SELECT revision FROM {schema}.events WHERE stream = name ORDER BY 1 DESC LIMIT 1), -1)
+        AND NOT EXISTS (SELECT FROM {schema}.stream_limits WHERE stream = name)
+      RETURNING inserted.position INTO next_position;
+    IF FOUND THEN
+      IF cardinality(e_tags) > 0 AND e_type NOT LIKE '$%' THEN
+        INSERT INTO {schema}.event_tags SELECT DISTINCT next_position, unnest(e_tags);
+      END IF;
+      NOTIFY {schema};
+      RETURN ARRAY[next_position];
+    END IF;
+  END IF;
+  RETURN {schema}.append_events(client_format, lock_timeout_ms, false, '{1,2}', NULL, NULL, '{t}',
+    '{1,2}', ARRAY[name], ARRAY[expected], '{0}', '{1}', ARRAY[e_id], ARRAY[e_json], ARRAY[e_type],
+    ARRAY[e_tags::text], ARRAY[e_data], ARRAY[e_metadata]);
 END $fn$;
