@@ -262,7 +262,8 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
       }
       written(view, Append.to("long", ExpectedRevision.ANY, many));
       String rowsRead =
-          "SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relnamespace = 'plans'::regnamespace";
+          "SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE "
+              + "relnamespace = 'plans'::regnamespace";
       long before = number(connection, rowsRead);
       lookUp(view);
       assertThat(number(connection, rowsRead) - before).isBetween(1L, 1000L);
@@ -339,7 +340,8 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
       server.execute(PostgresEventLog.schemaSql("printed"));
       rejects(Kind.DENIED, "grant USAGE", builder::open);
       server.execute(
-          "GRANT USAGE ON SCHEMA printed TO application; GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA printed TO application");
+          "GRANT USAGE ON SCHEMA printed TO application; GRANT SELECT, INSERT, UPDATE, "
+              + "DELETE ON ALL TABLES IN SCHEMA printed TO application");
       PostgresEventLog log = builder.open();
       written(log, one("a"));
       server.execute("UPDATE printed.event_log SET read_only = true");

@@ -94,7 +94,8 @@ final class Connections {
   private static EventLogException indefinite(EventLogException cause) {
     return new EventLogException(
         Kind.INDEFINITE,
-        "the connection to PostgreSQL was lost, and the events may have been written; retry with the same event IDs. The last error was: "
+        "the connection to PostgreSQL was lost, and the events may have been written;"
+            + " retry with the same event IDs. The last error was: "
             + cause.getMessage(),
         cause);
   }
@@ -138,7 +139,8 @@ final class Connections {
     } catch (SQLException inTransaction) {
       if (!value(connection, "SELECT txid_current_if_assigned()").isEmpty()) {
         throw new SQLException(
-            "the data source returned a connection with uncommitted writes; give the log the underlying pool, and use inTransaction to join a transaction",
+            "the data source returned a connection with uncommitted writes; give the log "
+                + "the underlying pool, and use inTransaction to join a transaction",
             "TR000",
             inTransaction);
       }

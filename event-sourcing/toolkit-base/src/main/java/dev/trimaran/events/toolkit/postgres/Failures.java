@@ -11,10 +11,12 @@ final class Failures {
   static final String WRONG_ISOLATION = "TR001";
 
   static final String ASYNCHRONOUS_COMMIT =
-      "synchronous_commit is off, so a crash of PostgreSQL could lose acknowledged events; set it to on for the server, database, role or connection";
+      "synchronous_commit is off, so a crash of PostgreSQL could lose acknowledged "
+          + "events; set it to on for the server, database, role or connection";
 
   static final String MISSING_ROW =
-      "the table event_log is empty, but appends lock its row; exclude the table from cleanup scripts, and run INSERT INTO event_log (format) VALUES ("
+      "the table event_log is empty, but appends lock its row; exclude the table "
+          + "from cleanup scripts, and run INSERT INTO event_log (format) VALUES ("
           + Schema.FORMAT
           + ")";
 
@@ -41,23 +43,30 @@ final class Failures {
     String message =
         switch (state(e)) {
           case WRONG_ISOLATION ->
-              "cannot append in a REPEATABLE READ or SERIALIZABLE transaction, because its snapshot may miss events; use READ COMMITTED";
+              "cannot append in a REPEATABLE READ or SERIALIZABLE transaction, because its "
+                  + "snapshot may miss events; use READ COMMITTED";
           case "TR002" -> ASYNCHRONOUS_COMMIT;
           case "TR003" ->
-              "the event log is read-only (event_log.read_only), probably because it has been imported into a Trimaran store; connect to that store";
+              "the event log is read-only (event_log.read_only), probably because it has "
+                  + "been imported into a Trimaran store; connect to that store";
           case "TR004" ->
               "the event log has been migrated to another format; upgrade the Trimaran libraries";
           case "P0002" -> MISSING_ROW;
           case "55P03" ->
-              "another transaction held the event log's lock for longer than the lock timeout (lockTimeout), so nothing was written; commit promptly after appending through inTransaction, and make no plain append until then";
+              "another transaction held the event log's lock for longer than the lock "
+                  + "timeout (lockTimeout), so nothing was written; commit promptly after "
+                  + "appending through inTransaction, and make no plain append until then";
           case "25006" ->
-              "cannot append on a read-only connection; connect to the primary, and turn off default_transaction_read_only and the read-only setting of the pool or transaction";
+              "cannot append on a read-only connection; connect to the primary, and turn "
+                  + "off default_transaction_read_only and the read-only setting of the pool or "
+                  + "transaction";
           case "53100" ->
               "PostgreSQL's disk is full (" + summary(e) + "); free some space and retry";
           case "42501" ->
               "the database role cannot use the event log ("
                   + summary(e)
-                  + "); grant USAGE on the log's schema, and SELECT, INSERT, UPDATE and DELETE on its tables";
+                  + "); grant USAGE on the log's schema, and SELECT, INSERT, UPDATE and DELETE on"
+                  + " its tables";
           default -> "a request to the PostgreSQL event log failed: " + summary(e);
         };
     return new EventLogException(kind(e), message, e);

@@ -32,7 +32,8 @@ final class HighWaterMark {
               + last
               + " instead of "
               + min
-              + " or later; after a restore or failover, restart the application and rebuild read models that are stored elsewhere";
+              + " or later; after a restore or failover, restart the application and rebuild "
+              + "read models that are stored elsewhere";
     }
     highest.accumulateAndGet(last, Math::max);
   }

@@ -30,7 +30,8 @@ final class Pages {
     boolean byRevision = read.selection() instanceof Selection.Stream;
     boolean forwards = read.direction() == Direction.FORWARDS;
     String sql =
-        "SELECT e.position, revision, created, id, is_json, stream, type, nullif(tags, '{}'), data, metadata FROM "
+        "SELECT e.position, revision, created, id, is_json, stream, type, "
+            + "nullif(tags, '{}'), data, metadata FROM "
             + schema.quoted()
             + (byRevision ? ".read_stream" : ".read_matching")
             + "(?,?,?,?,"

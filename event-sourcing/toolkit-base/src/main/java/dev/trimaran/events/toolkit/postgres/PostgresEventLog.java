@@ -112,7 +112,9 @@ public final class PostgresEventLog implements EventLog {
         && violations.stream().allMatch(PostgresEventLog::isPremature)) {
       throw new EventLogException(
           EventLogException.Kind.INDEFINITE,
-          "the stream has not reached the expected revision, but an attempt whose connection was lost may still arrive and succeed; retry with the same event IDs");
+          "the stream has not reached the expected revision, but an attempt whose "
+              + "connection was lost may still arrive and succeed; retry with the same event "
+              + "IDs");
     }
     return result;
   }

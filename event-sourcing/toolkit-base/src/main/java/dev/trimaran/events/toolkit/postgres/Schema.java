@@ -88,7 +88,8 @@ record Schema(String name) {
             + server.getDatabaseProductVersion());
     RequestLimits.check(
         Connections.value(connection, "SELECT pg_is_in_recovery()::text").equals("false"),
-        "the PostgreSQL server is a standby, which may miss recent events; connect to the primary");
+        "the PostgreSQL server is a standby, which may miss recent events; connect to"
+            + " the primary");
     RequestLimits.check(
         !Connections.value(connection, "SHOW synchronous_commit").equals("off"),
         Failures.ASYNCHRONOUS_COMMIT);

@@ -34,7 +34,8 @@ record TransactionLog(
     try (Statement statement = connection.createStatement()) {
       RequestLimits.check(
           !connection.getAutoCommit(),
-          "the connection is in auto-commit mode, so it has no transaction to append in; call setAutoCommit(false) first");
+          "the connection is in auto-commit mode, so it has no transaction to append "
+              + "in; call setAutoCommit(false) first");
       statement.execute(
           "SAVEPOINT trimaran_append;" + LIMIT_IDLE_TIME.formatted(idleTimeout.toMillis()));
       // A rollback to the savepoint also releases the row lock.
