@@ -17,6 +17,7 @@ import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.process.HandlerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerCall;
+import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.spring.events.EventHandler;
 import dev.trimaran.spring.events.RunningHandlers;
@@ -144,6 +145,20 @@ class EventHandlersTest {
   }
 
   @Test
+  void shutdownClosesAHandlerThatTheApplicationStarted() {
+    runner.run(context -> {
+      var handler =
+          context
+              .getBean(EventStore.class)
+              .handler("own")
+              .on(Paid.class, (event, call) -> {})
+              .start();
+      Await.until("the lease", handler::isActive);
+    });
+    assertThat(HandlerAdmin.of(log).status("own").leased()).isFalse();
+  }
+
+  @Test
   void metersReportAStuckStreamOfTheApplicationsOwnStore() {
     var meters = new SimpleMeterRegistry();
     runner
@@ -151,6 +166,8 @@ class EventHandlersTest {
         .withBean(MeterRegistry.class, () -> meters)
         .withBean(EventStore.class, () -> store)
         .run(context -> {
+          assertThat(context.getBean(ProcessListener.class))
+              .isSameAs(context.getBean("processMeters"));
           append("bad", new Paid("bad"));
           Await.until(
               "a stuck stream",

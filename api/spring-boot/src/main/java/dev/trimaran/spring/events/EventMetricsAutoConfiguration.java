@@ -30,7 +30,7 @@ class EventMetricsAutoConfiguration {
     return ProgressMeters.ofProcesses(registry);
   }
 
-  @Bean
+  @Bean(autowireCandidate = false)
   HandlerListener trimaranHandlerMeters(MeterRegistry registry) {
     return ProgressMeters.ofHandlers(registry);
   }

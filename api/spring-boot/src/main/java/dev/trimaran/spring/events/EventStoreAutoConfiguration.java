@@ -80,10 +80,10 @@ class EventStoreAutoConfiguration {
   }
 
   /**
-   * Creates the store. It has no destroy method, because closing it would only close the log, which
-   * is a separate bean that Spring closes.
+   * Creates the store. Its destroy method closes the handlers that the application has started
+   * itself, but not the log, which is a separate bean that Spring closes.
    */
-  @Bean(destroyMethod = "")
+  @Bean(destroyMethod = "closeHandlers")
   @ConditionalOnMissingBean
   @ConditionalOnSingleCandidate(EventLog.class)
   @ConditionalOnBean(EventSerializer.class)
@@ -116,9 +116,13 @@ class EventStoreAutoConfiguration {
     return new AfterMigrations();
   }
 
+  /**
+   * Also finds the starter's own listeners. They are not autowire candidates, because they would
+   * make the injection of a {@link ProcessListener} ambiguous.
+   */
   @Bean
-  static EventStorePostProcessor trimaranHandlerListeners(
-      ObjectProvider<HandlerListener> listeners) {
+  static EventStorePostProcessor trimaranHandlerListeners(ConfigurableListableBeanFactory beans) {
+    ObjectProvider<HandlerListener> listeners = beans.getBeanProvider(HandlerListener.class);
     return new EventStorePostProcessor(bean -> {
       EventStore store = bean;
       for (HandlerListener listener : listeners.orderedStream().toList()) {

@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnClass(EventStore.class)
 class EventTracingAutoConfiguration {
 
-  @Bean
+  @Bean(autowireCandidate = false)
   @ConditionalOnBean(ObservationRegistry.class)
   HandlerListener trimaranHandlerObservations(ObservationRegistry registry) {
     return new HandlerObservations(registry);
