@@ -207,6 +207,9 @@ class PostgresImportIT {
     assertThat(target.attempt(command + "%22x").failure()).contains("contains no event log");
     assertThat(target.attempt(command.replace("=test", "=nobody")).failure())
         .contains("denied access");
+    append("order-1", 2);
+    execute("DELETE FROM %s.events WHERE revision = 1");
+    assertThat(target.attempt(command).failure()).contains("1@order-1 has been deleted");
     execute("UPDATE %s.event_log SET format = 2");
     assertThat(target.attempt(command).failure()).contains("has format 2");
   }

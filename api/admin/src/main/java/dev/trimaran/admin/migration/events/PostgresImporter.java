@@ -74,7 +74,10 @@ public final class PostgresImporter {
     }
     PostgresLog.Head head = catchUp();
     if (job.follows() && !head.isReadOnly()) {
-      job.progress().note("this statement stops all writers and cuts over: " + source.cutoverSql());
+      job.progress()
+          .note(
+              "after you stop the application, this statement blocks writes and ends the import: "
+                  + source.cutoverSql());
     }
     for (boolean isLast = !job.follows(); !isLast && !head.isReadOnly(); ) {
       job.progress().status("following: " + comparison.events() + " events imported");
@@ -128,7 +131,7 @@ public final class PostgresImporter {
 
   /** Copies the positions below {@code end}. Returns false if the target has changed meanwhile. */
   private boolean copy(long end) {
-    var events = new PositionPage.Cursor(source::read);
+    var events = new PositionPage.Cursor(from -> source.read(from, true));
     while (next < end) {
       List<RecordedEvent> batch = nextBatch(events, end);
       if (!target.write(batch)) {

@@ -36,7 +36,10 @@ final class PostgresLog implements AutoCloseable {
 
   private static final String PAGE =
       """
-      SELECT * FROM (
+      SELECT *, ? AND revision - 1 > (SELECT e.revision FROM %1$s.events e
+          WHERE e.stream = sized.stream AND e.revision < sized.revision
+          ORDER BY e.revision DESC LIMIT 1) AS follows_hole
+      FROM (
         SELECT *, sum(bytes) OVER (ORDER BY position) - bytes AS preceding_bytes FROM (
           SELECT *, octet_length(data) + octet_length(metadata) AS bytes
           FROM %1$s.events WHERE position >= ? ORDER BY position LIMIT ?) candidates) sized
@@ -110,10 +113,20 @@ final class PostgresLog implements AutoCloseable {
     return query(OPEN_APPENDS, row -> row.getLong(1) > 0).getFirst();
   }
 
-  /** Reads the page that starts at a position. */
-  PositionPage read(long from) {
+  /**
+   * Reads the page that starts at a position.
+   *
+   * @param checksRevisions whether to fail if a row is missing from the middle of a stream
+   */
+  PositionPage read(long from, boolean checksRevisions) {
     return PositionPage.of(
-        query(PAGE, PostgresLog::event, from, StoreClient.PAGE_EVENTS, PageRead.PAGE_BYTES),
+        query(
+            PAGE,
+            PostgresLog::event,
+            checksRevisions,
+            from,
+            StoreClient.PAGE_EVENTS,
+            PageRead.PAGE_BYTES),
         Long.MAX_VALUE);
   }
 
@@ -124,6 +137,13 @@ final class PostgresLog implements AutoCloseable {
   }
 
   private static RecordedEvent event(ResultSet row) throws SQLException {
+    if (row.getBoolean("follows_hole")) {
+      throw TrimaranException.wrongState(
+          "MISSING_EVENT",
+          "the row of event %s@%s has been deleted from the source, and the target would hide all earlier events of that stream"
+              .formatted(row.getLong("revision") - 1, row.getString("stream")),
+          "restore the row, and import into an empty event store");
+    }
     return RecordedEvent.newBuilder()
         .setPosition(row.getLong("position"))
         .setStream(row.getString("stream"))

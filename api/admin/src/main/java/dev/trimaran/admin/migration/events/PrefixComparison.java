@@ -43,7 +43,7 @@ final class PrefixComparison {
 
   /** Compares the remaining positions below {@code end}, and throws at the first difference. */
   void advanceTo(long end, LongConsumer onProgress) {
-    var originals = new PositionPage.Cursor(source::read);
+    var originals = new PositionPage.Cursor(from -> source.read(from, false));
     var copies = new PositionPage.Cursor(target::read);
     var taggedCopies = new PositionPage.Cursor(target::readWithTags);
     for (; next < end; next++) {

@@ -3,7 +3,11 @@ package dev.trimaran.admin.migration.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.client.failure.TrimaranException;
+import java.io.FileInputStream;
+import java.io.IOException;
 import java.net.URLDecoder;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -72,6 +76,10 @@ public final class PostgresSource {
       Stream.of(parts.group("query").split("&", -1)).forEach(source::addParameter);
     }
     settings.forEach(source::set);
+    String certificate = source.properties.getProperty("sslcert");
+    if (certificate != null) {
+      source.set("pemKeyAlgorithm", keyAlgorithm(certificate)); // The driver would assume RSA.
+    }
     String seconds = Long.toString(Math.ceilDiv(timeout.toMillis(), 1000));
     source.set("connectTimeout", seconds);
     source.set("socketTimeout", seconds);
@@ -102,6 +110,19 @@ public final class PostgresSource {
       throw TrimaranException.usage(
           "the PostgreSQL setting '" + name + "' is given twice, with different values",
           "remove it from the URL");
+    }
+  }
+
+  private static String keyAlgorithm(String certificate) {
+    try (var in = new FileInputStream(certificate)) {
+      return CertificateFactory.getInstance("X.509")
+          .generateCertificate(in)
+          .getPublicKey()
+          .getAlgorithm();
+    } catch (IOException | CertificateException e) {
+      throw TrimaranException.usage(
+          "cannot read the client certificate " + certificate + ": " + e.getMessage(),
+          "set sslcert to a PEM file with the certificate");
     }
   }
 
