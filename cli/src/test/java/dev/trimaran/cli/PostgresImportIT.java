@@ -54,8 +54,8 @@ class PostgresImportIT {
   @AutoClose private static PostgresServer postgres;
 
   private final String schema = "log" + SCHEMAS.incrementAndGet();
-  private final String command = "import " + postgres.url() + "&schema=" + schema;
-  private final JdbcDatabase database = new JdbcDatabase(postgres.url());
+  private final String command = "import " + url() + "&schema=" + schema;
+  private final JdbcDatabase database = new JdbcDatabase(url());
 
   @AutoClose
   private final PostgresEventLog source = PostgresEventLog.builder(database).schema(schema).open();
@@ -70,6 +70,10 @@ class PostgresImportIT {
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     postgres = PostgresServer.start(directory, FreePorts.pick(), "fsync=off");
+  }
+
+  private static String url() {
+    return postgres.url();
   }
 
   private void execute(String sql) throws SQLException {
