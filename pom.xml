@@ -405,12 +405,13 @@
         <artifactId>micrometer-tracing-bridge-brave</artifactId>
         <version>1.7.0</version>
       </dependency>
-      <!-- The starter's event log in PostgreSQL: Spring's transactions, and the default pool of Spring Boot 4.1.0 -->
+      <!-- The starter appends events inside Spring's transactions. -->
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-jdbc</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
+      <!-- Pools the connections of the event log in PostgreSQL. This is the version in Spring Boot 4.1.0. -->
       <dependency>
         <groupId>com.zaxxer</groupId>
         <artifactId>HikariCP</artifactId>
