@@ -125,7 +125,7 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
       var leader = async(() -> log.append(one("a")));
       awaitLockWait();
       var queued = new FutureTask<>(() -> log.append(one("b")));
-      enqueue(queued).interrupt();
+      startUntilParked(queued).interrupt();
       assertThatThrownBy(queued::get).hasMessageContaining("was not sent");
       holder.commit();
       leader.get();
@@ -211,11 +211,22 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
   @Test
   void aNotificationWakesASubscriberOfAnotherInstance() throws Exception {
     try (PostgresEventLog log = in("woken").pollInterval(DAY).open()) {
-      var waiting = async(() -> log.awaitBeyond(-1, DAY));
-      Await.until("the log listens", () -> sessions("query = 'LISTEN \"woken\"'") > 0);
-      written(in("woken").open(), one("a"));
-      // The listener also wakes subscribers when it renews its connection, after 30 seconds.
-      assertThat(waiting.get(25, TimeUnit.SECONDS)).isTrue();
+      PostgresEventLog writer = in("woken").open();
+      // The first wake-up may come from the start of the listener. The others cover each SQL path.
+      for (Append append :
+          List.of(
+              one("a"),
+              one("a"),
+              first("b"),
+              Append.to("c", ExpectedRevision.NO_STREAM, events(2)))) {
+        long last = Samples.lastPosition(writer);
+        var waiting = new FutureTask<>(() -> log.awaitBeyond(last, DAY));
+        startUntilParked(waiting);
+        Await.until("the log listens", () -> sessions("query = 'LISTEN \"woken\"'") > 0);
+        written(writer, append);
+        // The listener also wakes subscribers when it renews its connection, after 30 seconds.
+        assertThat(waiting.get(25, TimeUnit.SECONDS)).isTrue();
+      }
     }
   }
 
@@ -394,7 +405,7 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
       awaitLockWait();
       for (Append append : appends) {
         var task = new FutureTask<>(() -> log.append(append));
-        enqueue(task);
+        startUntilParked(task);
         results.add(task);
       }
       holder.commit();
@@ -403,9 +414,9 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
     return results;
   }
 
-  private static Thread enqueue(Runnable append) {
-    Thread thread = Thread.ofPlatform().daemon().start(append);
-    Await.that("the append is queued")
+  private static Thread startUntilParked(Runnable call) {
+    Thread thread = Thread.ofPlatform().daemon().start(call);
+    Await.that("the call waits")
         .pollInterval(Duration.ofMillis(1))
         .until(() -> thread.getState() == Thread.State.TIMED_WAITING);
     return thread;
