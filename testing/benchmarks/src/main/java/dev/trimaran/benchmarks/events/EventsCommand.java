@@ -34,6 +34,7 @@ import picocli.CommandLine.Option;
           + " expected revision. For Kafka, only appends are measured.",
       "Programs: trimaran (one node), trimaran3 (three nodes), trimaran-calls (one node, with a"
           + " separate gRPC call per append), trimaran-postgres (the toolkit's log in PostgreSQL),"
+          + " trimaran-postgres-10x (the same with ten times as many events),"
           + " released, postgres (a plain table), postgres3 (a primary and two standbys), kafka."
     },
     footer = {
@@ -47,6 +48,7 @@ public final class EventsCommand extends SuiteCommand {
   private static final int BATCH_EVENTS = 100;
   private static final int MAX_WRITERS = 256;
   private static final String POSTGRES_LOG = "trimaran-postgres";
+  private static final String LARGE_POSTGRES_LOG = POSTGRES_LOG + "-10x";
 
   @Mixin private final ScheduleOptions durations = new ScheduleOptions();
 
@@ -142,6 +144,7 @@ public final class EventsCommand extends SuiteCommand {
         "trimaran3",
         "trimaran-calls",
         POSTGRES_LOG,
+        LARGE_POSTGRES_LOG,
         RELEASED,
         "postgres",
         "postgres3",
@@ -165,8 +168,10 @@ public final class EventsCommand extends SuiteCommand {
           "unknown row " + name + "; choose from " + String.join(", ", names));
     }
     Checks.argument(
-        !only.contains("condition") || names().getFirst().equals(POSTGRES_LOG),
-        "only trimaran-postgres measures the row condition; specify --against trimaran-postgres,postgres");
+        !only.contains("condition")
+            || names().stream().allMatch(name -> name.startsWith(POSTGRES_LOG)),
+        "only the log in PostgreSQL measures the row condition; specify --against"
+            + " trimaran-postgres-10x,trimaran-postgres");
     return workloads().stream().map(EventRow::row).toList();
   }
 
@@ -217,11 +222,18 @@ public final class EventsCommand extends SuiteCommand {
       Path binaries =
           postgres.isEmpty() ? PostgresSystem.newest() : Path.of(postgres).toAbsolutePath();
       String version = PostgresSystem.version(binaries) + ", standbys: " + (nodes - 1);
-      if (name.equals(POSTGRES_LOG)) {
+      if (name.startsWith(POSTGRES_LOG)) {
+        int factor = name.equals(LARGE_POSTGRES_LOG) ? 10 : 1;
+        requireRange(
+            "--log",
+            List.of(data().logEvents()),
+            EventData.STREAM_EVENTS,
+            Integer.MAX_VALUE / factor);
+        var data = new EventData(dataBytes, factor * data().logEvents());
         return contender(
-            "PostgresEventLog on " + version,
+            "PostgresEventLog with " + data.logEvents() + " events on " + version,
             true,
-            group -> new PostgresLogSystem(new PostgresServers(binaries, group), data()));
+            group -> new PostgresLogSystem(new PostgresServers(binaries, group), data));
       }
       return contender(
           version,

@@ -59,7 +59,7 @@ final class PostgresLogSystem implements EventSystem {
           (position, revision, created, id, is_json, stream, type, tags, data, metadata)
         select %1$d + n, mod(n, %3$d), date_trunc('second', now()), md5(n::text)::uuid, false,
           'filled-' || n / %3$d, '%4$s', array['filled-' || n / %3$d], decode('%5$s', 'hex'), ''
-        from (select generate_series(0, %2$d - 1) n) numbers;
+        from (select generate_series(0::bigint, %2$d - 1) n) numbers;
         insert into trimaran.event_tags (tag, position) select stream, position from trimaran.events;
         execute creates;
       end $$
