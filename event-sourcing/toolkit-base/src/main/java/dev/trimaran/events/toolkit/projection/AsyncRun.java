@@ -245,9 +245,14 @@ final class AsyncRun implements RunningProjection {
       int failed = 0;
       while (true) {
         try {
+          // A database with a full disk can still be read, so loading the checkpoint is no
+          // recovery.
+          boolean reloading = failed > 0 && failure instanceof SQLException && !worker.isOpen();
           int events = worker.step(Long.MAX_VALUE, IDLE_WAIT);
-          failed = 0;
-          onProgress();
+          if (!reloading) {
+            failed = 0;
+            onProgress();
+          }
           report(events);
         } catch (FencedException e) {
           return;

@@ -72,6 +72,11 @@ final class PartitionWorker implements AutoCloseable {
     return quarantinedCount;
   }
 
+  /** Returns whether the checkpoint is loaded, so that the next step reads events. */
+  boolean isOpen() {
+    return writer != null && subscription != null;
+  }
+
   /** Returns one of the quarantined streams, or null if there is none. */
   @Nullable Quarantined firstQuarantined() {
     return firstQuarantined;

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.projection.Bank.Deposited;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -83,6 +86,33 @@ class ProjectionListenerTest {
       while (!heard.take().endsWith("1 quarantined")) {}
     }
     assertThat(drain()).endsWith("balances ended");
+  }
+
+  @Test
+  void aFullDiskIsLoggedOnceAlthoughTheCheckpointCanBeRead() throws Exception {
+    var attempts = new AtomicInteger();
+    Projection full =
+        Bank.BALANCES.on(
+            Deposited.class,
+            (event, db) -> {
+              if (attempts.incrementAndGet() <= 3) {
+                throw new SQLException("the disk is full", "53100", 13);
+              }
+            });
+    var warnings = new AtomicInteger();
+    Logger logger = Logger.getLogger(Projector.class.getName());
+    logger.setFilter(entry -> {
+      warnings.incrementAndGet();
+      return false;
+    });
+    long last = bank.deposit("ann", 1);
+    try (var running = projector(100).async(full, 1)) {
+      assertThat(running.await(last, ProjectionContract.LONG)).isTrue();
+    } finally {
+      logger.setFilter(null);
+    }
+    assertThat(attempts).hasValue(4);
+    assertThat(warnings).hasValue(1);
   }
 
   @Test
