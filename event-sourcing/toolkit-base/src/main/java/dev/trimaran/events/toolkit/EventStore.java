@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An application's view of the event store: an {@link EventLog} whose events are instances of the
@@ -51,7 +52,7 @@ public final class EventStore implements AutoCloseable {
       List<ProcessListener> processListeners,
       List<HandlerListener> handlerListeners,
       EventSerializer writer,
-      HandlerGroup handlers) {}
+      @Nullable HandlerGroup handlers) {}
 
   private EventStore(
       EventLog log,
@@ -127,10 +128,15 @@ public final class EventStore implements AutoCloseable {
   /**
    * Returns a store with the same serializer, retry policy and {@linkplain #withContext context
    * function} on another log, such as a view that appends in the application's transaction. It
-   * keeps no snapshots and has no listeners.
+   * keeps no snapshots and has no listeners or event handlers.
    */
   public EventStore withLog(EventLog other) {
-    return over(other, events).retrying(retries).with(List.of(), List.of(), extensions.writer());
+    return new EventStore(
+        other,
+        events,
+        retries,
+        Snapshots.NONE,
+        new Extensions(List.of(), List.of(), extensions.writer(), null));
   }
 
   private EventStore with(
@@ -246,7 +252,15 @@ public final class EventStore implements AutoCloseable {
    *     starts; 1 to 200 letters, digits, dots, hyphens and underscores
    */
   public HandlerBuilder handler(String name) {
-    return extensions.handlers().handler(name, extensions.handlerListeners());
+    HandlerGroup handlers = extensions.handlers();
+    if (handlers == null) {
+      throw new IllegalStateException(
+          "cannot run handler "
+              + name
+              + " on a store from withLog, whose log may end with a transaction:"
+              + " use the original store");
+    }
+    return handlers.handler(name, extensions.handlerListeners());
   }
 
   /** Returns the underlying log, which exposes events as bytes. */
@@ -264,7 +278,10 @@ public final class EventStore implements AutoCloseable {
    * call of {@link #over}. The log stays open, but no further handlers can be started.
    */
   public void closeHandlers() {
-    extensions.handlers().close();
+    HandlerGroup handlers = extensions.handlers();
+    if (handlers != null) {
+      handlers.close();
+    }
   }
 
   @Override

@@ -193,6 +193,7 @@ class HandlerTest extends HandlerFixture {
     assertThatThrownBy(() -> mail(store).on(String.class, (event, call) -> {}).start())
         .isInstanceOf(SerializationException.class);
     assertThatThrownBy(() -> mail(store).lease(Duration.ZERO)).hasMessageContaining("100 ms");
+    assertThatThrownBy(() -> mail(store.withLog(log))).hasMessageContaining("original store");
     mail(store).start();
     assertThatThrownBy(() -> mail(store.keeping(Snapshots.NONE)).start())
         .hasMessageContaining("already running");

@@ -79,7 +79,8 @@ final class HandlerDelivery {
   }
 
   static String fullMessage(String handler) {
-    return "handler %s has the maximum of %s stuck streams, and waits until one of them recovers: fix the cause or skip the failed events"
+    return ("handler %s has the maximum of %s stuck streams, and waits until one of them recovers:"
+            + " fix the cause or skip the failed events")
         .formatted(handler, StuckProcesses.MAX_STUCK);
   }
 
@@ -90,7 +91,8 @@ final class HandlerDelivery {
         && page.events().stream().noneMatch(event -> event.position() == turn.from())) {
       HandlerLoop.LOG.log(
           Level.WARNING,
-          "handler %s cannot retry the event of %s at position %s: it was removed from the log, or its type is no longer handled"
+          ("handler %s cannot retry the event of %s at position %s: it was removed from the log,"
+                  + " or its type is no longer handled")
               .formatted(definition.name(), turn.stream(), turn.from()));
     }
     for (RecordedEvent event : page.events()) {

@@ -36,7 +36,8 @@ public final class HandlerGroup implements AutoCloseable {
         running.putIfAbsent(worker.name(), worker) == null,
         "a handler named "
             + worker.name()
-            + " is already running on this EventStore, and only one of the two would receive events: choose another name");
+            + " is already running on this EventStore, and only one of the two"
+            + " would receive events: choose another name");
   }
 
   void remove(HandlerWorker worker) {
