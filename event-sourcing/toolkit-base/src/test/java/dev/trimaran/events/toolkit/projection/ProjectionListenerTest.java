@@ -108,11 +108,11 @@ class ProjectionListenerTest {
     long last = bank.deposit("ann", 1);
     try (var running = projector(100).async(full, 1)) {
       assertThat(running.await(last, ProjectionContract.LONG)).isTrue();
+      assertThat(warnings).hasValue(1);
     } finally {
       logger.setFilter(null);
     }
     assertThat(attempts).hasValue(4);
-    assertThat(warnings).hasValue(1);
   }
 
   @Test
