@@ -196,6 +196,10 @@ class PostgresEventsIT {
             Applications.runner()
                 .withPropertyValues(setting)
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining(advice)));
+    Applications.runner()
+        .withSystemProperties("trimaran.events.postgres.enabled=true")
+        .run(context ->
+            assertThat(context).getFailure().hasStackTraceContaining(PREFIX + "enabled=true"));
     application("jdbc:h2:mem:")
         .run(context -> assertThat(context).getFailure().hasMessageContaining("PostgreSQL"));
   }

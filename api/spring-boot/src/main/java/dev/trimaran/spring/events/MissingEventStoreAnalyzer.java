@@ -45,6 +45,12 @@ final class MissingEventStoreAnalyzer
   protected @Nullable FailureAnalysis analyze(
       Throwable failure, NoSuchBeanDefinitionException cause) {
     Class<?> type = cause.getBeanType();
+    if (type == TransactionalEvents.class) {
+      return new FailureAnalysis(
+          "The application needs TransactionalEvents, but its events are not in PostgreSQL.",
+          "Set trimaran.events.postgresql.enabled=true, or use the EventStore bean.",
+          cause);
+    }
     if (type == null || !TYPES.contains(type.getName()) || cause.getNumberOfBeansFound() > 0) {
       return null;
     }

@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -28,8 +29,7 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 @Conditional(PostgresEventLogAutoConfiguration.Enabled.class)
 class PostgresEventLogAutoConfiguration {
 
-  private static final String PREFIX = "trimaran.events.postgresql";
-  private static final String ENABLED = PREFIX + ".enabled";
+  private static final String ENABLED = "trimaran.events.postgresql.enabled";
 
   /** Rejects an incomplete configuration, which would otherwise keep the events in memory. */
   static final class Enabled implements Condition {
@@ -37,14 +37,22 @@ class PostgresEventLogAutoConfiguration {
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
       Binder binder = Binder.get(context.getEnvironment());
       var enabled = binder.bind(ENABLED, Boolean.class);
-      if (!enabled.isBound()
-          && (context.getEnvironment().containsProperty(PREFIX)
-              || binder.bind(PREFIX, Bindable.mapOf(String.class, String.class)).isBound())) {
-        throw new IllegalStateException(
-            "the %s properties have no effect on their own: set %s=true"
-                .formatted(PREFIX, ENABLED));
+      if (enabled.isBound()) {
+        return enabled.get();
       }
-      return enabled.orElse(false);
+      // Spring Boot does not reject unknown names in system properties and environment variables.
+      Map<String, String> properties =
+          binder
+              .bind("trimaran.events", Bindable.mapOf(String.class, String.class))
+              .orElse(Map.of());
+      for (String name : properties.keySet()) {
+        if (name.startsWith("postgre")) {
+          throw new IllegalStateException(
+              "trimaran.events.%s does not select PostgreSQL: set %s=true"
+                  .formatted(name, ENABLED));
+        }
+      }
+      return false;
     }
   }
 

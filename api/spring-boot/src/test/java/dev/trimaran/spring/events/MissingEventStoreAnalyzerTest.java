@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
@@ -71,5 +73,13 @@ class MissingEventStoreAnalyzerTest {
               .startsWith("Define a bean of type EventSerializer")
               .doesNotContain("trimaran.events");
         });
+  }
+
+  @Test
+  void transactionalEventsNeedPostgresql() {
+    var analysis =
+        new MissingEventStoreAnalyzer(new DefaultListableBeanFactory())
+            .analyze(new NoSuchBeanDefinitionException(TransactionalEvents.class));
+    assertThat(analysis).extracting("action").asString().contains("postgresql.enabled=true");
   }
 }
