@@ -284,6 +284,10 @@ public final class EventStore implements AutoCloseable {
     }
   }
 
+  /**
+   * Closes the event handlers and then the log. If a handler calls this method, it cannot save its
+   * last checkpoint.
+   */
   @Override
   public void close() {
     closeHandlers();

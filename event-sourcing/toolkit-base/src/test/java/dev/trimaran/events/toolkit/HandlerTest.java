@@ -33,6 +33,7 @@ class HandlerTest extends HandlerFixture {
     store.close();
     assertThat(admin.status("mail").leased()).isFalse();
     var worker = mail(instance(log)).start();
+    Await.until("the successor is active", worker::isActive);
     catchUp(worker);
     assertThat(handled).isEqualTo(IntStream.range(0, 5_000).boxed().toList());
     long end = last();

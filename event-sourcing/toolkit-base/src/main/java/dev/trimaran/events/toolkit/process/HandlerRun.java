@@ -81,8 +81,9 @@ final class HandlerRun {
     if (!types.equals(definition.types())) {
       HandlerLoop.LOG.log(
           Level.WARNING,
-          ("handler %s handles %s, but continues from a checkpoint for %s:"
-                  + " if these are different handlers, rename one of them")
+          ("handler %s handles %s, but continues from a checkpoint for %s."
+                  + " Added types are delivered only after this instance takes over."
+                  + " If these are different handlers, rename one of them")
               .formatted(definition.name(), definition.types(), types));
     }
   }

@@ -26,8 +26,9 @@ public interface RunningProjection extends AutoCloseable {
 
   /**
    * Returns the failure that currently blocks the projection, if any. The projection retries
-   * automatically. If the projection is running but has suspended a stream because one of the
-   * stream's events failed, returns a {@link QuarantineException}.
+   * automatically, and may still return its last failure after it has recovered. If the projection
+   * is running but has suspended a stream because one of the stream's events failed, returns a
+   * {@link QuarantineException}.
    */
   Optional<Throwable> failure();
 
