@@ -24,6 +24,11 @@ final class CutoverPrompt implements Cutover {
   private final CountDownLatch requested = new CountDownLatch(1);
   private final AtomicBoolean isListening = new AtomicBoolean();
 
+  /** A silent prompt accepts the signal, but leaves the instructions to the importer. */
+  static Cutover silent(Console console) {
+    return new CutoverPrompt(console, ProgressListener.NONE);
+  }
+
   CutoverPrompt(Console console, ProgressListener progress) {
     this.console = console;
     this.progress = progress;

@@ -46,7 +46,7 @@ public final class ImportCommand extends ConsoleCommand {
       names = "--follow",
       description =
           "Keep copying changes after the initial copy. To cut over, stop the source's writers and"
-              + " press Enter.")
+              + " press Enter; for PostgreSQL, execute the SQL statement that the import prints.")
   boolean follow;
 
   @Option(
@@ -84,8 +84,7 @@ public final class ImportCommand extends ConsoleCommand {
   public void run() throws IOException {
     ImportReport report;
     try (var progress = new ProgressLine(output())) {
-      Optional<Cutover> cutover =
-          follow ? Optional.of(new CutoverPrompt(console(), progress)) : Optional.empty();
+      Optional<Cutover> cutover = follow ? Optional.of(prompt(progress)) : Optional.empty();
       var options =
           new ImportOptions(overwrite, skipUnsupported, Optional.ofNullable(state), cutover);
       report = run(options, progress);
@@ -94,8 +93,14 @@ public final class ImportCommand extends ConsoleCommand {
     report.requireNoDifferences();
   }
 
+  private Cutover prompt(ProgressLine progress) {
+    return sourceOptions.isPostgres()
+        ? CutoverPrompt.silent(console())
+        : new CutoverPrompt(console(), progress);
+  }
+
   private ImportReport run(ImportOptions options, ProgressLine progress) throws IOException {
-    if (PostgresSource.hasScheme(sourceOptions.url.strip())) {
+    if (sourceOptions.isPostgres()) {
       if (translate != null) {
         throw ImportJob.inapplicable("--translate", "every event keeps its position");
       }

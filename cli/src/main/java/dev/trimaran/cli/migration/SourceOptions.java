@@ -105,6 +105,10 @@ final class SourceOptions {
         endpoints.database());
   }
 
+  boolean isPostgres() {
+    return PostgresSource.hasScheme(url.strip());
+  }
+
   /** Parses a PostgreSQL URL and the source's options. */
   PostgresSource parsePostgres(Map<String, String> environment, Duration timeout) {
     Map<String, String> settings = new HashMap<>();

@@ -76,7 +76,7 @@ public final class PostgresImporter {
     if (job.follows() && !head.isReadOnly()) {
       job.progress()
           .note(
-              "after you stop the application, this statement blocks writes and ends the import: "
+              "following changes; to cut over, stop the application and then execute: "
                   + source.cutoverSql());
     }
     for (boolean isLast = !job.follows(); !isLast && !head.isReadOnly(); ) {
