@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -293,6 +294,7 @@ class PostgresImportIT {
               (state, _) -> state);
       return ProcessDefinition.of("rewards", process)
           .follows(Deposited.class, _ -> "all")
+          .lease(Duration.ofSeconds(2))
           .commands(Reward.class, points);
     }
 

@@ -110,6 +110,7 @@ final class PositionedTarget {
         "TARGET_NOT_EMPTY",
         "the target is neither empty nor a partial copy of the source, so positions cannot be preserved: "
             + reason,
-        "import into an empty event store; until the import is complete, do not write to it, scavenge it, or change its users or persistent subscriptions");
+        "import into an empty event store; until the import is complete, do not write to it,"
+            + " scavenge it, or change its users or persistent subscriptions");
   }
 }

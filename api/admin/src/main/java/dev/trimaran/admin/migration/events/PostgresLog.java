@@ -140,7 +140,7 @@ final class PostgresLog implements AutoCloseable {
     if (row.getBoolean("follows_hole")) {
       throw TrimaranException.wrongState(
           "MISSING_EVENT",
-          "the row of event %s@%s has been deleted from the source, and the target would hide all earlier events of that stream"
+          "event %s@%s has been deleted from the source, so the target would hide earlier revisions"
               .formatted(row.getLong("revision") - 1, row.getString("stream")),
           "restore the row, and import into an empty event store");
     }

@@ -157,7 +157,8 @@ public final class PostgresSource {
       return TrimaranException.denied(
           "DENIED",
           "PostgreSQL at " + this + " denied access: " + reason,
-          "check the user, the password (PGPASSWORD or ~/.pgpass), the TLS settings and the user's permissions");
+          "check the user, the password (PGPASSWORD or ~/.pgpass), the TLS settings"
+              + " and the user's permissions");
     }
     // Connection failures, rollbacks, exhausted resources, lock timeouts and shutdowns.
     if (Stream.of("08", "40", "53", "55P03", "57").anyMatch(state::startsWith)) {
