@@ -78,6 +78,12 @@ class MissingLibraryAutoConfiguration {
         if (library == Library.CACHE && ClusterSelection.distributesCache(environment)) {
           continue;
         }
+        if ((library == Library.POSTGRESQL || library == Library.JDBC)
+            && !Binder.get(environment)
+                .bind("trimaran.events.postgresql.enabled", Boolean.class)
+                .orElse(true)) {
+          continue;
+        }
         if (!ClassUtils.isPresent(library.type, factory.getBeanClassLoader())) {
           properties.forEach(library::reject);
         }

@@ -30,6 +30,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -168,6 +169,19 @@ class PostgresEventsIT {
                 .executeWithoutResult(transaction ->
                     assertThat(context.getBean(TransactionalEvents.class).store().log())
                         .isInstanceOf(MemoryEventLog.class)));
+  }
+
+  @Test
+  void onlyAnEnabledLogNeedsSpringJdbc() {
+    var runner =
+        Applications.runner().withClassLoader(new FilteredClassLoader("org.springframework.jdbc"));
+    runner
+        .withPropertyValues(PREFIX + "enabled=false")
+        .run(context -> assertThat(context).hasNotFailed());
+    runner
+        .withPropertyValues(PREFIX + "enabled=true")
+        .run(context ->
+            assertThat(context).getFailure().hasMessageContaining("spring-boot-starter-jdbc"));
   }
 
   @Test

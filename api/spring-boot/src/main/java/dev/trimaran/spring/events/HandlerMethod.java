@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -39,8 +40,12 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
           .thenComparing(each -> each.method.getName())
           .thenComparing(each -> each.method.toString());
 
-  /** Validates the annotated methods of all beans, and returns one builder per handler name. */
-  static List<HandlerBuilder> handlers(ConfigurableListableBeanFactory beans) {
+  /**
+   * Validates the annotated methods of all beans, and returns one builder per handler name. Calls
+   * wait for {@code started}.
+   */
+  static List<HandlerBuilder> handlers(
+      ConfigurableListableBeanFactory beans, CountDownLatch started) {
     Map<String, HandlerBuilder> handlers = new TreeMap<>();
     Map<String, HandlerMethod> firstMethods = new TreeMap<>();
     for (HandlerMethod each : find(beans)) {
@@ -62,7 +67,8 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
         Checks.argument(
             !store.events().typesOf(each.eventClass()).isEmpty(),
             "its first parameter matches no events; add the class to the JsonEvents bean");
-        each.addTo(handlers.computeIfAbsent(name, store::handler), beans.getBean(each.beanName));
+        each.addTo(
+            handlers.computeIfAbsent(name, store::handler), beans.getBean(each.beanName), started);
       } catch (IllegalArgumentException | IllegalStateException | SerializationException e) {
         throw new IllegalStateException(
             "cannot start the @EventHandler method " + each + ": " + e.getMessage(), e);
@@ -128,7 +134,7 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
         "the call would bypass the bean's proxy; the method must not be private, static or final");
   }
 
-  private void addTo(HandlerBuilder handler, Object bean) {
+  private void addTo(HandlerBuilder handler, Object bean, CountDownLatch started) {
     Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
     ReflectionUtils.makeAccessible(invocable);
     if (annotation.fromNow()) {
@@ -137,6 +143,7 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
     handler.on(
         eventClass(),
         (event, call) -> {
+          started.await();
           try {
             if (invocable.getParameterCount() == 1) {
               invocable.invoke(bean, event);

@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.process.HandlerWorker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
@@ -38,14 +39,23 @@ public final class RunningHandlers implements SmartLifecycle {
 
   @Override
   public void start() {
-    List<HandlerBuilder> handlers = new ArrayList<>(HandlerMethod.handlers(beans));
+    // A method may append events, which a handler that starts from now a moment later would miss.
+    var started = new CountDownLatch(1);
+    List<HandlerBuilder> handlers = new ArrayList<>(HandlerMethod.handlers(beans, started));
     handlers.addAll(beans.getBeansOfType(HandlerBuilder.class).values());
     runs.start(
         handlers,
         handler -> {
-          HandlerWorker worker = handler.start();
-          return Map.entry(worker.name(), worker);
+          try {
+            HandlerWorker worker = handler.start();
+            return Map.entry(worker.name(), worker);
+          } catch (RuntimeException e) {
+            // Closing the other handlers waits for their calls.
+            started.countDown();
+            throw e;
+          }
         });
+    started.countDown();
   }
 
   @Override

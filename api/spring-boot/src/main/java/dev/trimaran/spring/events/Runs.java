@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -76,10 +78,19 @@ final class Runs<R> {
         "two beans define the %s '%s': give each its own name".formatted(kind, name));
   }
 
+  /** Closes all runs concurrently, so that their timeouts do not add up. */
   synchronized void stop() {
     running = false;
-    runs.values().forEach(close);
-    runs.clear();
+    Executor threads = task -> Thread.ofPlatform().name(kind + " close").start(task);
+    try {
+      CompletableFuture.allOf(
+              runs.values().stream()
+                  .map(run -> CompletableFuture.runAsync(() -> close.accept(run), threads))
+                  .toArray(CompletableFuture<?>[]::new))
+          .join();
+    } finally {
+      runs.clear();
+    }
   }
 
   boolean isRunning() {

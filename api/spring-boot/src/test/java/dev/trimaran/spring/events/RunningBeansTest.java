@@ -19,7 +19,9 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -181,5 +183,20 @@ class RunningBeansTest {
             })
         .run(context -> assertThat(context).hasNotFailed());
     assertThat(empty[0]).isTrue();
+  }
+
+  @Test
+  void runsAreClosedConcurrently() {
+    var closing = new CountDownLatch(2);
+    var runs =
+        new Runs<String>(
+            "handler",
+            run -> {
+              closing.countDown();
+              Await.until("both runs to be closing", () -> closing.getCount() == 0);
+            });
+    runs.start(List.of("a", "b"), name -> Map.entry(name, name));
+    runs.stop();
+    assertThat(closing.getCount()).isZero();
   }
 }
