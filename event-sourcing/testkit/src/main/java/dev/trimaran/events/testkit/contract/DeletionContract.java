@@ -15,9 +15,11 @@ import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.util.List;
+import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,28 @@ interface DeletionContract extends LogUnderTest {
     assertThat(revisions(stream(log(), stream))).containsExactly(3L, 4L);
     assertThat(revisions(log().read(Read.stream(stream).backwards()).events()))
         .containsExactly(4L, 3L);
+  }
+
+  @Test
+  default void theMetadataOfARevivedStreamCanBeWrittenBack() {
+    String stream = fresh("order");
+    written(log(), Append.limit(stream, 2));
+    written(log(), Append.to(stream, ExpectedRevision.NO_STREAM, events(3)));
+    log().delete(stream, ExpectedRevision.ANY);
+    written(log(), Append.to(stream, ExpectedRevision.NO_STREAM, events(1)));
+    ProposedEvent read = stream(log(), "$$" + stream).getLast().event();
+    var copy =
+        new ProposedEvent(
+            UUID.randomUUID(),
+            read.type(),
+            read.contentType(),
+            read.data(),
+            new byte[0],
+            List.of());
+    written(log(), all(any("$$" + stream, copy)));
+    assertThat(revisions(stream(log(), stream))).containsExactly(3L);
+    written(log(), Append.to(stream, ExpectedRevision.exactly(3), events(2)));
+    assertThat(revisions(stream(log(), stream))).containsExactly(4L, 5L);
   }
 
   @Test

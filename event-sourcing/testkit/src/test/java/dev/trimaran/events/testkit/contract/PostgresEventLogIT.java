@@ -31,6 +31,9 @@ import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
 import dev.trimaran.testsupport.Seeds;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -39,6 +42,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -204,8 +209,86 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
       rejects(Kind.INVALID, "synchronous_commit", () -> PostgresEventLog.open(lossy));
       dirty.setAutoCommit(false);
       dirty.setConnectionInitSql("CREATE TEMPORARY TABLE pending ()");
-      rejects(Kind.INVALID, "uncommitted writes", () -> PostgresEventLog.open(dirty));
+      rejects(Kind.INVALID, "open transaction", () -> PostgresEventLog.open(dirty));
     }
+  }
+
+  @Test
+  void leavesTheTransactionOfATransactionAwareDataSourceOpen() throws Exception {
+    try (Connection own = pool.getConnection()) {
+      Connection bound =
+          proxy(
+              Connection.class,
+              (self, method, arguments) -> {
+                try {
+                  return method.getName().equals("close") ? null : method.invoke(own, arguments);
+                } catch (InvocationTargetException e) {
+                  throw e.getCause();
+                }
+              });
+      var log = PostgresEventLog.open(proxy(DataSource.class, (self, method, arguments) -> bound));
+      own.setAutoCommit(false);
+      number(own, "SELECT set_config('application.tenant', '7', true)");
+      rejects(Kind.INVALID, "open transaction", () -> log.read(EVERYTHING));
+      rejects(Kind.INVALID, "open transaction", () -> log.append(one("a")));
+      assertThat(number(own, "SHOW application.tenant")).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void aReadRetriesWhileTheServerRestarts() throws Exception {
+    var script = new ArrayDeque<Callable<Connection>>();
+    DataSource source =
+        proxy(
+            DataSource.class,
+            (self, method, arguments) ->
+                script.isEmpty() ? pool.getConnection() : script.remove().call());
+    PostgresEventLog log = PostgresEventLog.open(source);
+    Connection lost = DriverManager.getConnection(server.url());
+    lost.close();
+    script.add(() -> lost);
+    for (String state : List.of("08001", "57P03")) {
+      script.add(() -> {
+        throw new SQLException("restarting", state);
+      });
+    }
+    assertThat(stream(log, "absent")).isEmpty();
+    assertThat(script).isEmpty();
+  }
+
+  @Test
+  void explainsThePreparedStatementErrorsOfAPooler() {
+    for (String state : List.of("42P05", "26000")) {
+      DataSource source =
+          proxy(
+              DataSource.class,
+              (self, method, arguments) -> {
+                throw new SQLException("prepared statement S_1", state);
+              });
+      rejects(Kind.INVALID, "prepareThreshold=0", () -> PostgresEventLog.open(source));
+    }
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  @Test
+  void revivalsInABatchWriteMetadataWithoutGaps() throws Exception {
+    PostgresEventLog log = in("revived").open();
+    for (String name : List.of("a", "b", "c")) {
+      written(log, one(name));
+      written(log, document("$$" + name, "{\"x\":[1e3],\"$tb\":" + Long.MAX_VALUE + "}", ""));
+    }
+    Append replacing = all(any("c", event("A")), document("$$c", "{}", "").writes().getFirst());
+    var results = batch(log, "revived", List.of(one("a"), one("b"), replacing, one("a")));
+    assertThat(results.get(0).get()).isEqualTo(new AppendResult.Written(List.of(1L), 106, false));
+    assertThat(results.get(3).get()).isEqualTo(new AppendResult.Written(List.of(2L), 112, false));
+    assertThat(number("SELECT count(*) FROM revived.events")).isEqualTo(13);
+    assertThat(stream(log, "$$b").getLast().event().data())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("{\"x\":[1e3],\"$tb\":1}");
+    assertThat(stream(log, "c")).hasSize(2);
   }
 
   @Test

@@ -65,25 +65,25 @@ final class Connections {
    */
   <T> T retrying(boolean write, Attempt<T> attempt) {
     checkOpen();
-    boolean inDoubt = false;
+    boolean wasLost = false;
     long deadline = 0;
     for (int failures = 0; ; failures++) {
       try {
-        return attempt.run(inDoubt);
+        return attempt.run(write && wasLost);
       } catch (SQLException e) {
         if (failures == 0) {
           deadline = System.nanoTime() + timeout.toNanos();
         }
         EventLogException failure = Failures.translate(e);
         boolean lost = e instanceof LostException;
-        inDoubt |= write && lost;
+        wasLost |= lost;
         boolean tooManyClients = Failures.state(e).equals("53300");
-        boolean retry = lost || tooManyClients || (inDoubt && failure.kind() == Kind.UNAVAILABLE);
+        boolean retry = lost || tooManyClients || (wasLost && failure.kind() == Kind.UNAVAILABLE);
         if (!retry
             || closed
             || Thread.currentThread().isInterrupted()
             || System.nanoTime() - deadline > 0) {
-          throw inDoubt ? indefinite(failure) : failure;
+          throw write && wasLost ? indefinite(failure) : failure;
         }
         LockSupport.parkNanos(
             TimeUnit.MILLISECONDS.toNanos(Math.min(10L * failures, MAX_PAUSE_MS)));
@@ -109,7 +109,7 @@ final class Connections {
       connection.setNetworkTimeout(Runnable::run, networkTimeoutMs);
       autoCommit = connection.getAutoCommit();
       if (!autoCommit) {
-        checkNoPendingWrites(connection);
+        checkNoTransaction(connection);
         connection.setAutoCommit(true);
       }
       return work.run(connection);
@@ -131,19 +131,25 @@ final class Connections {
     }
   }
 
-  /** A transaction-aware data source returns the caller's connection, which we must not commit. */
-  private static void checkNoPendingWrites(Connection connection) throws SQLException {
+  /**
+   * A transaction-aware data source returns the caller's connection, and enabling auto-commit would
+   * commit its transaction. Even without writes, the caller would lose locks, settings and its
+   * snapshot.
+   */
+  private static void checkNoTransaction(Connection connection) throws SQLException {
     try {
       // JDBC forbids this call during a transaction, so it detects one without a round trip.
       connection.setReadOnly(connection.isReadOnly());
-    } catch (SQLException inTransaction) {
-      if (!value(connection, "SELECT txid_current_if_assigned()").isEmpty()) {
-        throw new SQLException(
-            "the data source returned a connection with uncommitted writes; give the log "
-                + "the underlying pool, and use inTransaction to join a transaction",
-            "TR000",
-            inTransaction);
+    } catch (SQLException e) {
+      if (Failures.state(e).startsWith("08")) {
+        throw e;
       }
+      throw new SQLException(
+          "the data source returned a connection with an open transaction, which the log must "
+              + "not commit; give the log a pool that has auto-commit on and is not "
+              + "transaction-aware, and use inTransaction to join a transaction",
+          "TR000",
+          e);
     }
   }
 

@@ -60,6 +60,11 @@ final class Failures {
               "cannot append on a read-only connection; connect to the primary, and turn "
                   + "off default_transaction_read_only and the read-only setting of the pool or "
                   + "transaction";
+          case "42P05", "26000" ->
+              "a pooler such as PgBouncer does not preserve prepared statements ("
+                  + summary(e)
+                  + "); add prepareThreshold=0 to the JDBC URL, or set max_prepared_statements in"
+                  + " PgBouncer 1.21 or later";
           case "53100" ->
               "PostgreSQL's disk is full (" + summary(e) + "); free some space and retry";
           case "42501" ->
@@ -76,7 +81,7 @@ final class Failures {
     if (state(e).matches("28...|42501|TR003")) {
       return Kind.DENIED;
     }
-    return isCausedByData(e) || state(e).matches("(TR|42|3D|3F|P0)...|25P02")
+    return isCausedByData(e) || state(e).matches("(TR|42|3D|3F|P0)...|25P02|26000")
         ? Kind.INVALID
         : Kind.UNAVAILABLE;
   }

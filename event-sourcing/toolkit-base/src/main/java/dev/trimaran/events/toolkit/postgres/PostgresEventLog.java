@@ -23,7 +23,8 @@ import javax.sql.DataSource;
  * var store = EventStore.over(PostgresEventLog.open(dataSource), JsonEvents.of(BankEvent.class));
  * }</pre>
  *
- * <p>Each call borrows a connection, so the data source should be a pool. The application provides
+ * <p>Each call borrows a connection, so the data source should be a pool. It must not be
+ * transaction-aware: a connection with an open transaction is rejected. The application provides
  * the PostgreSQL JDBC driver. Crypto-shredding, system streams, and stream settings other than
  * {@code $maxCount} and {@code $tb} are rejected as {@link EventLogException.Kind#INVALID}.
  */

@@ -258,12 +258,15 @@ BEGIN
 END $fn$;
 
 -- Updates the limits after a write to a stream that has limits, or to a metadata stream.
+-- Head is the last position of the log. It advances if the write revives a deleted stream.
 CREATE FUNCTION {schema}.apply_limits(
-  name text, first_revision bigint, last_position bigint, last_data bytea, retention interval)
-RETURNS void LANGUAGE plpgsql AS $fn$
+  name text, first_revision bigint, last_position bigint, last_data bytea, retention interval,
+  INOUT head bigint)
+LANGUAGE plpgsql AS $fn$
 DECLARE
   document json;
   tb bigint;
+  latest {schema}.events;
 BEGIN
   IF name LIKE '$%' THEN
     name := substr(name, 3);
@@ -276,6 +279,21 @@ BEGIN
   ELSE
     UPDATE {schema}.stream_limits SET deleted = false, truncate_before = first_revision
       WHERE stream = name AND deleted;
+    IF FOUND THEN
+      SELECT * INTO latest FROM {schema}.events WHERE stream = '$$' || name ORDER BY revision DESC LIMIT 1;
+      -- As in a cluster, a new document records the revival. Otherwise, a client that edits the
+      -- metadata would delete the stream again. A later document in the same append takes precedence.
+      IF latest.position < last_position THEN
+        head := head + 1;
+        INSERT INTO {schema}.events
+          SELECT head, latest.revision + 1, date_trunc('milliseconds', clock_timestamp()),
+            gen_random_uuid(), true, latest.stream, latest.type, '{}',
+            convert_to('{' || string_agg(to_json(key)::text || ':'
+              || CASE key WHEN '$tb' THEN first_revision::text ELSE value::text END, ',') || '}', 'UTF8'),
+            ''
+          FROM json_each(convert_from(latest.data, 'UTF8')::json);
+      END IF;
+    END IF;
   END IF;
   PERFORM {schema}.hide_events(name, last_position, retention);
 END $fn$;
@@ -444,8 +462,8 @@ BEGIN
     CONTINUE WHEN limited IS NULL;
     FOREACH k IN ARRAY limited LOOP
       CONTINUE WHEN w_position[k] IS NULL OR w_first[k + 1] = w_first[k];
-      PERFORM {schema}.apply_limits(w_stream[k], w_revision[k] + w_first[k],
-        w_position[k] + w_first[k + 1] - 1, e_data[w_first[k + 1] - 1], log.retention);
+      head := {schema}.apply_limits(w_stream[k], w_revision[k] + w_first[k],
+        w_position[k] + w_first[k + 1] - 1, e_data[w_first[k + 1] - 1], log.retention, head);
     END LOOP;
     limited := NULL;
   END LOOP;
