@@ -47,6 +47,9 @@ final class WorkerLease {
   private Instant lastWriteTime = Instant.MIN;
   private boolean held;
 
+  /** Whether the outcome of the last write is unknown, as after an interrupt. */
+  private boolean inDoubt;
+
   /**
    * Creates a lease. {@code start} supplies the first position to read if there is no saved
    * progress.
@@ -114,6 +117,7 @@ final class WorkerLease {
 
   /** Discards the lease without writing to the log. */
   void clear() {
+    inDoubt = false;
     held = false;
     revision = UNKNOWN_REVISION;
   }
@@ -140,7 +144,12 @@ final class WorkerLease {
 
   /** Releases the lease, so that another worker can take over immediately. */
   void release() {
-    if (held) {
+    if (inDoubt) {
+      // The write in doubt may still be on its way, and then defeats the first attempt.
+      for (int attempt = 0; attempt < 2 && isLastWriter(); attempt++) {
+        append(progress, "", List.of());
+      }
+    } else if (held) {
       append(progress, "", List.of());
     }
   }
@@ -151,6 +160,7 @@ final class WorkerLease {
     var event = JSON.write(UUID.randomUUID(), newProgress.withOwner(owner), EventContext.NONE);
     List<StreamAppend> writes = new ArrayList<>(others);
     writes.addFirst(new StreamAppend(stream, expected, List.of(event)));
+    inDoubt = true;
     boolean saved =
         switch (log.append(new Append(writes, null))) {
           case AppendResult.Written written -> {
@@ -168,6 +178,7 @@ final class WorkerLease {
             yield false;
           }
         };
+    inDoubt = false;
     held = saved && !owner.isEmpty();
     if (saved && Long.bitCount(revision + 1) == 1) {
       log.append(
