@@ -58,12 +58,14 @@ public final class PostgresServer implements AutoCloseable {
     return server;
   }
 
-  /** Returns the newest installed version of a program. */
-  private static Path find(String program) throws IOException {
+  /**
+   * Returns the directory of the newest version's programs, or skips the test like {@link #start}.
+   */
+  public static Path binaries() throws IOException {
     try (Stream<Path> versions = Files.isDirectory(PACKAGES) ? Files.list(PACKAGES) : Stream.of()) {
       return versions
-          .map(version -> version.resolve("bin").resolve(program))
-          .filter(Files::isExecutable)
+          .map(version -> version.resolve("bin"))
+          .filter(bin -> Files.isExecutable(bin.resolve("postgres")))
           .max(Path::compareTo)
           .orElseThrow(PostgresServer::notInstalled);
     }
@@ -81,7 +83,7 @@ public final class PostgresServer implements AutoCloseable {
   /** PostgreSQL does not run as root, so root starts it as the user that Debian creates. */
   private static ProcessBuilder command(Path directory, String program, List<String> arguments)
       throws IOException {
-    List<String> line = new ArrayList<>(List.of(find(program).toString()));
+    List<String> line = new ArrayList<>(List.of(binaries().resolve(program).toString()));
     if (System.getProperty("user.name").equals("root")) {
       var users = directory.getFileSystem().getUserPrincipalLookupService();
       Files.setOwner(directory, users.lookupPrincipalByName("postgres"));

@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class PostgresLogSystem implements EventSystem {
 
   private static final String TYPE = "benchmark";
-  private static final long FIRST_POSITION = 100;
 
   /**
    * Writes the same streams as for the other systems, and tags each event with its stream's name.
@@ -96,7 +95,13 @@ final class PostgresLogSystem implements EventSystem {
     String hex = HexFormat.of().formatHex(payload);
     servers.execute(
         String.format(
-            Locale.ROOT, FILL, FIRST_POSITION, events, EventData.STREAM_EVENTS, TYPE, hex));
+            Locale.ROOT,
+            FILL,
+            PostgresEventLog.FIRST_POSITION,
+            events,
+            EventData.STREAM_EVENTS,
+            TYPE,
+            hex));
     servers.finishLoading();
   }
 
@@ -163,7 +168,7 @@ final class PostgresLogSystem implements EventSystem {
       long number = random.nextInt(data.filledStreams());
       var item =
           new EventQuery.Item(List.of(TYPE), List.of(RequestFields.stream("filled", number)));
-      long last = FIRST_POSITION + (number + 1) * EventData.STREAM_EVENTS - 1;
+      long last = PostgresEventLog.FIRST_POSITION + (number + 1) * EventData.STREAM_EVENTS - 1;
       return new AppendCondition(new EventQuery(List.of(item)), last);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
+import dev.trimaran.testsupport.PostgresServer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class PostgresLogSystemIT {
     try (var group = ServerGroup.temporary("bench-events");
         var system =
             new PostgresLogSystem(
-                new PostgresServers(PostgresSystem.newest(), group), new EventData(16, 300))) {
+                new PostgresServers(PostgresServer.binaries(), group), new EventData(16, 300))) {
       system.start();
       system.fill();
       for (EventRow.Kind kind : EventRow.Kind.values()) {
