@@ -34,6 +34,8 @@ train() {
   [ -f "$new/cli.jar" ] || join
   port=$((10000 + $$ % 300 * 30))
   choose server
+  # Profile every compiled method, however long the queue of the optimizing compiler is.
+  flags="$flags -XX:Tier3DelayOn=100000"
   record dev.trimaran.server.Training "$new/training" $port </dev/null &
   trained=$!
   # Another server may own the ports, so write only after all nine roles have reported that they are ready.
@@ -76,9 +78,9 @@ exercise() {
   # The port layout is described in dev.trimaran.server.Training.
   stores=127.0.0.1:$port,127.0.0.1:$((port + 10)),127.0.0.1:$((port + 20))
   events=127.0.0.1:$((port + 2)),127.0.0.1:$((port + 12)),127.0.0.1:$((port + 22))
-  choose bench
-  "$jdk/bin/java" $flags -XX:TieredStopAtLevel=1 -cp "$classpath" dev.trimaran.benchmarks.events.TrainingLoad \
-    "$stores" "$events" >>"$log" 2>&1 </dev/null || true
+  send_load dev.trimaran.benchmarks.events.TrainingLoad "$stores" "$events"
+  send_load dev.trimaran.benchmarks.cache.cluster.CacheTraining \
+    $((port + 3)) $((port + 4)) $((port + 14)) $((port + 24))
   # This launcher makes `up` run its own code without starting a node.
   printf '#!/bin/sh\nexec sleep 1\n' >"$new/training/no-server"
   chmod +x "$new/training/no-server"
@@ -108,6 +110,12 @@ up --dir local --port-base $((port + 7)) --cache-port $((port + 9000)) --no-even
 END
   kill $trained 2>/dev/null || true
   wait $learning
+}
+
+# send_load CLASS ARGUMENT...: runs a load generator. If it fails, the AOT cache only has fewer profiles.
+send_load() {
+  choose bench
+  "$jdk/bin/java" $flags -XX:TieredStopAtLevel=1 -cp "$classpath" "$@" >>"$log" 2>&1 </dev/null || true
 }
 
 # learn SUBCOMMAND: runs the commands on standard input and creates the AOT cache that SUBCOMMAND uses.
