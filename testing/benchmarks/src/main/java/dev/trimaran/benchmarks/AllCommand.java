@@ -17,6 +17,7 @@ import dev.trimaran.benchmarks.library.RaftCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
 import dev.trimaran.benchmarks.report.Results;
 import dev.trimaran.benchmarks.report.SuiteResult;
+import dev.trimaran.benchmarks.startup.TestClusterCommand;
 import dev.trimaran.benchmarks.startup.UpCommand;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,7 +42,9 @@ import picocli.CommandLine.Spec;
       "Runs every benchmark against the competitors that are installed.",
       "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
           + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
-          + " --suites names them, the additional suites run one round, without the earlier release."
+          + " --suites names them, the additional suites run one round, without the earlier release.",
+      "The suites test-cluster, kv-5 and cache-cluster-5 (five nodes) and events-postgres (the"
+          + " toolkit's log in PostgreSQL) run only if --suites names them."
     },
     footer = {
       "",
@@ -54,7 +57,14 @@ final class AllCommand implements Callable<Integer> {
   /** The options that apply to the whole run, and so are not passed on to each suite. */
   private static final Set<String> OWN_OPTIONS =
       Set.of(
-          "--against", "--save", "--output", "--details", "--chart", "--dry-run", "--time-limit");
+          "--against",
+          "--save",
+          "--continue",
+          "--output",
+          "--details",
+          "--chart",
+          "--dry-run",
+          "--time-limit");
 
   /**
    * A suite with its settings.
@@ -64,26 +74,30 @@ final class AllCommand implements Callable<Integer> {
    * @param quick further options for a run with {@code --quick}
    */
   private record Preset(
-      String name, Supplier<SuiteCommand> command, String settings, String full, String quick) {}
+      String name, Supplier<SuiteCommand> command, String settings, String full, String quick) {
+    boolean hasFixedPrograms() {
+      return settings.contains("--against=");
+    }
+  }
 
   private static final List<Preset> MAIN =
       List.of(
           new Preset("up", UpCommand::new, "", "", ""),
-          new Preset("kv", KvCommand::new, "", "", ""),
+          new Preset("kv", KvCommand::new, "--clients=1,100;--growth", "", "--keys=1000"),
           new Preset(
               "events",
               EventsCommand::new,
-              "--rows=read,append 1;--writers=1,64",
-              "--seconds=1.5",
-              ""),
+              "--rows=read,append 1;--writers=1,64;--growth",
+              "--log=50000;--seconds=2",
+              "--log=5000"),
           new Preset(
               "cache",
               ThroughputCommand::new,
-              "--rows=SET,GET,ZADD,SCRIPT;--pipeline=1,16;--pipelined=SET,GET;--value=64",
-              "--first=15;--seconds=1",
-              ""),
-          new Preset("embedded", EmbeddedCommand::new, "", "--first=1.5;--seconds=0.5", ""),
-          new Preset("raft", RaftCommand::new, "", "--first=6;--seconds=1.5", ""),
+              "--rows=SET,GET,ZADD,SCRIPT;--pipeline=1,16;--pipelined=SET,GET;--value=64;--growth",
+              "--seconds=2",
+              "--keys=20000"),
+          new Preset("embedded", EmbeddedCommand::new, "", "--first=0;--seconds=1", ""),
+          new Preset("raft", RaftCommand::new, "", "--first=0;--seconds=2", ""),
           new Preset("restart", RestartCommand::new, "--nodes=1", "", ""));
 
   private static final List<Preset> ADDITIONAL =
@@ -99,13 +113,30 @@ final class AllCommand implements Callable<Integer> {
               "events-bulk",
               EventsCommand::new,
               "--rows=append 100,catch_up;--log=50000",
-              "--first=6;--seconds=1",
+              "--first=0;--seconds=2",
               ""),
-          new Preset(
-              "cache-cluster", ClusterCommand::new, "--copies=2", "--first=12;--seconds=1", ""),
-          new Preset("api", ApiCommand::new, "", "--first=24;--seconds=1.5", "--threads=16"),
+          new Preset("cache-cluster", ClusterCommand::new, "--copies=2", "", ""),
+          new Preset("api", ApiCommand::new, "--threads=16", "--first=0;--seconds=2", ""),
           new Preset(
               "projections", ProjectionsCommand::new, "--loop-events=2000", "--events=500000", ""));
+
+  private static final List<Preset> ON_REQUEST =
+      List.of(
+          new Preset("test-cluster", TestClusterCommand::new, "", "", ""),
+          new Preset(
+              "kv-5", KvCommand::new, "--nodes=5;--clients=100;--first=0", "", "--keys=1000"),
+          new Preset(
+              "cache-cluster-5",
+              ClusterCommand::new,
+              "--nodes=5;--copies=2;--pipeline=1;--first=0",
+              "",
+              ""),
+          new Preset(
+              "events-postgres",
+              EventsCommand::new,
+              "--against=trimaran-postgres,postgres;--rows=append 1;--writers=1,64;--first=0",
+              "--log=50000",
+              "--log=5000"));
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final RunOptions options = new RunOptions();
@@ -114,22 +145,31 @@ final class AllCommand implements Callable<Integer> {
       names = "--suites",
       paramLabel = "NAME",
       split = ",",
-      description = "Comma-separated list of the suites to run (default: all).")
+      description =
+          "Comma-separated list of the suites to run (default: the main and additional suites).")
   private List<String> names = List.of();
 
   @Option(
       names = "--first",
       paramLabel = "SECONDS",
       description =
-          "Length of the start-up period in all suites (default: 30 for kv and events, and less for"
-              + " the others, as the report states).")
+          "Length of the start-up period in all suites (default: 30 for kv, events, cache and"
+              + " cache-cluster, and 0 for the others).")
   String first = "";
 
   @Option(
       names = "--seconds",
       paramLabel = "SECONDS",
-      description = "Duration of each measurement of the warm state (default: 0.5 to 2).")
+      description = "Duration of each measurement of the warm state (default: 0.5 to 3).")
   String seconds = "";
+
+  @Option(
+      names = "--max-warm-up",
+      paramLabel = "SECONDS",
+      description =
+          "Maximum time that a server runs while its JIT compiler settles (default: 120, or 0 with"
+              + " --quick).")
+  String maxWarmUp = "";
 
   // The suites define and read the following options. The fields only make them valid here.
   @Option(names = "--etcd", paramLabel = "PATH", description = "Path of the etcd executable.")
@@ -167,10 +207,13 @@ final class AllCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    List<Preset> presets = Stream.concat(MAIN.stream(), ADDITIONAL.stream()).toList();
+    List<Preset> presets = Stream.of(MAIN, ADDITIONAL, ON_REQUEST).flatMap(List::stream).toList();
     requireKnown("suite", names, presets.stream().map(Preset::name).toList());
     List<Preset> chosen =
-        presets.stream().filter(each -> names.isEmpty() || names.contains(each.name())).toList();
+        presets.stream()
+            .filter(
+                each -> names.isEmpty() ? !ON_REQUEST.contains(each) : names.contains(each.name()))
+            .toList();
     requireKnown(
         "program",
         options.against(),
@@ -206,11 +249,15 @@ final class AllCommand implements Callable<Integer> {
     String settings =
         preset.settings() + ";" + (options.isQuick() ? preset.quick() : preset.full());
     Stream.of(settings.split(";")).filter(word -> !word.isEmpty()).forEach(arguments::add);
+    Checks.argument(
+        against.isEmpty() || !preset.hasFixedPrograms(),
+        preset.name() + " selects its own programs; run it without --against");
     against.forEach(name -> arguments.add("--against=" + name));
     boolean isBrief = names.isEmpty() && ADDITIONAL.contains(preset);
     SuiteCommand command = (SuiteCommand) suite.userObject();
     boolean hasRelease =
         command.programs().contains(SuiteResult.RELEASED)
+            && !preset.hasFixedPrograms()
             && (!isBrief || against.contains(SuiteResult.RELEASED));
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
       String name = option.longestName();

@@ -8,6 +8,7 @@ import dev.trimaran.benchmarks.library.ApiCommand;
 import dev.trimaran.benchmarks.library.EmbeddedCommand;
 import dev.trimaran.benchmarks.library.RaftCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
+import dev.trimaran.benchmarks.startup.TestClusterCommand;
 import dev.trimaran.benchmarks.startup.UpCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Command;
       AllCommand.class,
       ReportCommand.class,
       UpCommand.class,
+      TestClusterCommand.class,
       KvCommand.class,
       RestartCommand.class,
       CacheBenchCommand.class,

@@ -18,6 +18,11 @@ interface EventSystem extends AutoCloseable {
   /** Writes the streams that the read workloads will read, if the system supports reads. */
   default void fill() throws IOException, InterruptedException {}
 
+  /** Adds the streams that {@code larger} has in addition. Later reads choose among all streams. */
+  default void grow(EventData larger) throws IOException, InterruptedException {
+    throw new UnsupportedOperationException("this program does not support --growth");
+  }
+
   /**
    * Runs a workload in a closed loop, in which each client starts its next call as soon as the
    * previous call completes.

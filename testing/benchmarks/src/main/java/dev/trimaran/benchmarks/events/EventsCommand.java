@@ -8,6 +8,7 @@ import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
+import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.process.Launcher;
 import dev.trimaran.benchmarks.report.Row;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
@@ -49,6 +50,8 @@ public final class EventsCommand extends SuiteCommand {
   private static final int MAX_WRITERS = 256;
   private static final String POSTGRES_LOG = "trimaran-postgres";
   private static final String LARGE_POSTGRES_LOG = POSTGRES_LOG + "-10x";
+  private static final EventRow CONCURRENT_READS =
+      new EventRow(EventRow.Kind.READ, 16, EventData.STREAM_EVENTS);
 
   @Mixin private final ScheduleOptions durations = new ScheduleOptions();
 
@@ -99,6 +102,13 @@ public final class EventsCommand extends SuiteCommand {
   private @Nullable Integer logEvents;
 
   @Option(
+      names = "--growth",
+      description =
+          "Finally load ten times as many streams, and repeat the reads of 16 clients."
+              + " The earlier release omits this step.")
+  private boolean measuresGrowth;
+
+  @Option(
       names = "--postgres",
       paramLabel = "DIR",
       description =
@@ -120,7 +130,7 @@ public final class EventsCommand extends SuiteCommand {
   private List<EventRow> allWorkloads() {
     List<EventRow> rows = new ArrayList<>();
     rows.add(new EventRow(EventRow.Kind.READ, 1, EventData.STREAM_EVENTS));
-    rows.add(new EventRow(EventRow.Kind.READ, 16, EventData.STREAM_EVENTS));
+    rows.add(CONCURRENT_READS);
     rows.add(
         new EventRow(EventRow.Kind.CATCH_UP, 1, data().filledStreams() * EventData.STREAM_EVENTS));
     rows.add(new EventRow(EventRow.Kind.CONDITION, 1, 1));
@@ -160,7 +170,11 @@ public final class EventsCommand extends SuiteCommand {
   protected List<Row> rows() {
     requireRange("--writers", writers, 1, MAX_WRITERS);
     requireRange("--data", List.of(dataBytes), 1, Integer.MAX_VALUE);
-    requireRange("--log", List.of(data().logEvents()), EventData.STREAM_EVENTS, Integer.MAX_VALUE);
+    requireRange(
+        "--log",
+        List.of(data().logEvents()),
+        EventData.STREAM_EVENTS,
+        Integer.MAX_VALUE / (measuresGrowth ? Row.GROWTH : 1));
     List<String> names = allWorkloads().stream().map(EventRow::name).distinct().toList();
     for (String name : only) {
       Checks.argument(
@@ -172,7 +186,24 @@ public final class EventsCommand extends SuiteCommand {
             || names().stream().allMatch(name -> name.startsWith(POSTGRES_LOG)),
         "only the log in PostgreSQL measures the row condition; specify --against"
             + " trimaran-postgres-10x,trimaran-postgres");
-    return workloads().stream().map(EventRow::row).toList();
+    List<Row> rows = new ArrayList<>(workloads().stream().map(this::row).toList());
+    if (measuresGrowth) {
+      Checks.argument(
+          workloads().contains(CONCURRENT_READS), "--growth measures reads; add read to --rows");
+      Checks.argument(
+          names().stream().noneMatch(name -> name.startsWith(POSTGRES_LOG)),
+          "the log in PostgreSQL does not support --growth; specify --against"
+              + " trimaran-postgres-10x,trimaran-postgres instead");
+      rows.add(rows.indexOf(row(CONCURRENT_READS)) + 1, CONCURRENT_READS.row().grown());
+    }
+    return rows;
+  }
+
+  /** A replicated append needs a second round trip, to a follower. */
+  private Row row(EventRow workload) {
+    return workload.clients() == 1 && workload.events() == 1
+        ? workload.row().withFloor(1, names().getFirst().endsWith("3") ? 2 : 1)
+        : workload.row();
   }
 
   @Override
@@ -257,11 +288,14 @@ public final class EventsCommand extends SuiteCommand {
             system.start();
             turn.markReady();
             system.fill();
-            turn.measure(
-                workloads().stream().filter(system::supports).toList(),
-                EventRow::row,
+            Turn.Load<EventRow> load =
                 (row, warmUp, window, probe) ->
-                    Reading.of(system.run(row, warmUp, window, probe), row.events()));
+                    Reading.of(system.run(row, warmUp, window, probe), row.events());
+            turn.measure(workloads().stream().filter(system::supports).toList(), this::row, load);
+            if (measuresGrowth && !turn.isReleased() && system.supports(CONCURRENT_READS)) {
+              system.grow(new EventData(dataBytes, Row.GROWTH * data().logEvents()));
+              turn.measureWarm(List.of(CONCURRENT_READS), row -> row.row().grown(), load);
+            }
           }
         });
   }

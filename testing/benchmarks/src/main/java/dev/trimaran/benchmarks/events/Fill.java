@@ -13,6 +13,11 @@ final class Fill implements Workload {
   private long next;
 
   Fill(int dataBytes) {
+    this(dataBytes, 0);
+  }
+
+  Fill(int dataBytes, int firstStream) {
+    this.next = firstStream;
     this.appends = new AppendCalls("filled", 1, EventData.STREAM_EVENTS, dataBytes);
   }
 

@@ -29,7 +29,7 @@ final class PostgresSystem implements EventSystem {
 
   private final PostgresServers servers;
   private final int standbys;
-  private final EventData data;
+  private EventData data;
   private int runs;
 
   /** Prepares the system. If there are standbys, one of them must sync each commit. */
@@ -69,9 +69,20 @@ final class PostgresSystem implements EventSystem {
 
   @Override
   public void fill() throws IOException {
+    fillFrom(0);
+  }
+
+  @Override
+  public void grow(EventData larger) throws IOException {
+    int existing = data.filledStreams();
+    data = larger;
+    fillFrom(existing);
+  }
+
+  private void fillFrom(int firstStream) throws IOException {
     try (Connection connection = servers.connect()) {
       var appends = new PostgresEvents.Appends(connection, data.dataBytes());
-      for (int i = 0; i < data.filledStreams(); i++) {
+      for (int i = firstStream; i < data.filledStreams(); i++) {
         appends.append(RequestFields.stream("filled", i), 0, EventData.STREAM_EVENTS);
       }
       servers.finishLoading();

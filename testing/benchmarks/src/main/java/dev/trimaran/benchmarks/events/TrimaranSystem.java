@@ -33,7 +33,7 @@ final class TrimaranSystem implements EventSystem {
   private final Program program;
   private final int nodes;
   private final boolean usesCallPerAppend;
-  private final EventData data;
+  private EventData data;
   private final LoadGenerator generator = new LoadGenerator();
   private String leader = "";
   private int runs;
@@ -76,11 +76,23 @@ final class TrimaranSystem implements EventSystem {
 
   @Override
   public void fill() throws IOException, InterruptedException {
+    fillFrom(0);
+  }
+
+  @Override
+  public void grow(EventData larger) throws IOException, InterruptedException {
+    int existing = data.filledStreams();
+    data = larger;
+    fillFrom(existing);
+  }
+
+  private void fillFrom(int firstStream) throws IOException, InterruptedException {
+    int streams = data.filledStreams() - firstStream;
     LoadResult filled =
         generator.runCalls(
-            new Fill(data.dataBytes()),
-            shape(Math.min(MAX_CONNECTIONS, data.filledStreams())),
-            data.filledStreams(),
+            new Fill(data.dataBytes(), firstStream),
+            shape(Math.min(MAX_CONNECTIONS, streams)),
+            streams,
             Duration.ofSeconds(60 + data.logEvents() / 5_000));
     if (filled.errors() > 0) {
       throw new IOException("an append was rejected: " + filled.firstError());

@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.harness;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.report.Results;
 import dev.trimaran.benchmarks.report.Row;
 import java.io.IOException;
@@ -61,6 +62,13 @@ public final class RunOptions {
   private @Nullable Path file;
 
   @Option(
+      names = "--continue",
+      description =
+          "Keep the results of other suites that are already in the file of --save. A suite that"
+              + " runs again replaces its earlier results.")
+  private boolean continues;
+
+  @Option(
       names = "--time-limit",
       paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
@@ -88,6 +96,7 @@ public final class RunOptions {
    */
   public int run(List<Suite> suites, CommandLine line, Function<Results, Object> document)
       throws IOException, InterruptedException {
+    Checks.argument(!continues || file != null, "--continue requires --save FILE");
     Consumer<String> progress =
         text -> {
           line.getErr().println(text);
@@ -103,7 +112,11 @@ public final class RunOptions {
     if (isDryRun) {
       return 0;
     }
-    Results results = new Runner(progress, file, limitSeconds).run(suites);
+    var runner = new Runner(progress, file, limitSeconds);
+    if (continues) {
+      runner.keepSavedSuites();
+    }
+    Results results = runner.run(suites);
     report.print(results, document.apply(results), line.getOut());
     return results.hasFailures() ? 1 : 0;
   }

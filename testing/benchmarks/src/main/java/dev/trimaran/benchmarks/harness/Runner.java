@@ -4,6 +4,7 @@ import dev.trimaran.benchmarks.report.Results;
 import dev.trimaran.benchmarks.report.Row;
 import dev.trimaran.benchmarks.report.SuiteResult;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -28,8 +29,11 @@ final class Runner {
   private final Consumer<String> progress;
   private final @Nullable Path file;
   private final double limitSeconds;
-  private final Results results = new Results(machine(), new ArrayList<>());
+  private final Results results =
+      new Results(
+          machine() + ", " + Instant.now().truncatedTo(ChronoUnit.SECONDS), new ArrayList<>());
   private final long startNanos = System.nanoTime();
+  private List<SuiteResult> earlier = List.of();
 
   /**
    * Creates a runner.
@@ -46,12 +50,23 @@ final class Runner {
   private static String machine() {
     return String.format(
         Locale.ROOT,
-        "%s %s, %s, Java %s, %s",
+        "%s %s, %s, Java %s",
         System.getProperty("os.name"),
         System.getProperty("os.arch"),
         Row.count(Runtime.getRuntime().availableProcessors(), "core"),
-        Runtime.version(),
-        Instant.now().truncatedTo(ChronoUnit.SECONDS));
+        Runtime.version());
+  }
+
+  /** Makes the file retain the suites that it already contains, unless they run again. */
+  void keepSavedSuites() throws IOException {
+    if (file != null && Files.exists(file)) {
+      Results saved = Results.read(List.of(file));
+      if (!saved.machine().startsWith(machine())) {
+        throw new IOException(
+            file + " is from another machine or JDK (" + saved.machine() + "); save to a new file");
+      }
+      earlier = saved.suites();
+    }
   }
 
   Results run(List<Suite> suites) throws IOException, InterruptedException {
@@ -93,7 +108,7 @@ final class Runner {
       }
       for (var contender : round % 2 == 1 ? contenders : contenders.reversed()) {
         String name = contender.getKey();
-        var turn = new Turn(suite, name, round, result, progress);
+        var turn = new Turn(suite, name, round, result, progress, Turn.Instruments.REAL);
         if (Collections.frequency(aborted, name) >= MAX_ABORTED_TURNS) {
           turn.note("failed " + MAX_ABORTED_TURNS + " times and skipped the remaining rounds");
           continue;
@@ -139,7 +154,10 @@ final class Runner {
 
   private void save() throws IOException {
     if (file != null) {
-      results.save(file);
+      List<SuiteResult> all = new ArrayList<>(earlier);
+      results.suites().forEach(suite -> all.removeIf(old -> old.name().equals(suite.name())));
+      all.addAll(results.suites());
+      new Results(results.machine(), all).save(file);
     }
   }
 }

@@ -1,8 +1,10 @@
 package dev.trimaran.benchmarks.harness;
 
 import dev.trimaran.benchmarks.load.LoadGenerator;
+import dev.trimaran.benchmarks.machine.CompilerMeter;
 import dev.trimaran.benchmarks.machine.CpuMeter;
 import dev.trimaran.benchmarks.machine.CpuReading;
+import dev.trimaran.benchmarks.machine.Floor;
 import dev.trimaran.benchmarks.machine.Memory;
 import dev.trimaran.benchmarks.report.Metric;
 import dev.trimaran.benchmarks.report.Phase;
@@ -12,12 +14,17 @@ import dev.trimaran.benchmarks.report.SuiteResult;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class Turn implements AutoCloseable {
 
   /**
-   * The shortest measurement in the start-up period, as a share of that period. It applies if the
-   * rows are running late, and must be long enough for slow requests to complete.
+   * The shortest measurement in the start-up period, as a share of that period. It must be long
+   * enough for slow requests to complete.
    */
   private static final double MIN_WINDOW_SHARE = 0.02;
 
@@ -37,15 +44,34 @@ public final class Turn implements AutoCloseable {
         throws IOException, InterruptedException;
   }
 
+  /**
+   * The inputs that decide when a phase ends.
+   *
+   * @param compilers starts measuring the JIT compilers of some processes, in percent of one core
+   */
+  record Instruments(LongSupplier nanos, Function<List<Long>, DoubleSupplier> compilers) {
+    static final Instruments REAL =
+        new Instruments(System::nanoTime, pids -> new CompilerMeter(pids)::percent);
+  }
+
+  private final Instruments instruments;
   private final Suite suite;
   private final String program;
   private final int round;
   private final SuiteResult result;
   private final Consumer<String> progress;
   private @Nullable ServerGroup group;
-  private long readyNanos = System.nanoTime();
+  private long readyNanos;
 
-  Turn(Suite suite, String program, int round, SuiteResult result, Consumer<String> progress) {
+  Turn(
+      Suite suite,
+      String program,
+      int round,
+      SuiteResult result,
+      Consumer<String> progress,
+      Instruments instruments) {
+    this.instruments = instruments;
+    this.readyNanos = instruments.nanos().getAsLong();
     this.suite = suite;
     this.program = program;
     this.round = round;
@@ -62,7 +88,16 @@ public final class Turn implements AutoCloseable {
 
   /** Starts the clock of the start-up period. Loading a suite's data is part of that period. */
   public void markReady() {
-    readyNanos = System.nanoTime();
+    readyNanos = instruments.nanos().getAsLong();
+  }
+
+  private double ageSeconds() {
+    return (instruments.nanos().getAsLong() - readyNanos) / 1e9;
+  }
+
+  /** Returns whether the program is the earlier release. */
+  public boolean isReleased() {
+    return program.equals(SuiteResult.RELEASED);
   }
 
   /** Starts measuring the CPU time of the servers, including their child processes. */
@@ -85,29 +120,115 @@ public final class Turn implements AutoCloseable {
    */
   public <T> void measure(List<T> workloads, Function<T, Row> row, Load<T> load)
       throws IOException, InterruptedException {
+    measure(workloads, workloads, row, load);
+  }
+
+  /**
+   * Measures the workloads {@code cold} in the first phase, and all workloads in the other phases.
+   */
+  public <T> void measure(List<T> cold, List<T> workloads, Function<T, Row> row, Load<T> load)
+      throws IOException, InterruptedException {
+    boolean hasStartUp = suite.schedule().first() > 0;
+    if (hasStartUp && hasJit()) {
+      measureStartUp(Phase.COLD, cold, row, load);
+      measureStartUp(Phase.EARLY, workloads, row, load);
+    }
+    int from = result.samples().size();
+    measureWarm(workloads, row, load);
+    if (hasStartUp && !hasJit()) {
+      for (Sample warm : List.copyOf(result.samples().subList(from, result.samples().size()))) {
+        result.samples().add(new Sample(warm.row(), Phase.COLD, program, round, warm.values()));
+        result.samples().add(new Sample(warm.row(), Phase.EARLY, program, round, warm.values()));
+      }
+      note("has no JIT compiler, so one measurement per round counts for all phases");
+    }
+  }
+
+  private boolean hasJit() {
+    return Objects.requireNonNull(suite.contenders().get(program)).hasJit();
+  }
+
+  /**
+   * Divides the rest of a phase among the workloads. If there is time, they run in order and then
+   * in reverse order, so that the server has the same mean age for each. A workload that does not
+   * fit into the phase is omitted.
+   */
+  private <T> void measureStartUp(
+      Phase phase, List<T> workloads, Function<T, Row> row, Load<T> load)
+      throws IOException, InterruptedException {
     Schedule schedule = suite.schedule();
-    boolean hasJit = Objects.requireNonNull(suite.contenders().get(program)).hasJit();
-    List<Phase> startUp = schedule.first() > 0 ? List.of(Phase.COLD, Phase.EARLY) : List.of();
-    for (Phase phase : hasJit ? startUp : List.<Phase>of()) {
-      for (int i = 0; i < workloads.size(); i++) {
-        double remaining = phase.end(schedule.first()) - (System.nanoTime() - readyNanos) / 1e9;
-        double share = Math.max(0, remaining) / (workloads.size() - i);
-        double ramp = Math.min(schedule.ramp(), share / 4);
-        T workload = workloads.get(i);
+    double end = phase.end(schedule.first());
+    double minWindow = MIN_WINDOW_SHARE * schedule.first();
+    List<T> order = new ArrayList<>(workloads);
+    if (order.size() > 1 && end - ageSeconds() >= 2 * order.size() * minWindow) {
+      order.addAll(workloads.reversed());
+    }
+    Map<T, Map<Metric, Double>> measured = new LinkedHashMap<>();
+    for (int i = 0; i < order.size(); i++) {
+      double remaining = end - ageSeconds();
+      if (remaining < minWindow) {
+        break;
+      }
+      double share = Math.max(minWindow, remaining / (order.size() - i));
+      double ramp = Math.min(Math.min(schedule.ramp(), share / 4), share - minWindow);
+      T workload = order.get(i);
+      measured.merge(
+          workload, run(row.apply(workload), workload, load, ramp, share - ramp), Turn::combine);
+    }
+    measured.forEach((workload, values) -> record(row.apply(workload), phase, values));
+    if (!measured.keySet().containsAll(workloads)) {
+      note("omitted rows that did not fit into the start-up period; select fewer rows");
+    }
+  }
+
+  /** Adds the counts of two measurements, and averages their other values. */
+  private static Map<Metric, Double> combine(
+      Map<Metric, Double> first, Map<Metric, Double> second) {
+    Map<Metric, Double> both = new EnumMap<>(first);
+    second.forEach((metric, value) -> {
+      boolean isCount = metric == Metric.REQUESTS || metric == Metric.ERRORS;
+      both.merge(metric, value, (a, b) -> isCount ? a + b : (a + b) / 2);
+    });
+    return both;
+  }
+
+  /**
+   * Measures only the warm state. All workloads are repeated until the JIT compilers have settled
+   * in each, because one workload can invalidate the code that was compiled for another.
+   */
+  public <T> void measureWarm(List<T> workloads, Function<T, Row> row, Load<T> load)
+      throws IOException, InterruptedException {
+    Schedule schedule = suite.schedule();
+    Map<Row, Map<Metric, Double>> pass = new LinkedHashMap<>();
+    while (true) {
+      double busiest = 0;
+      for (T workload : workloads) {
         Row measured = row.apply(workload);
-        double window = Math.max(MIN_WINDOW_SHARE * schedule.first(), share - ramp);
-        record(measured, phase, run(measured, workload, load, ramp, window));
+        Map<Metric, Double> values =
+            run(measured, workload, load, schedule.ramp(), schedule.window());
+        pass.put(measured, values);
+        busiest = Math.max(busiest, values.getOrDefault(Metric.COMPILER, 0.0));
+      }
+      if (busiest <= Metric.MAX_SETTLED_PERCENT) {
+        break;
+      }
+      progress.accept(
+          String.format(
+              Locale.ROOT,
+              "  not warm after %.0f s: JIT CPU up to %.0f %%",
+              ageSeconds(),
+              busiest));
+      if (ageSeconds() >= schedule.maxWarmUp()) {
+        note("was NOT WARM in round " + round + "; increase --max-warm-up");
+        break;
       }
     }
-    for (T workload : workloads) {
-      Row measured = row.apply(workload);
-      Map<Metric, Double> values =
-          run(measured, workload, load, schedule.ramp(), schedule.window());
-      record(measured, Phase.WARM, values);
-      for (Phase phase : hasJit ? List.<Phase>of() : startUp) {
-        result.samples().add(new Sample(measured.name(), phase, program, round, values));
-        note("has no JIT compiler, so one measurement per round counts for all phases");
+    for (var entry : pass.entrySet()) {
+      Floor floor = entry.getKey().floor();
+      if (floor != null && group != null) {
+        entry.getValue().put(Metric.FLOOR, floor.measureMs(group.directory()));
       }
+      record(entry.getKey(), Phase.WARM, entry.getValue());
     }
   }
 
@@ -124,25 +245,20 @@ public final class Turn implements AutoCloseable {
     for (long pid : pids()) {
       resident += Memory.resident(pid);
     }
-    return Map.of(
-        Metric.PER_SECOND,
-        reading.perSecond(),
-        Metric.P50,
-        reading.p50Ms(),
-        Metric.P99,
-        reading.p99Ms(),
-        Metric.SERVER_CPU,
-        cpu.servers() / millions,
-        Metric.CLIENT_CPU,
-        cpu.client() / millions,
-        Metric.FOREIGN,
-        cpu.foreignPercent(),
-        Metric.REQUESTS,
-        reading.requests(),
-        Metric.ERRORS,
-        (double) reading.errors(),
-        Metric.RESIDENT,
-        (double) resident);
+    Map<Metric, Double> values = new EnumMap<>(Metric.class);
+    values.put(Metric.PER_SECOND, reading.perSecond());
+    values.put(Metric.P50, reading.p50Ms());
+    values.put(Metric.P99, reading.p99Ms());
+    values.put(Metric.SERVER_CPU, cpu.servers() / millions);
+    values.put(Metric.CLIENT_CPU, cpu.client() / millions);
+    values.put(Metric.FOREIGN, cpu.foreignPercent());
+    values.put(Metric.REQUESTS, reading.requests());
+    values.put(Metric.ERRORS, (double) reading.errors());
+    values.put(Metric.RESIDENT, (double) resident);
+    if (hasJit()) {
+      values.put(Metric.COMPILER, probe.compilerPercent);
+    }
+    return values;
   }
 
   private static Duration duration(double seconds) {
@@ -186,15 +302,22 @@ public final class Turn implements AutoCloseable {
   private final class CpuProbe implements LoadGenerator.Probe {
     private @Nullable CpuMeter meter;
     private @Nullable CpuReading reading;
+    private DoubleSupplier compilers = () -> 0;
+    private double compilerPercent;
 
     @Override
     public void opened() {
+      // This process counts too: it runs the load generator, and some of the libraries under test.
+      List<Long> all = new ArrayList<>(pids());
+      all.add(ProcessHandle.current().pid());
+      compilers = instruments.compilers().apply(all);
       meter = startMeter();
     }
 
     @Override
     public void closed() {
       reading = Objects.requireNonNull(meter).read();
+      compilerPercent = compilers.getAsDouble();
     }
   }
 }

@@ -7,11 +7,12 @@
  * reports show the median and range of the pairs' ratios. Even rounds reverse the order of the
  * programs, so that a drift in the machine's speed favors none of them.
  *
- * <p>A program with a JIT compiler runs its rows three times in each turn:
+ * <p>A program with a JIT compiler is measured in three phases. After the start-up period, it
+ * repeats its rows until the compiler threads are almost idle, and only the last pass counts:
  *
  * <pre>
  *   ready        10 s                    30 s
- *     ├─── COLD ───┼──────── EARLY ────────┼─── WARM ───┤
+ *     ├─── COLD ───┼──────── EARLY ────────┼─ discarded ─ ... ─┼─── WARM ───┤
  * </pre>
  *
  * <p><em>Foreign CPU</em> is the CPU time of unrelated processes during a measurement. It shows

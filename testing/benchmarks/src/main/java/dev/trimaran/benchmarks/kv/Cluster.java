@@ -106,6 +106,17 @@ final class Cluster {
     return leader;
   }
 
+  /** Returns the leader's current revision. */
+  long revision() throws IOException, InterruptedException {
+    try (var probe = probe(leader())) {
+      return probe
+          .status()
+          .orElseThrow(() -> new IOException("the leader did not report its revision"))
+          .getHeader()
+          .getRevision();
+    }
+  }
+
   long residentBytes(int node) throws IOException {
     return Memory.resident(layout.server(node + 1).pid());
   }

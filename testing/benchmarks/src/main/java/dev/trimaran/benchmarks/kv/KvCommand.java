@@ -7,8 +7,10 @@ import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
 import dev.trimaran.benchmarks.harness.Turn;
+import dev.trimaran.benchmarks.load.Compaction;
 import dev.trimaran.benchmarks.load.KeySpace;
 import dev.trimaran.benchmarks.load.LoadGenerator;
+import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.load.LoadShape;
 import dev.trimaran.benchmarks.load.Puts;
 import dev.trimaran.benchmarks.load.Ranges;
@@ -18,7 +20,9 @@ import dev.trimaran.benchmarks.report.Phase;
 import dev.trimaran.benchmarks.report.Row;
 import dev.trimaran.chaos.process.cluster.Program;
 import java.io.IOException;
-import java.util.Comparator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +46,10 @@ import picocli.CommandLine.Option;
 public final class KvCommand extends KvSuiteCommand {
 
   private static final int FILL_CLIENTS = 100;
+  private static final int GROWTH_FILL_CLIENTS = 1_000;
+  private static final int MAX_UNCOMPACTED_PUTS = 10_000;
+  private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(2);
+  private static final Row MEMORY = Row.of("one warm node", Metric.RESIDENT);
 
   @Mixin private final ScheduleOptions durations = new ScheduleOptions();
 
@@ -76,6 +84,13 @@ public final class KvCommand extends KvSuiteCommand {
       description = "Use mutual TLS between clients and nodes, and between the nodes.")
   private boolean usesTls;
 
+  @Option(
+      names = "--growth",
+      description =
+          "Finally load ten times as many keys, and repeat the last workload of puts."
+              + " The earlier release omits this step.")
+  private boolean measuresGrowth;
+
   private record Requests(boolean isPut, int clients) {
     String operation() {
       return isPut ? "put" : "range";
@@ -91,7 +106,17 @@ public final class KvCommand extends KvSuiteCommand {
     }
   }
 
-  /** Returns all reads, followed by all puts. */
+  /** In a cluster, a put and a linearizable read each need a round trip to a follower. */
+  private Row row(Requests requests) {
+    return requests.clients() == 1
+        ? requests.row().withFloor(requests.isPut() ? 1 : 0, nodes == 1 ? 1 : 2)
+        : requests.row();
+  }
+
+  /**
+   * Returns all reads, followed by all puts, because etcd 3.4 reads more slowly after a burst of
+   * puts.
+   */
   private List<Requests> requests() {
     return Stream.of(false, true)
         .flatMap(isPut -> clients.stream().map(count -> new Requests(isPut, count)))
@@ -101,15 +126,20 @@ public final class KvCommand extends KvSuiteCommand {
   @Override
   protected List<Row> rows() {
     requireRange("--clients", clients, 1, 10_000);
-    requireRange("--keys", List.of(keys), 1, 10_000_000_000L);
+    requireRange("--keys", List.of(keys), 1, 10_000_000_000L / (measuresGrowth ? Row.GROWTH : 1));
     Checks.argument(
         List.of("leader", "all").contains(target), "--target must be leader or all, not " + target);
-    return requests().stream().map(Requests::row).toList();
+    List<Row> rows = new ArrayList<>(requests().stream().map(this::row).toList());
+    if (measuresGrowth) {
+      rows.add(rows.getLast().grown());
+    }
+    rows.add(MEMORY);
+    return rows;
   }
 
   @Override
   protected Schedule schedule() {
-    return durations.schedule(isQuick(), warmUp == null ? null : 3 * warmUp, 0.5);
+    return durations.schedule(isQuick(), warmUp == null ? null : 3 * warmUp, 0.3);
   }
 
   @Override
@@ -146,24 +176,51 @@ public final class KvCommand extends KvSuiteCommand {
     Cluster cluster = Cluster.start(program, turn.newGroup(), nodes, usesTls);
     turn.markReady();
     var space = new KeySpace(keys);
-    // etcd 3.4 reads more slowly after a burst of puts, so it runs all of its reads first. Trimaran
-    // starts each phase with the fewest clients, so that those rows see the youngest JVM.
-    List<Requests> order =
-        isEtcd(program)
-            ? requests()
-            : requests().stream().sorted(Comparator.comparing(Requests::clients)).toList();
+    // A heavy load would warm the JVM up sooner than the light load that a new server usually gets.
+    int fewest = Collections.min(clients);
+    List<Requests> cold = requests().stream().filter(each -> each.clients() == fewest).toList();
     try (var generator = new LoadGenerator()) {
       fill(generator, shape(cluster, FILL_CLIENTS), space);
-      turn.measure(
-          order,
-          Requests::row,
-          (each, ramp, window, probe) -> {
-            Workload workload =
-                each.isPut() ? Puts.random(space, valueBytes) : new Ranges(space, valueBytes);
-            return Reading.of(
-                generator.run(workload, shape(cluster, each.clients()), ramp, window, probe), 1);
-          });
+      turn.measure(cold, requests(), this::row, load(generator, cluster, space));
+      long resident = 0;
+      for (int node = 0; node < nodes; node++) {
+        resident += cluster.residentBytes(node);
+      }
+      turn.record(MEMORY, Phase.WARM, Map.of(Metric.RESIDENT, resident / nodes));
+      if (measuresGrowth && !turn.isReleased()) {
+        var grown = new KeySpace(Row.GROWTH * keys);
+        fill(generator, shape(cluster, GROWTH_FILL_CLIENTS), grown);
+        turn.measureWarm(
+            List.of(requests().getLast()),
+            each -> each.row().grown(),
+            load(generator, cluster, grown));
+      }
     }
+  }
+
+  /**
+   * Returns a load that compacts the history between measurements. Otherwise, a program that is
+   * faster or warms up for longer would hold many more revisions.
+   */
+  private Turn.Load<Requests> load(LoadGenerator generator, Cluster cluster, KeySpace space) {
+    long[] puts = {0};
+    return (each, ramp, window, probe) -> {
+      Workload workload =
+          each.isPut() ? Puts.random(space, valueBytes) : new Ranges(space, valueBytes);
+      LoadResult result =
+          generator.run(workload, shape(cluster, each.clients()), ramp, window, probe);
+      puts[0] += each.isPut() ? result.good() : 0;
+      if (puts[0] > MAX_UNCOMPACTED_PUTS) {
+        puts[0] = 0;
+        LoadResult compacted =
+            generator.runCalls(
+                new Compaction(cluster.revision()), shape(cluster, 1), 1, COMPACTION_TIMEOUT);
+        if (compacted.errors() > 0) {
+          throw new IOException("compacting the history failed: " + compacted.firstError());
+        }
+      }
+      return Reading.of(result, 1);
+    };
   }
 
   /** Uses one connection per ten clients, with a minimum of 1 and a maximum of 100. */

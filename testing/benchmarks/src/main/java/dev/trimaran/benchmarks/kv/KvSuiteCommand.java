@@ -75,7 +75,7 @@ abstract class KvSuiteCommand extends SuiteCommand {
         Map.of("command", program.command()));
   }
 
-  static boolean isEtcd(Program program) {
+  private static boolean isEtcd(Program program) {
     return program.name().equals(ETCD);
   }
 

@@ -11,8 +11,6 @@ import dev.trimaran.chaos.process.cluster.ServerProcess;
 import dev.trimaran.io.loopback.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -54,8 +52,8 @@ final class ChildJvm {
                 String.join(
                     File.pathSeparator,
                     classPath,
-                    location(Child.class),
-                    location(Histogram.class)))
+                    Executables.location(Child.class),
+                    Executables.location(Histogram.class)))
             .with(Child.class.getName(), kind.name(), adapter, directory)
             .with(FreePorts.pick(kind.ports()).stream().map(String::valueOf).toList()));
     awaitReply("the library is ready");
@@ -97,13 +95,5 @@ final class ChildJvm {
         .filter(Matcher::find)
         .map(reply -> reply.group(1))
         .toList();
-  }
-
-  private static String location(Class<?> type) throws IOException {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
-    } catch (URISyntaxException e) {
-      throw new IOException("cannot locate the jar of " + type, e);
-    }
   }
 }

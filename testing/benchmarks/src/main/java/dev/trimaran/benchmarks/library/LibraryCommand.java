@@ -64,7 +64,8 @@ abstract class LibraryCommand extends SuiteCommand {
 
   @Override
   public List<String> programs() {
-    return Stream.concat(Stream.of(TRIMARAN, RELEASED), competitors().stream()).toList();
+    return Stream.concat(Stream.of(TRIMARAN, RELEASED), libraries.stream().map(Library::name))
+        .toList();
   }
 
   @Override

@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
     name = "raft",
     mixinStandardHelpOptions = true,
     description =
-        "Compares the Raft library with SOFAJRaft and Apache Ratis. Programs: trimaran,"
-            + " released, sofajraft, ratis.",
+        "Compares the Raft library with SOFAJRaft. Programs: trimaran, released, sofajraft, ratis"
+            + " (Apache Ratis, which is not tuned and runs only if --against names it).",
     footer = {"", "Example:", "  trimaran bench raft --against sofajraft --in-flight 64"})
 public final class RaftCommand extends LibraryCommand {
 
@@ -37,6 +37,11 @@ public final class RaftCommand extends LibraryCommand {
   }
 
   @Override
+  protected List<String> competitors() {
+    return List.of("sofajraft");
+  }
+
+  @Override
   protected List<Row> rows() {
     requireRange("--in-flight", inFlight, 1, 4_000);
     return inFlight.stream().map(this::row).toList();
@@ -44,12 +49,16 @@ public final class RaftCommand extends LibraryCommand {
 
   @Override
   void measure(String program, ChildJvm child, Turn turn) throws IOException, InterruptedException {
+    if (program.equals("ratis")) {
+      turn.note("is not tuned for this load, so its results understate its performance");
+    }
     turn.markReady();
     turn.measure(inFlight, this::row, child::measure);
   }
 
   private Row row(int concurrency) {
-    return Row.of(Row.count(concurrency, "proposal") + " in flight", Metric.PER_SECOND);
+    Row row = Row.of(Row.count(concurrency, "proposal") + " in flight", Metric.PER_SECOND);
+    return concurrency == 1 ? row.withFloor(1, 1) : row;
   }
 
   @Override

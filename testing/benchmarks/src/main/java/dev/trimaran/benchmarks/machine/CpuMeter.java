@@ -21,6 +21,9 @@ public final class CpuMeter {
   /** The number of clock ticks per second in /proc. It is 100 on all known Linux systems. */
   private static final double TICKS_PER_SECOND = 100;
 
+  static final int OWN_TIME_COLUMN = 11;
+  private static final int CHILD_TIME_COLUMN = 13;
+
   private final Supplier<List<Long>> servers;
   private final long nanos;
   private final double busy;
@@ -85,12 +88,13 @@ public final class CpuMeter {
     } catch (IOException _) {
       return 0;
     }
-    String[] words = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-    return ticks(words, 11) + ticks(words, 12) + ticks(words, 13) + ticks(words, 14);
+    return seconds(stat, OWN_TIME_COLUMN) + seconds(stat, CHILD_TIME_COLUMN);
   }
 
-  private static double ticks(String[] words, int column) {
-    return Double.parseDouble(words[column]) / TICKS_PER_SECOND;
+  /** Adds the user time in a column of a stat file, counted after the name, and the system time. */
+  static double seconds(String stat, int column) {
+    String[] words = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+    return (Long.parseLong(words[column]) + Long.parseLong(words[column + 1])) / TICKS_PER_SECOND;
   }
 
   private static String read(Path file) {

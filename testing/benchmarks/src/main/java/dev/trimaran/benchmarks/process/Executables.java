@@ -2,6 +2,7 @@ package dev.trimaran.benchmarks.process;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,15 @@ public final class Executables {
       throw new IOException("interrupted while waiting for " + program, e);
     } finally {
       process.destroyForcibly();
+    }
+  }
+
+  /** Returns the jar or directory from which a class was loaded. */
+  public static String location(Class<?> type) throws IOException {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+    } catch (URISyntaxException e) {
+      throw new IOException("cannot locate the jar of " + type, e);
     }
   }
 }

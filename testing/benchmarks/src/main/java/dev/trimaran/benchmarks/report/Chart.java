@@ -61,7 +61,9 @@ public final class Chart {
     text("bold", "start", MARGIN, 24, "Ratio to the competitor: median and range of the pairs");
     List<String> legend =
         List.of(
-            "first third of the start-up period", "rest of that period", "warm, or measured once");
+            "first third of the start-up period",
+            "rest of that period",
+            "warm (* JIT compiler still busy), or measured once");
     int[] legendX = {MARGIN + 5, 260, 420};
     for (Phase phase : Phase.values()) {
       marker(phase, legendX[phase.ordinal()], 44);
@@ -98,12 +100,12 @@ public final class Chart {
         text("bold", "start", MARGIN, y + 17, suite.name() + " against " + baseline + period);
         y += LINE_HEIGHT;
       }
-      row(each);
+      row(each, suite.isUnsettled(each) ? SuiteResult.UNSETTLED : "");
       y += LINE_HEIGHT;
     }
   }
 
-  private void row(Comparison comparison) {
+  private void row(Comparison comparison, String mark) {
     int middle = y + LINE_HEIGHT / 2;
     text("", "start", 2 * MARGIN, middle + 4, comparison.label());
     double last = 1;
@@ -115,7 +117,12 @@ public final class Chart {
       marker(phase, position(ratio.median()), at);
       last = ratio.median();
     }
-    text(last < 1 ? "bold loss" : "bold", "end", WIDTH - MARGIN, middle + 4, Spread.format(last));
+    text(
+        last < 1 ? "bold loss" : "bold",
+        "end",
+        WIDTH - MARGIN,
+        middle + 4,
+        Spread.format(last) + mark);
   }
 
   private static int position(double ratio) {

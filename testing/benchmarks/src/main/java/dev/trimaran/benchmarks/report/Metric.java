@@ -13,6 +13,12 @@ public enum Metric {
   SERVER_PERCENT("serverPercent", "server CPU", "%"),
   /** The CPU use of all unrelated processes, in percent of one core. */
   FOREIGN("foreignPercent", "foreign CPU", "%"),
+  /**
+   * The CPU use of the JIT compilers of the servers and the load generator, in percent of one core.
+   */
+  COMPILER("compilerPercent", "JIT CPU", "%"),
+  /** The time of the fsyncs and round trips that a request cannot avoid. */
+  FLOOR("floorMs", "floor", "ms"),
   REQUESTS("requests", "requests", ""),
   ERRORS("errors", "errors", ""),
   ARRIVED("arrived", "notifications", ""),
@@ -29,6 +35,9 @@ public enum Metric {
   RESIDENT_RESTARTED("residentRestarted", "memory after restart", "MiB"),
   BYTES_PER_ENTRY("bytesPerEntry", "memory per entry", "B"),
   DISK("diskBytes", "disk", "MiB");
+
+  /** The highest value of {@link #COMPILER} at which the compilers count as settled. */
+  public static final int MAX_SETTLED_PERCENT = 10;
 
   private final String field;
   private final String label;

@@ -6,7 +6,10 @@ public enum Phase {
   COLD,
   /** The rest of the start-up period. */
   EARLY,
-  /** After the start-up period. Suites without phases record all of their samples here. */
+  /**
+   * After the start-up period and the warm-up. Suites without phases record all of their samples
+   * here.
+   */
   WARM;
 
   /** Returns the time in seconds at which this phase of a start-up period ends. */

@@ -15,7 +15,10 @@ public final class Report {
   private static final String LEGEND =
       "A ratio above 1 means that the first program is better: it has more throughput, or needs"
           + " less time or memory.\nRatios are medians of the pairs, with their range. Values are"
-          + " medians of the last phase shown.\n";
+          + " medians of the last phase shown.\nAn asterisk marks a ratio that is not warm: JIT"
+          + " compilers still used more than "
+          + Metric.MAX_SETTLED_PERCENT
+          + " % of a core.\n";
 
   private final boolean isMarkdown;
   private final StringBuilder out = new StringBuilder();
@@ -61,7 +64,8 @@ public final class Report {
       String pair = each.program() + " against " + each.baseline();
       pairs.computeIfAbsent(pair, _ -> new ArrayList<>()).add(each);
     }
-    pairs.forEach((pair, comparisons) -> ratios(pair, comparisons, suite.firstSeconds()));
+    pairs.forEach((pair, comparisons) -> ratios(pair, comparisons, suite));
+    floors(suite);
     if (!suite.samples().isEmpty() && (hasDetails || pairs.isEmpty())) {
       details(suite);
     }
@@ -71,7 +75,7 @@ public final class Report {
     out.append("- ").append(text.replace("\n", "\n  ")).append('\n');
   }
 
-  private void ratios(String pair, List<Comparison> comparisons, double firstSeconds) {
+  private void ratios(String pair, List<Comparison> comparisons, SuiteResult suite) {
     Set<Phase> phases = new TreeSet<>();
     comparisons.forEach(each -> phases.addAll(each.ratios().keySet()));
     var counts = new TreeSet<Integer>();
@@ -81,19 +85,35 @@ public final class Report {
     Comparison first = comparisons.getFirst();
     List<String> header =
         new ArrayList<>(List.of(pair + ", " + pairs, first.program(), first.baseline()));
-    phases.forEach(phase -> header.add(phase.label(firstSeconds)));
+    phases.forEach(phase -> header.add(phase.label(suite.firstSeconds())));
     List<List<String>> lines = new ArrayList<>(List.of(header));
     for (Comparison each : comparisons) {
       List<String> line = new ArrayList<>(List.of(each.label()));
       line.add(each.metric().format(each.value()));
       line.add(each.metric().format(each.baselineValue()));
-      for (Phase phase : phases) {
-        Spread ratio = each.ratios().get(phase);
-        line.add(ratio == null ? "" : ratio.text());
-      }
+      phases.forEach(phase -> line.add(suite.ratioText(each, phase)));
       lines.add(line);
     }
     table(lines);
+  }
+
+  private void floors(SuiteResult suite) {
+    List<String> header = new ArrayList<>(List.of("Median latency", "floor"));
+    header.addAll(suite.programs().keySet());
+    List<List<String>> lines = new ArrayList<>(List.of(header));
+    for (Row row : suite.rows()) {
+      String floor = suite.medianText(row.name(), Phase.WARM, suite.subject(), Metric.FLOOR);
+      if (!floor.isEmpty()) {
+        List<String> line = new ArrayList<>(List.of(row.name(), floor));
+        for (String program : suite.programs().keySet()) {
+          line.add(suite.medianText(row.name(), Phase.WARM, program, Metric.P50));
+        }
+        lines.add(line);
+      }
+    }
+    if (lines.size() > 1) {
+      table(lines);
+    }
   }
 
   private void details(SuiteResult suite) {
@@ -109,8 +129,7 @@ public final class Report {
         for (String program : suite.programs().keySet()) {
           List<String> line = new ArrayList<>(List.of(row.name() + when, program));
           for (Metric metric : metrics) {
-            Spread values = suite.spread(row.name(), phase, program, metric);
-            line.add(values.count() == 0 ? "" : metric.format(values.median()));
+            line.add(suite.medianText(row.name(), phase, program, metric));
           }
           if (line.stream().skip(2).anyMatch(cell -> !cell.isEmpty())) {
             lines.add(line);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The result of one suite. The runner appends to the last three lists while the suite runs.
@@ -28,6 +29,9 @@ public record SuiteResult(
 
   /** The name of the program that is an earlier release of Trimaran. */
   public static final String RELEASED = "released";
+
+  /** The mark after a ratio that was measured before the JIT compiler had settled. */
+  static final String UNSETTLED = " *";
 
   /**
    * Compares the subject with each competitor, then the earlier release with each competitor, and
@@ -82,6 +86,27 @@ public record SuiteResult(
             metric.advantage(ours.getValue(), theirs.getOrDefault(ours.getKey(), Double.NaN)))
         .filter(ratio -> Double.isFinite(ratio) && ratio >= 0)
         .toArray();
+  }
+
+  /** Returns whether either program's JIT compiler was busy in the median warm measurement. */
+  boolean isUnsettled(Comparison comparison) {
+    return Stream.of(comparison.program(), comparison.baseline())
+        .map(program -> spread(comparison.row(), Phase.WARM, program, Metric.COMPILER))
+        .anyMatch(percent -> percent.median() > Metric.MAX_SETTLED_PERCENT);
+  }
+
+  /** Formats a ratio with its range and any mark, or returns "" if the phase was not measured. */
+  String ratioText(Comparison comparison, Phase phase) {
+    Spread ratio = comparison.ratios().get(phase);
+    return ratio == null
+        ? ""
+        : ratio.text() + (phase == Phase.WARM && isUnsettled(comparison) ? UNSETTLED : "");
+  }
+
+  /** Formats a median with its unit, or returns "" if the metric was not measured. */
+  String medianText(String row, Phase phase, String program, Metric metric) {
+    Spread values = spread(row, phase, program, metric);
+    return values.count() == 0 ? "" : metric.format(values.median());
   }
 
   Spread spread(String row, Phase phase, String program, Metric metric) {

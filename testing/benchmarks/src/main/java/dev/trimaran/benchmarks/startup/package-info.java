@@ -1,4 +1,4 @@
-/** Measures how long {@code trimaran up} takes to start a local cluster. */
+/** Measures how long a local cluster and a test cluster take to start. */
 @NullMarked
 package dev.trimaran.benchmarks.startup;
 

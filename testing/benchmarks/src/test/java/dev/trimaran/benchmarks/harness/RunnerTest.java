@@ -1,6 +1,7 @@
 package dev.trimaran.benchmarks.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.benchmarks.report.Metric;
 import dev.trimaran.benchmarks.report.Phase;
@@ -45,7 +46,7 @@ class RunnerTest {
     contenders.put("ours", ours);
     contenders.put("theirs", theirs);
     return new Suite(
-        "kv", "", rounds, new Schedule(first, 0, 1), List.of(ROW), contenders, List.of());
+        "kv", "", rounds, new Schedule(first, 0, 1, 0), List.of(ROW), contenders, List.of());
   }
 
   private static Results run(Suite... suites) throws Exception {
@@ -71,7 +72,7 @@ class RunnerTest {
 
     assertThat(turns).containsExactly("a", "a", "a", "b");
     assertThat(result.comparisons().getFirst().ratios()).containsOnlyKeys(Phase.values());
-    assertThat(result.notes()).singleElement().asString().startsWith("theirs has no JIT");
+    assertThat(result.notes()).anyMatch(note -> note.startsWith("theirs has no JIT"));
   }
 
   @Test
@@ -92,7 +93,7 @@ class RunnerTest {
     assertThat(results.hasFailures()).isTrue();
     assertThat(results.suites().getFirst().failures())
         .containsExactly("ours, round 1: no such flag", "ours, round 2: no such flag");
-    assertThat(results.suites().getFirst().notes()).singleElement().asString().contains("skipped");
+    assertThat(results.suites().getFirst().notes()).anyMatch(note -> note.contains("skipped"));
   }
 
   @Test
@@ -106,6 +107,24 @@ class RunnerTest {
         .singleElement()
         .asString()
         .contains("--time-limit");
+  }
+
+  @Test
+  void aContinuedRunKeepsOtherSuitesAndReplacesItsOwn(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("results.json");
+    for (String name : List.of("kv", "cache", "kv")) {
+      var runner = new Runner(_ -> {}, file, 60);
+      runner.keepSavedSuites();
+      var programs = Map.of("ours", program("a", false, 1, 0));
+      runner.run(List.of(new Suite(name, "", 1, Schedule.NONE, List.of(ROW), programs, List.of())));
+    }
+    assertThat(Results.read(List.of(file)).suites())
+        .map(SuiteResult::name)
+        .containsExactly("cache", "kv");
+
+    new Results("a mainframe", List.of()).save(file);
+    assertThatThrownBy(new Runner(_ -> {}, file, 60)::keepSavedSuites)
+        .hasMessageContaining("another machine");
   }
 
   @Test

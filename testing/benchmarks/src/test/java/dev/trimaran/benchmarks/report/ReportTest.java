@@ -98,6 +98,22 @@ class ReportTest {
   }
 
   @Test
+  void aBusyCompilerIsMarkedAndTheFloorIsShown() {
+    SuiteResult base = suite();
+    var values =
+        Map.of(Metric.PER_SECOND, 200.0, Metric.COMPILER, 11.0, Metric.FLOOR, 0.2, Metric.P50, 0.5);
+    var samples =
+        List.of(
+            new Sample("put <1>", Phase.WARM, "trimaran", 1, values), sample("etcd", 1, 100, 2));
+    var busy =
+        new SuiteResult("kv", "", 0, base.programs(), base.rows(), samples, List.of(), List.of());
+    var results = new Results("a machine", List.of(busy));
+    assertThat(Report.of(results, true, false))
+        .contains("| 2.00 * |", "| put <1> | 0.20 ms | 0.50 ms |");
+    assertThat(Chart.of(results)).contains(">2.00 *<");
+  }
+
+  @Test
   void aFileWithoutResultsIsRejected(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("other.json"), "{\"cells\": []}");
 

@@ -28,9 +28,9 @@ import picocli.CommandLine.Option;
     name = "cache-cluster",
     mixinStandardHelpOptions = true,
     description = {
-      "Compares a three-node cache cluster with a Valkey or Redis cluster.",
-      "With replication factor 1, the competitor runs three primaries. With replication factor 2, it"
-          + " also runs three replicas, and both systems wait for a replica before a write counts"
+      "Compares a cache cluster with a Valkey or Redis cluster.",
+      "With replication factor 1, the competitor runs only primaries. With replication factor 2, it"
+          + " also runs a replica of each, and both systems wait for a replica before a write counts"
           + " as complete. Programs: trimaran, released, valkey, redis."
     },
     footer = {"", "Example:", "  trimaran bench cache-cluster --copies 2 --quick"})
@@ -86,12 +86,19 @@ public final class ClusterCommand extends CacheSuiteCommand {
       description = "Total number of client connections, divided among the nodes (default: 48).")
   private int clients = 48;
 
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "Number of Trimaran nodes, and of the competitor's primaries (default: 3).")
+  private int nodes = 3;
+
   private static Row row(Shape shape, int factor) {
     return shape.reportRow(", RF " + factor).with(Map.of("copies", factor));
   }
 
   @Override
   protected List<Row> rows() {
+    requireRange("--nodes", List.of(nodes), 3, 99);
     requireRange("--copies", factors, 1, 2);
     requireRange("--pipeline", pipelines, 1, 1_000);
     requireRange("--value", sizes, MIN_VALUE_BYTES, MAX_VALUE_BYTES);
@@ -111,7 +118,8 @@ public final class ClusterCommand extends CacheSuiteCommand {
 
   @Override
   protected String method() {
-    return "Three primaries without persistence, "
+    return nodes
+        + " primaries without persistence, "
         + Row.count(clients, "cluster-aware connection")
         + ". At replication factor (RF) 2, Trimaran uses QUORUM writes, and the competitor's clients"
         + " send WAIT 1 after each pipeline of writes. Latency is per pipeline.";
@@ -132,7 +140,7 @@ public final class ClusterCommand extends CacheSuiteCommand {
   @Override
   protected void measure(CacheProgram program, Turn turn) throws IOException, InterruptedException {
     for (int factor : factors) {
-      RunningCluster cluster = RunningCluster.start(program, turn.newGroup(), factor);
+      RunningCluster cluster = RunningCluster.start(program, turn.newGroup(), nodes, factor);
       turn.markReady();
       var keys =
           cluster.groupByPrimary(IntStream.range(0, KEYS).mapToObj(i -> "key:" + i).toList());

@@ -3,6 +3,7 @@ package dev.trimaran.benchmarks.cache.cluster;
 import static java.net.InetAddress.getLoopbackAddress;
 
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.chaos.process.cluster.Program;
@@ -11,6 +12,7 @@ import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,33 +23,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * A cache cluster with three primaries. Its nodes listen on the loopback interface and have
- * persistence disabled.
- */
+/** A cache cluster whose nodes listen on the loopback interface and have persistence disabled. */
 final class RunningCluster {
 
   static final int SLOTS = 16_384;
-  private static final int PRIMARIES = 3;
+
   private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
 
   private final CacheProgram program;
+  private final int primaryCount;
   private final int replicationFactor;
   private final ServerGroup group;
   private final ClusterLayout layout;
 
-  private RunningCluster(CacheProgram program, ServerGroup group, int replicationFactor) {
+  private RunningCluster(
+      CacheProgram program, ServerGroup group, int primaryCount, int replicationFactor) {
     this.program = program;
     this.replicationFactor = replicationFactor;
+    this.primaryCount = primaryCount;
     this.group = group;
-    int count = program.isRedis() ? PRIMARIES * replicationFactor : PRIMARIES;
+    int count = program.isRedis() ? primaryCount * replicationFactor : primaryCount;
     this.layout = new ClusterLayout(group, count, Set.of(Role.CACHE));
   }
 
   /** Starts the nodes and waits until every slot is fully replicated. */
-  static RunningCluster start(CacheProgram program, ServerGroup group, int replicationFactor)
+  static RunningCluster start(
+      CacheProgram program, ServerGroup group, int primaryCount, int replicationFactor)
       throws IOException, InterruptedException {
-    var cluster = new RunningCluster(program, group, replicationFactor);
+    var cluster = new RunningCluster(program, group, primaryCount, replicationFactor);
     cluster.form();
     return cluster;
   }
@@ -61,7 +64,12 @@ final class RunningCluster {
       return;
     }
     for (int node : layout.founders()) {
-      await(node, "INFO ring", "ring_ready:1", "ring_nodes:3", "ring_vnodes_degraded:0");
+      await(
+          node,
+          "INFO ring",
+          "ring_ready:1",
+          "ring_nodes:" + primaryCount,
+          "ring_vnodes_degraded:0");
       await(node, "INFO ring", "ring_vnodes_moving:0", "ring_vnodes_unavailable:0");
     }
   }
@@ -85,17 +93,17 @@ final class RunningCluster {
     String first = layout.port(1, Port.CACHE_CLUSTER) + " " + layout.port(1, Port.CACHE_BUS);
     for (int node : layout.founders()) {
       await(node, "PING", "PONG");
-      if (node <= PRIMARIES) {
-        int end = SLOTS * node / PRIMARIES;
-        call(node, "CLUSTER ADDSLOTSRANGE " + SLOTS * (node - 1) / PRIMARIES + " " + (end - 1));
+      if (node <= primaryCount) {
+        int end = SLOTS * node / primaryCount;
+        call(node, "CLUSTER ADDSLOTSRANGE " + SLOTS * (node - 1) / primaryCount + " " + (end - 1));
       }
       call(node, "CLUSTER MEET 127.0.0.1 " + first);
     }
     for (int node : layout.founders()) {
       await(node, "CLUSTER INFO", "cluster_state:ok", "cluster_known_nodes:" + count);
     }
-    for (int node = PRIMARIES + 1; node <= count; node++) {
-      int primary = (node - 1) % PRIMARIES + 1;
+    for (int node = primaryCount + 1; node <= count; node++) {
+      int primary = (node - 1) % primaryCount + 1;
       call(node, "CLUSTER REPLICATE " + call(primary, "CLUSTER MYID"));
       await(node, "INFO replication", "master_link_status:up");
     }
@@ -137,15 +145,11 @@ final class RunningCluster {
     Map<InetSocketAddress, List<String>> sorted = new LinkedHashMap<>();
     try (var client = connect(1)) {
       InetSocketAddress[] primaries = primaries(client);
-      for (int first = 0; first < keys.size(); first += 1_000) {
-        List<String> batch = keys.subList(first, Math.min(keys.size(), first + 1_000));
-        for (String key : batch) {
-          client.send("CLUSTER", "KEYSLOT", key);
-        }
-        for (String key : batch) {
-          InetSocketAddress primary = primaries[Integer.parseInt(client.reply().getFirst())];
-          sorted.computeIfAbsent(primary, _ -> new ArrayList<>()).add(key);
-        }
+      for (String key : keys) {
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        sorted
+            .computeIfAbsent(primaries[Slots.of(bytes, 0, bytes.length)], _ -> new ArrayList<>())
+            .add(key);
       }
     }
     return sorted;

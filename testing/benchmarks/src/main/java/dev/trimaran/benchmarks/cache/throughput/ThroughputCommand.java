@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.cache.throughput;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.cache.resp.Loader;
 import dev.trimaran.benchmarks.cache.resp.SetRequests;
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
@@ -17,10 +18,10 @@ import dev.trimaran.benchmarks.report.Row;
 import dev.trimaran.chaos.process.resp.RespClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -98,6 +99,13 @@ public final class ThroughputCommand extends CacheSuiteCommand {
       description = "Number of distinct keys, hash fields or sorted set members (default: 100000).")
   private int keys = 100_000;
 
+  @Option(
+      names = "--growth",
+      description =
+          "Finally use ten times as many keys, and repeat the last workload."
+              + " The earlier release omits this step.")
+  private boolean measuresGrowth;
+
   private String generatorVersion = "";
 
   private List<Shape> shapes() {
@@ -111,6 +119,16 @@ public final class ThroughputCommand extends CacheSuiteCommand {
         .stream()
         .filter(shape -> shape.pipeline() == 1 || pipelined.contains(shape.row()))
         .toList();
+  }
+
+  private static List<Shape> oneClientShapes(List<Shape> shapes) {
+    return shapes.stream()
+        .filter(shape -> shape.row() == ThroughputRow.SET && shape.pipeline() == 1)
+        .toList();
+  }
+
+  private static Row oneClientRow(Shape shape) {
+    return Row.of(shape.reportRow(", 1 client").name(), Metric.PER_SECOND).withFloor(0, 1);
   }
 
   private Row memoryRow(String when) {
@@ -135,11 +153,16 @@ public final class ThroughputCommand extends CacheSuiteCommand {
     requireRange("--pipeline", pipelines, 1, 1_000);
     requireRange("--value", sizes, MIN_VALUE_BYTES, MAX_VALUE_BYTES);
     requireRange("--clients", List.of(clients), 1, 10_000);
-    requireRange("--keys", List.of(keys), 1, 999_999_999);
-    return Stream.concat(
-            shapes().stream().map(shape -> shape.reportRow("")),
-            Stream.of(memoryRow("new server"), memoryRow("after all rows")))
-        .toList();
+    requireRange("--keys", List.of(keys), 1, 999_999_999 / (measuresGrowth ? Row.GROWTH : 1));
+    Checks.argument(
+        !shapes().isEmpty(), "no workload is selected; add 1 to --pipeline, or extend --pipelined");
+    List<Row> rows = new ArrayList<>(shapes().stream().map(shape -> shape.reportRow("")).toList());
+    if (measuresGrowth) {
+      rows.add(rows.getLast().grown());
+    }
+    oneClientShapes(shapes()).forEach(shape -> rows.add(oneClientRow(shape)));
+    rows.addAll(List.of(memoryRow("new server"), memoryRow("after all rows")));
+    return rows;
   }
 
   @Override
@@ -168,33 +191,45 @@ public final class ThroughputCommand extends CacheSuiteCommand {
   protected void measure(CacheProgram program, Turn turn) throws IOException, InterruptedException {
     RunningCache server = RunningCache.start(program, turn.newGroup());
     turn.markReady();
-    fill(server, SMALL_VALUE_BYTES);
+    fill(server, keys, SMALL_VALUE_BYTES);
     Thread.sleep(REST);
     turn.record(
         memoryRow("new server"), Phase.COLD, Map.of(Metric.RESIDENT, server.residentBytes()));
     boolean hasScripts = !program.version().matches("(?i)trimaran 0\\.1\\..*");
-    var load = new RedisBenchmark(loadGenerator(), server.address().getPort(), clients, keys);
-    turn.measure(
+    List<Shape> shapes =
         shapes().stream()
             .filter(shape -> hasScripts || shape.row() != ThroughputRow.SCRIPT)
-            .toList(),
-        shape -> shape.reportRow(""),
-        (shape, warmUp, window, probe) -> {
-          fill(server, shape.row() == ThroughputRow.GET ? shape.valueBytes() : 0);
-          return load.run(shape, warmUp, window, probe);
-        });
-    fill(server, SMALL_VALUE_BYTES);
+            .toList();
+    turn.measure(shapes, shape -> shape.reportRow(""), load(server, clients, keys));
+    turn.measureWarm(
+        oneClientShapes(shapes), ThroughputCommand::oneClientRow, load(server, 1, keys));
+    fill(server, keys, SMALL_VALUE_BYTES);
     turn.record(
         memoryRow("after all rows"), Phase.WARM, Map.of(Metric.RESIDENT, server.residentBytes()));
+    if (measuresGrowth && !turn.isReleased()) {
+      turn.measureWarm(
+          List.of(shapes.getLast()),
+          shape -> shape.reportRow("").grown(),
+          load(server, clients, Row.GROWTH * keys));
+    }
+  }
+
+  private Turn.Load<Shape> load(RunningCache server, int connections, int keyCount) {
+    var generator =
+        new RedisBenchmark(loadGenerator(), server.address().getPort(), connections, keyCount);
+    return (shape, warmUp, window, probe) -> {
+      fill(server, keyCount, shape.row() == ThroughputRow.GET ? shape.valueBytes() : 0);
+      return generator.run(shape, warmUp, window, probe);
+    };
   }
 
   /** Deletes all keys, and then sets every key unless the value size is 0. */
-  private void fill(RunningCache server, int valueBytes) throws IOException {
+  private static void fill(RunningCache server, int keyCount, int valueBytes) throws IOException {
     try (var client = new RespClient(server.address())) {
       client.call("FLUSHALL");
     }
     if (valueBytes > 0) {
-      Loader.fill(server.address(), SetRequests.redis("key:%012d", valueBytes, 0), keys);
+      Loader.fill(server.address(), SetRequests.redis("key:%012d", valueBytes, 0), keyCount);
     }
   }
 }
