@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  *       that clients are redirected only once.
  *   <li>A primary that cannot write hands over to any wanted member that can, after a short delay.
  * </ol>
+ *
+ * <p>Rules 3 and 5 wait while a member is <i>warming up</i>: it has just joined, and this node is
+ * still resyncing other virtual nodes to it. Requests that depended on that member would queue
+ * behind the resyncs, in a JVM that has not compiled its code yet. A step never waits if it
+ * restores redundancy, or if this node is stopping, leaving or unable to write.
  */
 final class InSyncPolicy {
 
@@ -37,6 +42,9 @@ final class InSyncPolicy {
    * all of them, a handover would not help, and would stop reads if the table cannot record it.
    */
   static final long DISK_HANDOVER_DELAY_MS = 1500;
+
+  /** Limits the warm-up, in failure timeouts, so that a slow resync cannot hold up other moves. */
+  private static final int MAX_WARM_UP_TIMEOUTS = 5;
 
   private final Peers peers;
   private final Admissions admissions;
@@ -52,6 +60,9 @@ final class InSyncPolicy {
    */
   @Nullable List<Member> nextSet(Primary primary, List<Member> wanted) {
     List<Member> set = primary.row().inSync();
+    if (isSettled(primary, wanted)) {
+      return null;
+    }
     List<Member> healthy =
         set.stream()
             .filter(member -> isSelf(member) || !hasFailed(primary, member, wanted))
@@ -66,8 +77,12 @@ final class InSyncPolicy {
     if (kept.size() < set.size()) {
       return kept;
     }
+    boolean isRedundant =
+        staying.size() >= wanted.size() && staying.stream().allMatch(this::isWritable);
     for (Member member : wanted) {
-      if (!set.contains(member) && isCaughtUp(primary, member)) {
+      if (!set.contains(member)
+          && isCaughtUp(primary, member)
+          && !(isRedundant && awaitsWarmUp(primary, member))) {
         return Stream.concat(set.stream(), Stream.of(member)).toList();
       }
     }
@@ -99,7 +114,7 @@ final class InSyncPolicy {
       if (isSelf(member)) {
         return null;
       }
-      if (canTakeOver(primary, member)) {
+      if (canTakeOver(primary, member) && !awaitsWarmUp(primary, member)) {
         return member;
       }
       if (ReplicaPlacement.isUp(peers, peers.self())) {
@@ -107,6 +122,26 @@ final class InSyncPolicy {
       }
     }
     return null;
+  }
+
+  /**
+   * Returns whether exactly the wanted members are in sync and healthy, which is the usual case.
+   */
+  private boolean isSettled(Primary primary, List<Member> wanted) {
+    List<Member> set = primary.row().inSync();
+    for (Member member : set) {
+      if (!wanted.contains(member) || (!isSelf(member) && hasFailed(primary, member, wanted))) {
+        return false;
+      }
+    }
+    return set.size() == wanted.size();
+  }
+
+  private boolean awaitsWarmUp(Primary primary, Member member) {
+    PeerStream stream = requireNonNull(primary.replica(member)).stream();
+    return stream.hasResyncs
+        && peers.now() - stream.startedMs < MAX_WARM_UP_TIMEOUTS * peers.rules().timeoutMs()
+        && ReplicaPlacement.isUp(peers, peers.self());
   }
 
   private boolean canTakeOver(Primary primary, Member member) {

@@ -28,6 +28,10 @@ final class PeerStream {
   private static final long MAX_BATCH = 4 << 20;
 
   final Peer peer;
+
+  /** When this node began to replicate to the peer. */
+  final long startedMs;
+
   final Map<Primary, ReplicaProgress> replicas = new LinkedHashMap<>();
 
   /** The virtual nodes that the next flush probes. */
@@ -53,7 +57,8 @@ final class PeerStream {
   /** The position in the link at which the last batch ends. */
   private long batchEnd;
 
-  PeerStream(Peer peer, ReplicaStore replicaStore, Stamps stamps) {
+  PeerStream(Peer peer, ReplicaStore replicaStore, Stamps stamps, long nowMs) {
+    startedMs = nowMs;
     this.peer = peer;
     this.replicaStore = replicaStore;
     this.stamps = stamps;
