@@ -18,13 +18,13 @@ import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.store.Store;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +40,9 @@ public final class RingView {
    */
   record NodeMetrics(long keys, long heldKeys, long bytes) {}
 
+  /** How a table differs from its plan. The metrics need this at every heartbeat. */
+  private record Deviations(long tableVersion, List<Integer> degraded, List<Integer> moving) {}
+
   private final ClusterNode node;
   private final Peers peers;
   private final Store store;
@@ -49,6 +52,7 @@ public final class RingView {
   private long plannedFor;
 
   private boolean isPlanCurrent;
+  private Deviations deviations = new Deviations(-1, List.of(), List.of());
 
   RingView(ClusterNode node, Peers peers, Store store, WaitReports waitReports) {
     this.node = node;
@@ -109,7 +113,13 @@ public final class RingView {
   }
 
   private List<Integer> vnodes(IntPredicate chosen) {
-    return IntStream.range(0, table().rows().size()).filter(chosen).boxed().toList();
+    List<Integer> all = new ArrayList<>();
+    for (int vnode = 0; vnode < table().rows().size(); vnode++) {
+      if (chosen.test(vnode)) {
+        all.add(vnode);
+      }
+    }
+    return List.copyOf(all);
   }
 
   /** Returns the virtual nodes for which this node cannot serve requests. */
@@ -117,7 +127,7 @@ public final class RingView {
     // A primary stops serving if it has no quorum and cannot shrink its in-sync replica set.
     boolean canShrink = missingVoterMajority().isEmpty();
     return vnodes(vnode -> {
-      Peer primary = peers.of(table().row(vnode).primary());
+      Peer primary = peers.primaryOf(vnode);
       Primary own = primary != null && primary.isSelf() ? node.primaries().of(vnode) : null;
       return primary == null
           || primary.isLost()
@@ -178,14 +188,26 @@ public final class RingView {
 
   /** Returns the under-replicated virtual nodes. */
   public List<Integer> degraded() {
-    return vnodes(vnode ->
-        table().row(vnode).inSync().stream().filter(member -> peers.of(member) != null).count()
-            < Math.max(1, table().planned(vnode).size()));
+    return deviations().degraded();
+  }
+
+  private boolean isDegraded(int vnode) {
+    return table().row(vnode).inSync().stream().filter(member -> peers.of(member) != null).count()
+        < Math.max(1, table().planned(vnode).size());
   }
 
   /** Returns the virtual nodes whose primary or in-sync replica set differs from the plan. */
   public List<Integer> moving() {
-    return vnodes(vnode -> !isAsPlanned(vnode));
+    return deviations().moving();
+  }
+
+  private Deviations deviations() {
+    if (deviations.tableVersion() != table().version()) {
+      deviations =
+          new Deviations(
+              table().version(), vnodes(this::isDegraded), vnodes(vnode -> !isAsPlanned(vnode)));
+    }
+    return deviations;
   }
 
   private boolean isAsPlanned(int vnode) {
@@ -228,8 +250,8 @@ public final class RingView {
     boolean isPlanned = !self.hasShare() || isPlanCurrent();
     int lacking =
         vnodes(vnode ->
-                table().planned(vnode).contains(self.name())
-                    && !table().row(vnode).inSync().contains(self())
+                !peers.isInSync(vnode)
+                    && table().planned(vnode).contains(self.name())
                     && !node.primaries().redundancy().hasNoRoomFor(vnode))
             .size();
     return lacking > 0 || !isPlanned
@@ -274,9 +296,7 @@ public final class RingView {
     all.put("ring_vnodes_degraded", (long) degraded().size());
     all.put("ring_vnodes_moving", (long) moving().size());
     all.put("ring_primary_of", (long) node.primaries().all().size());
-    all.put(
-        "ring_in_sets_of",
-        (long) vnodes(vnode -> table.row(vnode).inSync().contains(self())).size());
+    all.put("ring_in_sets_of", (long) vnodes(peers::isInSync).size());
     all.put("ring_keys_as_primary", store.vnodes().ownedCount());
     all.put("ring_keys_held", store.vnodes().count());
     all.put("ring_resyncs_running", node.primaries().resyncing());

@@ -203,8 +203,11 @@ public final class Link {
     lastKnown = Math.max(lastKnown, number);
     owesStatus |= (flags & ASKS) != 0;
     if ((flags & DATA) != 0 && number > lastReceived && number <= lastReceived + MAX_OUT_OF_ORDER) {
-      early.put(number, frame.rest());
-      deliver();
+      if (number == lastReceived + 1) {
+        deliver(frame.rest());
+      } else {
+        early.put(number, frame.rest());
+      }
     }
   }
 
@@ -217,10 +220,9 @@ public final class Link {
     }
   }
 
-  private void deliver() {
-    for (View next = early.remove(lastReceived + 1);
-        next != null;
-        next = early.remove(lastReceived + 1)) {
+  /** Delivers the next frame, and the buffered frames that follow it without a gap. */
+  private void deliver(View first) {
+    for (View next = first; next != null; next = early.remove(lastReceived + 1)) {
       lastReceived++;
       bytesToAcknowledge += next.length();
       owesStatus |= bytesToAcknowledge >= ACKNOWLEDGE_BYTES;

@@ -13,7 +13,9 @@ import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.Row;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -63,6 +65,14 @@ public final class Peers {
   private Receiver receiver = (from, message) -> {};
   private OwnershipTable table = OwnershipTable.EMPTY;
   private Member self = Member.NOBODY;
+
+  /**
+   * The table's rows, indexed by virtual node. Every request looks up a primary, and every tick
+   * examines all virtual nodes, so these are derived once for each table.
+   */
+  private @Nullable Peer[] primaries = new Peer[0];
+
+  private final BitSet inSync = new BitSet();
   private long nowMs;
   private long wallMs;
   private long tickedMs;
@@ -151,6 +161,16 @@ public final class Peers {
     return byRun.get(run);
   }
 
+  /** Returns the primary that the table names, or null if that run has ended or is unknown. */
+  public @Nullable Peer primaryOf(int vnode) {
+    return vnode < primaries.length ? primaries[vnode] : null;
+  }
+
+  /** Returns whether this run is in the in-sync replica set of a virtual node. */
+  public boolean isInSync(int vnode) {
+    return inSync.get(vnode);
+  }
+
   /** Returns the disk state that a member has reported. A run that has ended reports no problem. */
   public DiskState diskOf(Member member) {
     Peer peer = of(member);
@@ -169,12 +189,23 @@ public final class Peers {
     List<Peer> ended =
         byRun.values().stream().filter(peer -> next.running(peer.member()) == null).toList();
     ended.forEach(peer -> byRun.remove(peer.run()));
+    indexRows(); // The listeners of the ended peers must not find those peers.
     ended.forEach(Peer::end);
     for (RingNode node : next.nodes().values()) {
       if (hasJoined() && next.running(node.member()) != null) {
         byRun.computeIfAbsent(
             node.run(), unused -> new Peer(this, node, streamListener, clientsListener));
       }
+    }
+    indexRows();
+  }
+
+  private void indexRows() {
+    primaries = new Peer[table.rows().size()];
+    for (int vnode = 0; vnode < primaries.length; vnode++) {
+      Row row = table.row(vnode);
+      primaries[vnode] = of(row.primary());
+      inSync.set(vnode, row.inSync().contains(self));
     }
   }
 

@@ -86,6 +86,9 @@ final class Admissions {
 
   /** Returns the members that wait for their replica to be dropped. */
   List<Member> releasing(int vnode) {
+    if (byVnode.get(vnode).isEmpty()) {
+      return List.of();
+    }
     return byVnode.get(vnode).keySet().stream()
         .filter(member -> verdict(vnode, member) == Verdict.RELEASE)
         .toList();
@@ -97,6 +100,9 @@ final class Admissions {
    */
   void request(int vnode, Map<Member, Purpose> candidates) {
     Map<Member, Admission> admissions = byVnode.get(vnode);
+    if (admissions.isEmpty() && candidates.isEmpty()) {
+      return;
+    }
     admissions
         .entrySet()
         .removeIf(each ->

@@ -413,8 +413,7 @@ public final class Primary {
     onQuorum = Math.max(onQuorum, quorum);
     if (Math.min(old.size(), next.size()) >= peers.rules().minCopies()) {
       onMinCopies = Math.max(onMinCopies, logged);
-      long all =
-          Math.min(reached(old, old.size(), Mark.LOGGED), reached(next, next.size(), Mark.LOGGED));
+      long all = setChange == null ? onAllOf(old) : Math.min(onAllOf(old), onAllOf(next));
       onAll = Math.max(onAll, all);
     }
   }
@@ -424,8 +423,19 @@ public final class Primary {
     return reached(set, Row.quorum(set), Mark.LOGGED);
   }
 
+  private long onAllOf(List<Member> set) {
+    return reached(set, set.size(), Mark.LOGGED);
+  }
+
   /** Returns the highest version, or stamp, that {@code count} members of the set have. */
   private long reached(List<Member> set, int count, Mark mark) {
+    if (count == set.size()) { // The usual case, because a quorum of two members is both.
+      long lowest = Long.MAX_VALUE;
+      for (int i = 0; i < count; i++) {
+        lowest = Math.min(lowest, progress(set.get(i), mark));
+      }
+      return lowest;
+    }
     long best = 0;
     for (int i = 0; i < set.size(); i++) {
       long candidate = progress(set.get(i), mark);

@@ -252,7 +252,7 @@ final class ReplicaBudget {
           case NONE -> !isInSync(entry) && !isPlanned(entry);
           case REQUIRED -> false;
         };
-    Peer primary = isDispensable ? peers.of(row(entry).primary()) : null;
+    Peer primary = isDispensable ? peers.primaryOf(entry.vnode) : null;
     return primary != null && !primary.isSelf() && Admissions.isSupportedBy(primary);
   }
 
@@ -292,7 +292,7 @@ final class ReplicaBudget {
   private void sendReleases(List<Entry> droppable) {
     Map<Peer, List<ReplicaDecision>> byPrimary = new LinkedHashMap<>();
     for (Entry entry : droppable) {
-      Peer primary = peers.of(row(entry).primary());
+      Peer primary = peers.primaryOf(entry.vnode);
       if (entry.status == Status.RELEASING && primary != null) {
         byPrimary
             .computeIfAbsent(primary, unused -> new ArrayList<>())
@@ -315,7 +315,7 @@ final class ReplicaBudget {
   }
 
   private boolean isInSync(Entry entry) {
-    return row(entry).inSync().contains(peers.self());
+    return peers.isInSync(entry.vnode);
   }
 
   private boolean isPlanned(Entry entry) {

@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.DiskState;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.table.Row;
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.VNodeStore;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -42,7 +43,9 @@ final class ReplicaReports {
 
   /** Includes a replica in the next acknowledgement to its primary. */
   void acknowledge(Peer primary, Replica replica) {
-    toAcknowledge.computeIfAbsent(primary, unused -> new BitSet()).set(replica.vnode());
+    toAcknowledge
+        .computeIfAbsent(primary, unused -> new BitSet(Slots.SHARDED))
+        .set(replica.vnode());
   }
 
   /**
@@ -57,12 +60,13 @@ final class ReplicaReports {
     long keys = excess == 0 ? 1 : Math.max(1, store.count());
     toAcknowledge.forEach((primary, vnodes) -> {
       long share = excess == 0 ? 0 : (long) Math.ceil((double) excess * keysOf(primary) / keys);
-      List<Acknowledgement> progress =
-          vnodes.stream()
-              .mapToObj(replicas::of)
-              .filter(replica -> replica.primary() == primary)
-              .map(Replica::acknowledgement)
-              .toList();
+      List<Acknowledgement> progress = new ArrayList<>(vnodes.cardinality());
+      for (int vnode = vnodes.nextSetBit(0); vnode >= 0; vnode = vnodes.nextSetBit(vnode + 1)) {
+        Replica replica = replicas.of(vnode);
+        if (replica.primary() == primary) {
+          progress.add(replica.acknowledgement());
+        }
+      }
       primary.send(
           Bus.Channel.ACKNOWLEDGEMENTS,
           new Message.Acknowledgements(
@@ -82,8 +86,7 @@ final class ReplicaReports {
   }
 
   void tick() {
-    List<Row> rows = peers.table().rows();
-    reportMissing(rows);
+    reportMissing(peers.table().rows());
     DiskState disk = replicas.storage.diskState();
     if (disk != DiskState.WRITABLE) {
       // The stale replicas stay. Without them a snapshot might succeed, and the node would
@@ -91,7 +94,7 @@ final class ReplicaReports {
       reportDisk(disk);
     } else if (peers.hasJoined() && peers.now() - offeredMs >= peers.rules().timeoutMs()) {
       offeredMs = peers.now();
-      offerUnused(rows);
+      offerUnused();
     }
   }
 
@@ -106,12 +109,11 @@ final class ReplicaReports {
   private void reportMissing(List<Row> rows) {
     List<Message.MissingPrimary> missing = new ArrayList<>();
     for (int vnode = 0; vnode < rows.size(); vnode++) {
-      Row row = rows.get(vnode);
-      Peer primary = row.inSync().contains(peers.self()) ? peers.of(row.primary()) : null;
+      Peer primary = peers.isInSync(vnode) ? peers.primaryOf(vnode) : null;
       if (primary != null) {
         primary.need();
         if (primary.isSelf() ? !replicas.of(vnode).isComplete() : primary.isLost()) {
-          missing.add(new Message.MissingPrimary(vnode, row.version()));
+          missing.add(new Message.MissingPrimary(vnode, rows.get(vnode).version()));
         }
       }
     }
@@ -126,14 +128,13 @@ final class ReplicaReports {
     }
   }
 
-  private void offerUnused(List<Row> rows) {
+  private void offerUnused() {
     int left = MAX_OFFERS;
     for (Replica replica : replicas.all()) {
-      Row row = rows.get(replica.vnode());
-      Peer primary = peers.of(row.primary());
+      Peer primary = peers.primaryOf(replica.vnode());
       boolean isUnused =
           replica.last() != 0
-              && !row.inSync().contains(peers.self())
+              && !peers.isInSync(replica.vnode())
               && peers.now() - replica.probedMs() > peers.rules().requestTimeoutMs();
       if (isUnused && primary != null && !primary.isLost() && left-- > 0) {
         primary.send(new Message.Unused(replica.vnode()));

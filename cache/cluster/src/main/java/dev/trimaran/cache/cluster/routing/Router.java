@@ -174,7 +174,7 @@ public final class Router implements Link.Listener {
 
   /** Returns the primary that the table names, which may be this node, or null if it is lost. */
   @Nullable Peer owner(int vnode) {
-    Peer owner = peers.hasJoined() ? peers.of(peers.table().row(vnode).primary()) : null;
+    Peer owner = peers.hasJoined() ? peers.primaryOf(vnode) : null;
     return owner == null || owner.isLost() ? null : owner;
   }
 

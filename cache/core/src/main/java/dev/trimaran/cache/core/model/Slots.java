@@ -38,19 +38,30 @@ public record Slots(int vnodes) {
 
   /** Returns a key's slot: the CRC16 (XMODEM) of its hash tag, or of the key if it has no tag. */
   public static int of(byte[] key, int offset, int length) {
-    int from = offset;
-    int to = offset + length;
-    int open = indexOf(key, '{', from, to);
-    int close = indexOf(key, '}', open + 1, to);
-    if (close < to && close > open + 1) {
-      from = open + 1;
-      to = close;
-    }
+    int end = offset + length;
     int crc = 0;
-    for (int i = from; i < to; i++) {
-      crc = crc << 8 ^ CRC[(crc >> 8 ^ key[i]) & 0xFF];
+    for (int i = offset; i < end; i++) {
+      if (key[i] == '{') {
+        int close = indexOf(key, '}', i + 1, end);
+        return close < end && close > i + 1
+            ? ofBytes(key, i + 1, close)
+            : ofBytes(key, offset, end);
+      }
+      crc = update(crc, key[i]);
     }
     return crc & (COUNT - 1);
+  }
+
+  private static int ofBytes(byte[] key, int from, int to) {
+    int crc = 0;
+    for (int i = from; i < to; i++) {
+      crc = update(crc, key[i]);
+    }
+    return crc & (COUNT - 1);
+  }
+
+  private static int update(int crc, byte next) {
+    return crc << 8 ^ CRC[(crc >> 8 ^ next) & 0xFF];
   }
 
   private static int indexOf(byte[] key, char sign, int from, int to) {
