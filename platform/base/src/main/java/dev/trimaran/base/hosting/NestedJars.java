@@ -13,9 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The jars inside {@code trimaran-server-jars}. They are read as resources, because that jar may
@@ -27,6 +31,9 @@ final class NestedJars {
   private static final String INDEX = "META-INF/trimaran/server.classpath";
 
   private final List<JarFile> jars = new ArrayList<>();
+
+  /** The jar in which each directory's latest class was found. Some packages span several jars. */
+  private final Map<String, JarFile> likelyJars = new ConcurrentHashMap<>();
 
   NestedJars(ClassLoader program) throws IOException {
     try (InputStream index = open(program, INDEX)) {
@@ -62,6 +69,22 @@ final class NestedJars {
       Files.deleteIfExists(file);
       throw e;
     }
+  }
+
+  /** Opens a class file, or returns null. Unlike {@link #find}, it rarely searches all jars. */
+  @Nullable InputStream openClass(String name) throws IOException {
+    String directory = name.substring(0, name.lastIndexOf('/') + 1);
+    JarFile likely = likelyJars.get(directory);
+    if (likely != null && likely.getEntry(name) instanceof ZipEntry entry) {
+      return likely.getInputStream(entry);
+    }
+    for (JarFile jar : jars) {
+      if (jar.getEntry(name) instanceof ZipEntry entry) {
+        likelyJars.put(directory, jar);
+        return jar.getInputStream(entry);
+      }
+    }
+    return null;
   }
 
   /** Returns the resources with a name, in class path order. */

@@ -26,8 +26,13 @@ public final class ServerLoader extends ClassLoader implements LongSupplier {
   private static final String LOGGING_SERVICE =
       "META-INF/services/org.slf4j.spi.SLF4JServiceProvider";
 
-  /** If gRPC finds this class, it loads native code, for which the JVM prints a warning. */
-  private static final String EPOLL = "io.netty.channel.epoll.Epoll";
+  /**
+   * The libraries look for these classes, and work without them. With the first, gRPC would load
+   * native code, for which the JVM prints a warning. With the second, Netty would initialize the
+   * Flight Recorder during the first start.
+   */
+  private static final Set<String> HIDDEN =
+      Set.of("io.netty.channel.epoll.Epoll", "jdk.jfr.FlightRecorder");
 
   /**
    * The parent must not be asked for these packages, because it would return the program's classes.
@@ -122,10 +127,17 @@ public final class ServerLoader extends ClassLoader implements LongSupplier {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (shared.stream().anyMatch(name::startsWith)) {
-      return Class.forName(name, false, program);
+    if (HIDDEN.contains(name)) {
+      throw new ClassNotFoundException(name);
     }
-    if (!MODULE_PATH_PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('.'))))) {
+    for (String prefix : shared) {
+      if (name.startsWith(prefix)) {
+        return Class.forName(name, false, program);
+      }
+    }
+    // The parent is asked only for a package's first class, because each miss costs an exception.
+    String packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    if (getDefinedPackage(packageName) == null && !MODULE_PATH_PACKAGES.contains(packageName)) {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {
@@ -136,11 +148,14 @@ public final class ServerLoader extends ClassLoader implements LongSupplier {
 
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
-    URL file = name.equals(EPOLL) ? null : findResource(name.replace('.', '/') + ".class");
-    if (file == null) {
-      throw new ClassNotFoundException(name);
-    }
-    try (InputStream content = file.openStream()) {
+    String file = name.replace('.', '/') + ".class";
+    try (InputStream content =
+        nested == null || file.startsWith(engineDirectory)
+            ? program.getResourceAsStream(file)
+            : nested.openClass(file)) {
+      if (content == null) {
+        throw new ClassNotFoundException(name);
+      }
       byte[] bytes = content.readAllBytes();
       return defineClass(name, bytes, 0, bytes.length);
     } catch (IOException e) {
