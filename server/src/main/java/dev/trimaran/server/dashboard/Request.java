@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** One dashboard request and its response. */
 final class Request {
 
-  static final JsonMapper JSON = JsonMapper.builder().build();
+  static final JsonMapper JSON = JsonMapper.shared();
 
   /** The maximum number of bytes of a value that the dashboard displays. */
   static final int MAX_DISPLAYED_BYTES = 8 << 10;

@@ -26,7 +26,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class EventPages {
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final HttpReply PONG =
       HttpReply.json(200, "{\"text\":\"Ping request successfully handled\"}");
 
@@ -170,6 +169,6 @@ final class EventPages {
   }
 
   private static HttpReply json(Map<String, Object> content) {
-    return HttpReply.json(200, JSON.writeValueAsString(content));
+    return HttpReply.json(200, JsonMapper.shared().writeValueAsString(content));
   }
 }

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts a user account to and from the JSON payload of an event. */
 final class UserDocument {
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON = JsonMapper.shared();
 
   private UserDocument() {}
 

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PropertyDocument {
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON = JsonMapper.shared();
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   /** The magnitude up to which a double represents every integer exactly. */

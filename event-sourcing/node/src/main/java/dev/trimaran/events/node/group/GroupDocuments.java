@@ -33,8 +33,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class GroupDocuments {
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
-
   /** The length of the JSON that {@link #retries} produces when there are no retry counts. */
   private static final int DOCUMENT_OVERHEAD = 14;
 
@@ -46,7 +44,7 @@ final class GroupDocuments {
   // ---- the settings of all groups
 
   static byte[] configuration(Collection<GroupDefinition> definitions) {
-    ObjectNode document = JSON.createObjectNode().put("version", 1);
+    ObjectNode document = JsonMapper.shared().createObjectNode().put("version", 1);
     ArrayNode entries = document.putArray("entries");
     for (GroupDefinition definition : definitions) {
       write(definition, entries.addObject());
@@ -109,7 +107,7 @@ final class GroupDocuments {
   static List<GroupDefinition> definitions(byte[] configuration) {
     List<GroupDefinition> definitions = new ArrayList<>();
     try {
-      for (JsonNode entry : JSON.readTree(configuration).path("entries")) {
+      for (JsonNode entry : JsonMapper.shared().readTree(configuration).path("entries")) {
         definitions.add(definition(entry));
       }
     } catch (JacksonException e) {
@@ -164,7 +162,7 @@ final class GroupDocuments {
   }
 
   static byte[] checkpoint(GroupKey key, long place) {
-    return JSON.writeValueAsString(place(key, place)).getBytes(UTF_8);
+    return JsonMapper.shared().writeValueAsString(place(key, place)).getBytes(UTF_8);
   }
 
   /**
@@ -175,7 +173,7 @@ final class GroupDocuments {
    * @param maxBytes the maximum size of the document in bytes
    */
   static byte[] retries(Map<Long, Integer> retries, int maxBytes) {
-    ObjectNode document = JSON.createObjectNode();
+    ObjectNode document = JsonMapper.shared().createObjectNode();
     ObjectNode counts = document.putObject("retries");
     List<Map.Entry<Long, Integer>> highest = new ArrayList<>(retries.entrySet());
     highest.sort(
@@ -196,12 +194,13 @@ final class GroupDocuments {
   /** Parses a checkpoint event. Returns empty if the event is not a valid checkpoint. */
   static Optional<GroupCheckpoint> checkpoint(RecordedEvent event) {
     try {
-      String text = JSON.readTree(event.event().data()).asString();
+      String text = JsonMapper.shared().readTree(event.event().data()).asString();
       int end = text.indexOf('/');
       long place = Long.parseLong(end < 0 ? text : text.substring(2, end));
       Map<Long, Integer> retries = new HashMap<>();
       if (event.event().metadata().length > 0) {
-        JSON.readTree(event.event().metadata())
+        JsonMapper.shared()
+            .readTree(event.event().metadata())
             .path("retries")
             .properties()
             .forEach(item -> retries.put(Long.valueOf(item.getKey()), item.getValue().asInt()));
@@ -216,7 +215,8 @@ final class GroupDocuments {
 
   static byte[] parked(String reason, long added, long place) {
     return bytes(
-        JSON.createObjectNode()
+        JsonMapper.shared()
+            .createObjectNode()
             .put("reason", reason)
             .put("added", added)
             .put("subscriptionEventNumber", place));
@@ -224,7 +224,7 @@ final class GroupDocuments {
 
   /** Returns stream metadata that hides the events before {@code revision}. */
   static byte[] truncatedBefore(long revision) {
-    return bytes(JSON.createObjectNode().put("$tb", revision));
+    return bytes(JsonMapper.shared().createObjectNode().put("$tb", revision));
   }
 
   /**
@@ -233,7 +233,8 @@ final class GroupDocuments {
    * belong to a deleted group with the same name.
    */
   static byte[] checkpointStreamMetadata(int count, long truncateBefore) {
-    return bytes(JSON.createObjectNode().put("$maxCount", count).put("$tb", truncateBefore));
+    return bytes(
+        JsonMapper.shared().createObjectNode().put("$maxCount", count).put("$tb", truncateBefore));
   }
 
   /** Returns the {@code $correlationId} from an event's metadata, if present. */
@@ -242,7 +243,7 @@ final class GroupDocuments {
       return Optional.empty();
     }
     try {
-      JsonNode id = JSON.readTree(metadata).path("$correlationId");
+      JsonNode id = JsonMapper.shared().readTree(metadata).path("$correlationId");
       return id.isString() ? Optional.of(id.asString()) : Optional.empty();
     } catch (JacksonException e) {
       return Optional.empty();
@@ -250,6 +251,6 @@ final class GroupDocuments {
   }
 
   private static byte[] bytes(ObjectNode document) {
-    return JSON.writeValueAsString(document).getBytes(UTF_8);
+    return JsonMapper.shared().writeValueAsString(document).getBytes(UTF_8);
   }
 }

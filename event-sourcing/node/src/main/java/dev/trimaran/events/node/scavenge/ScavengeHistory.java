@@ -40,7 +40,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ScavengeHistory {
 
   private static final Logger LOG = LoggerFactory.getLogger(ScavengeHistory.class);
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final String HISTORY_STREAM = "$scavenges";
   private static final int MAX_ATTEMPTS = 100;
   private static final long RETRY_NANOS = 1_000_000_000;
@@ -107,7 +106,7 @@ public final class ScavengeHistory {
             scavengeId,
             type,
             new EventId(scavengeId.high(), lowBits),
-            JSON.writeValueAsString(data).getBytes(UTF_8)));
+            JsonMapper.shared().writeValueAsString(data).getBytes(UTF_8)));
   }
 
   /**

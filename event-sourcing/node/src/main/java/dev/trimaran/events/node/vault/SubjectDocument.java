@@ -21,7 +21,7 @@ final class SubjectDocument {
   /** The length of a JSON Unicode escape sequence. */
   private static final int ESCAPE_BYTES = 6;
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON = JsonMapper.shared();
 
   private SubjectDocument() {}
 

@@ -37,7 +37,7 @@ public final class MetadataDocument {
   /** The longest duration that KurrentDB can represent. */
   private static final long MAX_SECONDS = 922_337_203_685L;
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON = JsonMapper.shared();
 
   private final ObjectNode repaired;
   private final List<String> errors = new ArrayList<>();
