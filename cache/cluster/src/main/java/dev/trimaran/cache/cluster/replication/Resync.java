@@ -230,7 +230,8 @@ final class Resync {
 
   /** Sends about {@code bytes} bytes. Returns the unused part, which may be negative. */
   long advance(long bytes) {
-    long rangeWork = ENTRY_WORK * (1 + store.count(vnode) / store.ranges());
+    long entries = store.count(vnode);
+    long rangeWork = ENTRY_WORK * (1 + entries / store.ranges());
     boolean wasHolding = holdsWriters();
     long left = bytes;
     // Stopping when the last urgent key has been sent lets the held writers run.
@@ -238,7 +239,7 @@ final class Resync {
       long before = link.written();
       DatabaseKey key = nextDue();
       if (key == null) {
-        walkRange(before + left);
+        walkRange(before + left, entries == 0);
         left -= rangeWork;
       } else if (isWalkComplete() || !isLarge(key)) {
         sendNext(key);
@@ -270,9 +271,10 @@ final class Resync {
   }
 
   /** Sends the next range if it differs. Defers its keys once the link has reached {@code end}. */
-  private void walkRange(long end) {
+  private void walkRange(long end, boolean isShardEmpty) {
     int range = walked++;
-    if (RangeChecksums.ofVersions(store, vnode, range) == replicaChecksums[range]) {
+    long checksum = isShardEmpty ? 0 : RangeChecksums.ofVersions(store, vnode, range);
+    if (checksum == replicaChecksums[range]) {
       return;
     }
     if (replicaChecksums[range] != 0) {

@@ -102,6 +102,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private boolean filesWereCurrent;
   private boolean hasDiscardedFiles;
   private volatile long statusMs;
+  private long statusTableVersion;
   private volatile RingStatus status =
       new RingStatus("the cache is loading its files", new LinkedHashMap<>());
 
@@ -326,7 +327,10 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private void tick() {
     runOnNode(() -> step(new Input.Tick()));
     bus.beat(node.aliveFrame(), node.addresses());
-    if (monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
+    long tableVersion = node.view().table().version();
+    if (tableVersion != statusTableVersion
+        || monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
+      statusTableVersion = tableVersion;
       statusMs = monotonicMs();
       status = new RingStatus(node.view().obstacle(), node.view().numbers());
     }
@@ -336,8 +340,8 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   }
 
   /**
-   * Returns the status, which the event loop updates once per heartbeat interval. A node whose loop
-   * has stopped doing so cannot serve requests, so it is not ready.
+   * Returns the status, which the event loop updates once per heartbeat interval and after a change
+   * of the table. A node whose loop has stopped doing so cannot serve requests, so it is not ready.
    */
   @Override
   public Optional<RingStatus> status() {
