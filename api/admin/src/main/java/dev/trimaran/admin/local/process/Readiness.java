@@ -1,5 +1,11 @@
 package dev.trimaran.admin.local.process;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
@@ -35,6 +41,7 @@ public final class Readiness {
 
   private static final byte[] PROBE_KEY = "health".getBytes(UTF_8);
   private static final String READY_PATH = "/health/ready";
+private static final String STORE_PATH = "/readyz/linearizable_read";
   private static final String TLS_HINT =
       "; if it uses TLS, specify the certificate to trust with --tls-ca";
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
@@ -52,7 +59,7 @@ public final class Readiness {
   private final Map<Member, Process> started;
   private final Credentials store;
   private final Credentials events;
-  private boolean hasSeenExit;
+  private volatile boolean hasSeenExit;
 
   /**
    * Creates a readiness check.
@@ -72,33 +79,65 @@ public final class Readiness {
    * not ready and the reason.
    */
   public Leader await(Duration limit) throws InterruptedException, IOException {
-    Retry.Attempts attempts = Retry.every(POLL_INTERVAL).within(limit).start();
-    // A probe of a starting node would take processor time from it: each attempt costs two TLS
-    // handshakes, or loads gRPC because the JSON gateway does not answer yet.
-    for (Member member : layout.raftMembers()) {
-      await(member, member.client(), store, "/version", attempts);
-    }
-    List<Probe> probes =
-        layout.raftMembers().stream().map(member -> Probe.of(member, store)).toList();
-    for (Probe probe : probes) {
-      awaitRead(probe, attempts);
-    }
-    for (Member member : layout.members()) {
-      if (member.eventsPort() != 0) {
-        await(member, member.events(), events, READY_PATH, attempts);
-      }
-    }
-    for (Member member : layout.members()) {
-      if (layout.hasRing() && !cluster.isLeaving(member)) {
-        // The probe is on the store's port, so it needs no credentials of the cache.
-        String path = member.isAdded() ? "/readyz" : "/readyz/cache";
-        await(member, member.client(), store, path, attempts);
-      }
-    }
-    return awaitLeader(probes, attempts);
-  }
+    Retry retry = Retry.every(POLL_INTERVAL).within(limit);
+Map<Member, Retry.Attempts> attempts = new LinkedHashMap<>();
+layout.members().forEach(member -> attempts.put(member, retry.start()));
+Retry.Attempts own = retry.start();
+// Polling takes processor time from the starting nodes, so poll only one until it has started.
+Member first = layout.raftMembers().getFirst();
+await(first, first.client(), store, "/version", own);
+awaitAll(attempts, this::awaitStore);
+awaitAll(attempts, this::awaitOtherRoles);
+return awaitLeader(layout.raftMembers().stream().map(member -> Probe.of(member, store)).toList(), own);
+}
 
-  /** Returns whether {@link #await} has failed because a started node exited. */
+private interface Wait {
+void run(Member member, Retry.Attempts attempts) throws InterruptedException, IOException;
+}
+
+/** Waits for the nodes concurrently, because each node's first request of a kind is slow. */
+private static void awaitAll(Map<Member, Retry.Attempts> members, Wait wait) throws InterruptedException, IOException {
+ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory());
+try {
+List<Future<Member>> waits = new ArrayList<>();
+members.forEach((member, attempts) -> waits.add(threads.submit(() -> {
+wait.run(member, attempts);
+return member;
+})));
+for (Future<Member> each : waits) {
+each.get();
+}
+} catch (ExecutionException e) {
+switch (e.getCause()) {
+case IOException failure -> throw failure;
+case RuntimeException failure -> throw failure;
+case null, default -> throw new IllegalStateException("a readiness probe failed", e);
+}
+} finally {
+threads.shutdownNow();
+}
+}
+
+private void awaitStore(Member member, Retry.Attempts attempts) throws InterruptedException, IOException {
+if (layout.raftMembers().contains(member)) {
+// Without a leader, the read would make the client load gRPC for its retries.
+await(member, member.client(), store, STORE_PATH, attempts);
+awaitRead(Probe.of(member, store), attempts);
+}
+}
+
+private void awaitOtherRoles(Member member, Retry.Attempts attempts) throws InterruptedException, IOException {
+if (member.eventsPort() != 0) {
+await(member, member.events(), events, READY_PATH, attempts);
+}
+if (layout.hasRing() && !cluster.isLeaving(member)) {
+// The probe is on the store's port, so it needs no credentials of the cache.
+String path = member.isAdded() ? "/readyz" : "/readyz/cache";
+await(member, member.client(), store, path, attempts);
+}
+}
+
+/** Returns whether {@link #await} has failed because a started node exited. */
   public boolean hasSeenExit() {
     return hasSeenExit;
   }
