@@ -1,11 +1,5 @@
 package dev.trimaran.admin.local.process;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
@@ -26,10 +20,16 @@ import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Waits until every node of a local cluster is ready. A node is ready when its key-value store and
@@ -41,7 +41,7 @@ public final class Readiness {
 
   private static final byte[] PROBE_KEY = "health".getBytes(UTF_8);
   private static final String READY_PATH = "/health/ready";
-private static final String STORE_PATH = "/readyz/linearizable_read";
+  private static final String STORE_PATH = "/readyz/linearizable_read";
   private static final String TLS_HINT =
       "; if it uses TLS, specify the certificate to trust with --tls-ca";
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
@@ -80,64 +80,71 @@ private static final String STORE_PATH = "/readyz/linearizable_read";
    */
   public Leader await(Duration limit) throws InterruptedException, IOException {
     Retry retry = Retry.every(POLL_INTERVAL).within(limit);
-Map<Member, Retry.Attempts> attempts = new LinkedHashMap<>();
-layout.members().forEach(member -> attempts.put(member, retry.start()));
-Retry.Attempts own = retry.start();
-// Polling takes processor time from the starting nodes, so poll only one until it has started.
-Member first = layout.raftMembers().getFirst();
-await(first, first.client(), store, "/version", own);
-awaitAll(attempts, this::awaitStore);
-awaitAll(attempts, this::awaitOtherRoles);
-return awaitLeader(layout.raftMembers().stream().map(member -> Probe.of(member, store)).toList(), own);
-}
+    Map<Member, Retry.Attempts> attempts = new LinkedHashMap<>();
+    layout.members().forEach(member -> attempts.put(member, retry.start()));
+    Retry.Attempts own = retry.start();
+    // Polling takes processor time from the starting nodes, so poll only one until it has started.
+    Member first = layout.raftMembers().getFirst();
+    await(first, first.client(), store, "/version", own);
+    awaitAll(attempts, this::awaitStore);
+    awaitAll(attempts, this::awaitOtherRoles);
+    return awaitLeader(
+        layout.raftMembers().stream().map(member -> Probe.of(member, store)).toList(), own);
+  }
 
-private interface Wait {
-void run(Member member, Retry.Attempts attempts) throws InterruptedException, IOException;
-}
+  private interface Wait {
+    void run(Member member, Retry.Attempts attempts) throws InterruptedException, IOException;
+  }
 
-/** Waits for the nodes concurrently, because each node's first request of a kind is slow. */
-private static void awaitAll(Map<Member, Retry.Attempts> members, Wait wait) throws InterruptedException, IOException {
-ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory());
-try {
-List<Future<Member>> waits = new ArrayList<>();
-members.forEach((member, attempts) -> waits.add(threads.submit(() -> {
-wait.run(member, attempts);
-return member;
-})));
-for (Future<Member> each : waits) {
-each.get();
-}
-} catch (ExecutionException e) {
-switch (e.getCause()) {
-case IOException failure -> throw failure;
-case RuntimeException failure -> throw failure;
-case null, default -> throw new IllegalStateException("a readiness probe failed", e);
-}
-} finally {
-threads.shutdownNow();
-}
-}
+  /** Waits for the nodes concurrently, because each node's first request of a kind is slow. */
+  private static void awaitAll(Map<Member, Retry.Attempts> members, Wait wait)
+      throws InterruptedException, IOException {
+    ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory());
+    try {
+      List<Future<Member>> waits = new ArrayList<>();
+      members.forEach((member, attempts) ->
+          waits.add(
+              threads.submit(() -> {
+                wait.run(member, attempts);
+                return member;
+              })));
+      for (Future<Member> each : waits) {
+        each.get();
+      }
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case IOException failure -> throw failure;
+        case RuntimeException failure -> throw failure;
+        case null, default -> throw new IllegalStateException("a readiness probe failed", e);
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+  }
 
-private void awaitStore(Member member, Retry.Attempts attempts) throws InterruptedException, IOException {
-if (layout.raftMembers().contains(member)) {
-// Without a leader, the read would make the client load gRPC for its retries.
-await(member, member.client(), store, STORE_PATH, attempts);
-awaitRead(Probe.of(member, store), attempts);
-}
-}
+  private void awaitStore(Member member, Retry.Attempts attempts)
+      throws InterruptedException, IOException {
+    if (layout.raftMembers().contains(member)) {
+      // Without a leader, the read would make the client load gRPC for its retries.
+      await(member, member.client(), store, STORE_PATH, attempts);
+      awaitRead(Probe.of(member, store), attempts);
+    }
+  }
 
-private void awaitOtherRoles(Member member, Retry.Attempts attempts) throws InterruptedException, IOException {
-if (member.eventsPort() != 0) {
-await(member, member.events(), events, READY_PATH, attempts);
-}
-if (layout.hasRing() && !cluster.isLeaving(member)) {
-// The probe is on the store's port, so it needs no credentials of the cache.
-String path = member.isAdded() ? "/readyz" : "/readyz/cache";
-await(member, member.client(), store, path, attempts);
-}
-}
+  private void awaitOtherRoles(Member member, Retry.Attempts attempts)
+      throws InterruptedException, IOException {
+    if (member.eventsPort() != 0) {
+      await(member, member.events(), events, READY_PATH, attempts);
+    }
+    if (layout.hasRing() && !cluster.isLeaving(member)) {
+      // The probe is on the store's port, so it needs no credentials of the cache.
+      String path = member.isAdded() ? "/readyz" : "/readyz/cache";
+      await(member, member.client(), store, path, attempts);
+    }
+  }
 
-/** Returns whether {@link #await} has failed because a started node exited. */
+  /** Returns whether {@link #await} has failed because a started node exited. */
   public boolean hasSeenExit() {
     return hasSeenExit;
   }
