@@ -10,6 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +31,28 @@ public final class Main {
     if (System.getenv("TRIMARAN_DEBUG") != null || List.of(args).contains("proj")) {
       System.exit(exit);
     }
+    if (args.length > 0 && args[0].equals("up") && Main.class.getModule().isNativeAccessEnabled()) {
+      exitImmediately(exit);
+    }
     Runtime.getRuntime().halt(exit);
+  }
+
+  /**
+   * Calls the C library's {@code _exit}, and returns only if that is impossible. The JVM's own exit
+   * waits 300 ms for threads in native code, and the JDK has such a thread for each child process.
+   */
+  @SuppressWarnings("restricted")
+  private static void exitImmediately(int code) {
+    try {
+      Linker linker = Linker.nativeLinker();
+      linker
+          .downcallHandle(
+              linker.defaultLookup().findOrThrow("_exit"),
+              FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT))
+          .invokeExact(code);
+    } catch (Throwable _) {
+      // The caller halts the JVM instead.
+    }
   }
 
   /** Runs one command line on the standard streams of this process and returns its exit code. */
