@@ -68,7 +68,7 @@
 
   <build>
     <plugins>
-      <!-- Compressing the nested jars again would save 8%, and every JVM would have to inflate all of them. -->
+      <!-- Compressing the nested jars again would save 8%, and every JVM would inflate them all. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
