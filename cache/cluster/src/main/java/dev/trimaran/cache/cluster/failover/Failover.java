@@ -112,6 +112,11 @@ final class Failover {
 
   private State state = State.FENCING;
 
+  /**
+   * When the state became {@code RECOVERING}. Nodes outside the set are fenced only from then on.
+   */
+  private long recoveringSinceMs;
+
   /** Not null if and only if the state is {@code DECIDED}. */
   private @Nullable Decision decision;
 
@@ -179,7 +184,10 @@ final class Failover {
         && !(peers.rules().has(ClusterBug.OPENED_WHILE_SILENT) && hasWaited(2))) {
       waiting = waitIndefinitely(unfenced);
     } else {
-      state = State.RECOVERING;
+      if (state == State.FENCING) {
+        state = State.RECOVERING;
+        recoveringSinceMs = peers.now();
+      }
       waiting = obstacleToRecovery();
       if (waiting == null) {
         recover();
@@ -223,7 +231,9 @@ final class Failover {
             && absent.stream()
                 .anyMatch(member -> !refusesConnections.test(requireNonNull(peers.of(member))));
     int timeouts = mayHaveMemory ? LONG_WAIT_TIMEOUTS : SHORT_WAIT_TIMEOUTS;
-    if (!absent.isEmpty() && !hasWaited(timeouts)) { // Rules 6 and 8
+    // Fencing may have used up the wait before a restarted node was asked for its replica.
+    boolean hadTimeToAnswer = peers.now() - recoveringSinceMs >= peers.rules().timeoutMs();
+    if (!absent.isEmpty() && !(hasWaited(timeouts) && hadTimeToAnswer)) { // Rules 6 and 8
       return Wait.of(Wait.Reason.BRIEFLY, absent);
     }
     if (awaitsFounders(table)) { // Rule 9
