@@ -63,6 +63,13 @@ final class ClusterSimulationTest {
     SeedRunner.twice(Seeds.first(), simulation -> SeededRun.run(simulation, Set.of()));
   }
 
+  /** With this seed, fencing outlasts the wait for absent nodes, one of which has newer writes. */
+  @Test
+  @Tag("slow")
+  void aRestartedNodeCanAnswerAfterALongFencingPhase() {
+    SeededRun.run(new Simulation(7371), Set.of());
+  }
+
   /** The only replica of a key crashes, restarts, and is removed while it still reads its files. */
   @Test
   void aNodeIsNotForgottenWhileItsDiskMayHaveTheOnlyCopy() {
