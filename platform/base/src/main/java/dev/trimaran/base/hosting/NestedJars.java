@@ -12,9 +12,10 @@ import java.net.URLStreamHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -33,7 +34,7 @@ final class NestedJars {
   private final List<JarFile> jars = new ArrayList<>();
 
   /** The jar in which each directory's latest class was found. Some packages span several jars. */
-  private final Map<String, JarFile> likelyJars = new ConcurrentHashMap<>();
+  private final Map<String, JarFile> likelyJars = Collections.synchronizedMap(new HashMap<>());
 
   NestedJars(ClassLoader program) throws IOException {
     try (InputStream index = open(program, INDEX)) {
