@@ -66,7 +66,7 @@ package() {
 fill() {
   cp "$root/trimaran" "$1/bin/"
   cp "$root/packaging/scripts/find-jdk.sh" "$root/packaging/scripts/train.sh" "$1/lib/"
-  cp "$root/LICENSE" "$1/"
+  cp -r "$root/LICENSE" "$root/CHANGELOG.md" "$root/docs" "$root/packaging/distribution/README.txt" "$1/"
   cp -r "$root/packaging/distribution/licenses" "$1/licenses"
   cp -r "$root/server/src/operating" "$1/share"
   for list in jars cli.jars server.jars; do
