@@ -1,5 +1,9 @@
 package dev.trimaran.benchmarks.report;
 
+import static dev.trimaran.benchmarks.report.Phase.COLD;
+import static dev.trimaran.benchmarks.report.Phase.WARM;
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,21 +37,25 @@ record PageTables(Results results) {
           SuiteResult.RELEASED,
           "Release");
 
-  private record Headline(String title, String suite, String row) {}
+  private record Headline(String title, String suite, String row, Phase phase) {}
 
+  private static final String CLUSTER_SET = "SET 64 B, pipeline 16, RF 2";
   private static final List<Headline> HEADLINES =
       List.of(
-          new Headline("Puts on three nodes, 1 client", "kv", "put, 1 client"),
-          new Headline("Puts on three nodes, 100 clients", "kv", "put, 100 clients"),
-          new Headline("Linearizable reads, 100 clients", "kv", "linearizable read, 100 clients"),
-          new Headline("`SET` on one node, pipelines of 16", "cache", "SET 64 B, pipeline 16"),
           new Headline(
-              "Replicated `SET` on three nodes, no pipelining",
-              "cache-cluster",
-              "SET 64 B, no pipelining, RF 2"),
-          new Headline("Event appends on one node, 1 writer", "events", "append 1 event, 1 client"),
+              "Key-value reads, 100 clients", "kv", "linearizable read, 100 clients", WARM),
+          new Headline("Key-value puts, 100 clients", "kv", "put, 100 clients", WARM),
+          new Headline("Key-value puts, 1 client", "kv", "put, 1 client", WARM),
+          new Headline("Key-value puts, 1 client", "kv", "put, 1 client", COLD),
+          new Headline("Memory of a key-value node", "kv", "one warm node: memory", WARM),
+          new Headline("Pipelined `SET` in a cache cluster", "cache-cluster", CLUSTER_SET, WARM),
+          new Headline("Pipelined `SET` in a cache cluster", "cache-cluster", CLUSTER_SET, COLD),
+          new Headline("Hits in the embedded cache, 4 threads", "embedded", "hit, 4 threads", WARM),
           new Headline(
-              "Event appends on one node, 64 writers", "events", "append 1 event, 64 clients"));
+              "Event appends on one node, 64 clients",
+              "events",
+              "append 1 event, 64 clients",
+              WARM));
 
   private record Column(String title, Function<Comparison, String> cell) {}
 
@@ -78,7 +86,7 @@ record PageTables(Results results) {
   }
 
   private String headlines() {
-    var out = new StringBuilder(header(List.of("Workload", "Baseline", "Throughput ratio")));
+    var out = new StringBuilder(header(List.of("Workload", "When", "Baseline", "Ratio")));
     for (Headline headline : HEADLINES) {
       SuiteResult suite = suite(headline.suite());
       Comparison first =
@@ -86,12 +94,17 @@ record PageTables(Results results) {
               .filter(each -> each.label().equals(headline.row()))
               .findFirst()
               .orElseThrow();
+      Spread ratio = requireNonNull(first.ratios().get(headline.phase()));
+      if (ratio.min() <= 1 && ratio.max() >= 1) {
+        throw new AssertionError(headline + " shows no difference; choose another row");
+      }
       out.append(
           line(
               List.of(
                   headline.title(),
+                  headline.phase() == WARM ? "Warm" : headline.phase().label(suite.firstSeconds()),
                   product(suite, first.baseline()),
-                  suite.ratioText(first, Phase.WARM))));
+                  suite.ratioText(first, headline.phase()))));
     }
     return out.toString();
   }
@@ -111,11 +124,11 @@ record PageTables(Results results) {
     var out = new StringBuilder(header(columns.stream().map(Column::title).toList()));
     for (Comparison row : rows) {
       out.append(line(columns.stream().map(column -> column.cell().apply(row)).toList()));
-      String floor = suite.medianText(row.row(), Phase.WARM, row.program(), Metric.FLOOR);
+      String floor = suite.medianText(row.row(), WARM, row.program(), Metric.FLOOR);
       if (row.metric() == Metric.PER_SECOND && !floor.isEmpty()) {
         List<String> cells = new ArrayList<>(List.of(row.row() + ": p50 (floor: " + floor + ")"));
-        cells.add(suite.medianText(row.row(), Phase.WARM, row.program(), Metric.P50));
-        cells.add(suite.medianText(row.row(), Phase.WARM, baseline, Metric.P50));
+        cells.add(suite.medianText(row.row(), WARM, row.program(), Metric.P50));
+        cells.add(suite.medianText(row.row(), WARM, baseline, Metric.P50));
         columns.stream().skip(cells.size()).forEach(_ -> cells.add(""));
         out.append(line(cells));
       }
