@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * The last event of an imported batch. The batch's other events directly precede it in the target.
- * The format is described in docs/reference/formats.md.
+ * The format is described in the module's FORMATS.md.
  *
  * @param source the addresses of the source
  * @param end the position of the last source event that was read, whether or not it was imported

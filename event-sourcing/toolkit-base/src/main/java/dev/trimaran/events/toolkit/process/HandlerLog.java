@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Reads and writes the streams of one event handler. See {@code docs/reference/formats.md}. */
+/** Reads and writes the streams of one event handler. See the module's {@code FORMATS.md}. */
 final class HandlerLog {
 
   /**
