@@ -42,7 +42,7 @@ class GatewayIT {
 
   private static final int OPERATIONS = Integer.getInteger("differential.operations", 300);
 
-  /** etcd's metrics that docs/raft/key-value-store.md lists as absent. */
+  /** etcd's metrics that docs/reference/etcd-compatibility.md lists as absent. */
   private static final String ABSENT =
       "(go|promhttp|os_fd|process_virtual_memory_max|etcd_(grpc_proxy|snap|disk_(backend|defrag|wal_write)"
           + "|mvcc_(txn|hash|db_open)|debugging_(auth|disk|snap|store|lease_ttl"

@@ -255,7 +255,7 @@ class JetcdIT {
     }
   }
 
-  /** The example of docs/raft/key-value-store.md. */
+  /** The fencing that docs/raft/key-value-store.md describes. */
   @Test
   void aLockFencesTheWritesOfAFormerHolder() {
     long lease = grant();

@@ -46,6 +46,15 @@ import java.util.function.UnaryOperator;
  *
  * <p>A time to live (TTL) must be positive. It is rounded down to whole milliseconds, with a
  * minimum of one millisecond and a maximum of one million years.
+ *
+ * <p>A value larger than the whole cache is never stored and evicts nothing, and its key keeps the
+ * previous value. A value that exceeds the limit only when the per-entry overhead is added is
+ * stored, but it is the first value to be evicted.
+ *
+ * <p>Each hit copies the value's bytes and decodes them, so callers cannot modify a cached value. A
+ * hit waits while the cache is executing a command, such as a long script. Hits on the calling
+ * thread count for eviction, for the hit statistics and for hot keys, but they are not counted as
+ * commands and do not appear in the slow log.
  */
 public final class Cache<K, V> implements AutoCloseable {
 
@@ -106,7 +115,7 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /**
-   * Starts a cache.
+   * Starts a cache. A failed start releases its ports and its thread, so it can be retried.
    *
    * @throws IOException if the configured TCP port cannot be opened or the persistence files cannot
    *     be used
@@ -403,7 +412,8 @@ public final class Cache<K, V> implements AutoCloseable {
    * Events are delivered in order. All listeners share one thread, which is separate from the event
    * loop, so a listener may call the cache. If the listeners fall behind and the {@linkplain
    * CacheSettings#eventQueue event queue} fills up, events are dropped and a {@link
-   * CacheEvent.Lost} reports how many.
+   * CacheEvent.Lost} reports how many. If a listener throws an exception, the exception is logged
+   * and delivery continues.
    *
    * @return a subscription that unregisters the listener when closed; queued events are then no
    *     longer delivered to it

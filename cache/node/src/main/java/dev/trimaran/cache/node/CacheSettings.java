@@ -20,7 +20,7 @@ import java.util.Optional;
  *     (default 1 minute). After this time, another thread may load the same key, and the first
  *     loader's value is not stored
  * @param eventQueue the number of events that can be queued for listeners before events are dropped
- *     (default 65,536)
+ *     (default 65,536). The queue may use up to an eighth of the heap
  */
 public record CacheSettings<K, V>(
     Codec<K> keys,
@@ -42,7 +42,10 @@ public record CacheSettings<K, V>(
     Checks.argument(eventQueue > 0, "the event queue size must be at least 1, not " + eventQueue);
   }
 
-  /** Returns settings with the given codecs and no memory limit, TCP port or persistence. */
+  /**
+   * Returns settings with the given codecs, one database, and no TCP port or persistence. The
+   * entries may use three quarters of the heap.
+   */
   public static <K, V> CacheSettings<K, V> of(Codec<K> keys, Codec<V> values) {
     return new CacheSettings<>(
         keys,

@@ -18,6 +18,19 @@
  * <p>The changed keys come from {@code CLIENT TRACKING BCAST}, which is enabled before the first
  * pass. Unlike replication or keyspace notifications, it needs no administrative permission and no
  * change to the source's configuration. See docs/cache/migrating-from-redis.md.
+ *
+ * <p>Keys are read in batches of about 1,000 keys and at most 4 MiB. After {@code FLUSHDB} or
+ * {@code FLUSHALL}, or if 32 MiB of changed key names accumulate, the import checks all keys again.
+ * After a lost connection or a failover of the target, it retries for a minute. In a Redis Cluster,
+ * it connects to all primaries at the addresses that {@code CLUSTER SLOTS} reports.
+ *
+ * <p>Without {@code --overwrite}, the import replaces or deletes only keys and libraries that it
+ * has created, and stops at any other. The state file and its {@code .owned} file record the
+ * source's identity and the imported keys. They take 8 bytes for each key, and as much memory once
+ * the import replaces or deletes keys. Other clients' writes are detected from the command
+ * statistics of the target's endpoints, so resuming requires {@code --overwrite} if all of them
+ * have restarted. An {@code --overwrite} that was given before the source restarted does not
+ * disable the check of the source's identity.
  */
 @NullMarked
 package dev.trimaran.admin.migration.redis;

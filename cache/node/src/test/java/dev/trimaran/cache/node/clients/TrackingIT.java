@@ -23,9 +23,8 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisProtocol;
-import redis.clients.jedis.csc.DefaultCache;
-import redis.clients.jedis.csc.DefaultCacheable;
-import redis.clients.jedis.csc.LRUEviction;
+import redis.clients.jedis.csc.CacheConfig;
+import redis.clients.jedis.csc.CacheFactory;
 
 /** The caches inside Lettuce and Jedis, which get invalidation messages. */
 @Timeout(120)
@@ -84,21 +83,9 @@ final class TrackingIT {
     return frontend.get("k");
   }
 
-  /** Jedis asks for Redis 7.4 or later, unless its cache says that it gets along. */
-  private static final class Copies extends DefaultCache {
-    Copies() {
-      super(100, DefaultCacheable.INSTANCE, new LRUEviction(100));
-    }
-
-    @Override
-    public boolean compatibilityMode() {
-      return true;
-    }
-  }
-
   @Test
   void jedisForgetsWhatHasChanged() {
-    Copies copies = new Copies();
+    var copies = CacheFactory.getCache(CacheConfig.builder().maxSize(100).build());
     DefaultJedisClientConfig config =
         DefaultJedisClientConfig.builder()
             .protocol(RedisProtocol.RESP3)

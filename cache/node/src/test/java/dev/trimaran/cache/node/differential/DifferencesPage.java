@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /** The page that explains the differences, found above the directory that the test runs in. */
 final class DifferencesPage {
 
-  private static final Path PAGE = Path.of("docs", "reference", "redis-compatibility.md");
+  private static final Path PAGE = Path.of("cache/node/src/test/resources/differential/README.md");
 
   private DifferencesPage() {}
 

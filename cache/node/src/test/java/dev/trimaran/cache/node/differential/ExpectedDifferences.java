@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * The differences that are meant, one a line in {@code explained.txt}: {@code id => command => left
  * => right}, three regular expressions over the readable line and answers. Each id has its row in
- * docs/reference/redis-compatibility.md.
+ * src/test/resources/differential/README.md.
  */
 final class ExpectedDifferences {
 

@@ -11,7 +11,7 @@
  * </pre>
  *
  * <p>differential/README.md in the test resources explains how to run it and write the tables;
- * docs/reference/redis-compatibility.md lists what may differ.
+ * src/test/resources/differential/README.md lists what may differ.
  */
 @NullMarked
 package dev.trimaran.cache.node.differential;
