@@ -114,6 +114,8 @@ class CommandLineTest {
   void aFaultThatChangesNothingIsNotReportedAsInjected(@TempDir Path cluster) throws IOException {
     Files.writeString(
         cluster.resolve("cluster.properties"), "nodes=1\nport-base=2379\ncache-port=6379\n");
+    Invocation.of("fault cut n1 --dir " + cluster).assertFails(6, "without --chaos");
+    Invocation.of("fault kill n1 --dir " + cluster).assertFails(4, "n1 is not running");
     Files.createFile(cluster.resolve("chaos"));
     Invocation.of("fault cut n1 --dir " + cluster).assertFails(2, "only n1 is selected");
     Invocation.of("fault resume n1 --dir " + cluster).assertFails(4, "n1 is not running");

@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
     name = "fault",
     description = {
       "Injects a fault into a local cluster.",
-      "The cluster must have been started with trimaran up --chaos. Each fault ends automatically"
-          + " after the time given by --for.",
+      "Each fault ends automatically after the time given by --for. The network faults (cut, oneway,"
+          + " slow and lossy) need a cluster that was started with trimaran up --chaos.",
       "",
       "Faults:",
       "  kill      Kills the node with SIGKILL, and restarts it when the fault ends.",

@@ -3,6 +3,7 @@ package dev.trimaran.admin.local;
 import dev.trimaran.admin.local.directory.SavedFlags;
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.fault.ProcessFaults;
 import dev.trimaran.admin.local.process.PortCheck;
 import dev.trimaran.admin.local.process.Readiness;
 import dev.trimaran.admin.local.process.Spawner;
@@ -12,6 +13,7 @@ import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.Layout;
 import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.client.local.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +56,7 @@ final class ClusterStart {
     if (size > 1 && stored.hasLoneStandaloneCache() && cluster.isRunning(stored.member(1))) {
       stopToShareCache(stored);
     }
+    endKillFaults(stored);
     boolean isDown = isDown(stored);
     Layout layout = options.ring().applyTo(stored, isDown, size);
     Member first = layout.members().getFirst();
@@ -105,6 +108,17 @@ final class ClusterStart {
         throw e.withHint(e.hint() + "; the new server flags were not saved");
       }
       throw e;
+    }
+  }
+
+  /** Cancels the pending restarts of killed nodes, which would compete with this start. */
+  private void endKillFaults(Layout layout) throws IOException, InterruptedException {
+    List<Member> dead =
+        layout.members().stream()
+            .filter(member -> cluster.process(member).state() == NodeProcess.State.DEAD)
+            .toList();
+    if (!dead.isEmpty()) {
+      ProcessFaults.endFaults(cluster, dead);
     }
   }
 

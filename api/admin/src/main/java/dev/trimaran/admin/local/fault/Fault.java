@@ -76,6 +76,15 @@ public record Fault(
       throws IOException, InterruptedException {
     var cluster = new WritableDirectory(directory);
     cluster.requireLayout();
+    if (kind.affectsNetwork() && !cluster.isChaosAllowed()) {
+      throw TrimaranException.denied(
+          "NO_CHAOS",
+          kind
+              + " is a network fault, and the cluster in "
+              + cluster.path()
+              + " was started without --chaos",
+          "if you can afford to lose its data, run trimaran down and then trimaran up --chaos");
+    }
     try (FileChannel ignored = cluster.lockFaults()) {
       return inject(cluster, new NetworkFaults(cluster, dashboardPassword), skipped);
     }
@@ -107,7 +116,7 @@ public record Fault(
                 "NOT_RUNNING",
                 victim.name() + " is not running, and no injected fault has stopped it",
                 "trimaran fault restart " + victim.name() + " " + cluster.dirOption());
-        if (kind == Kind.heal) {
+        if (kind == Kind.heal && cluster.isChaosAllowed()) {
           network.heal(victim, others);
         }
         if (!node.isEmpty()) {
@@ -141,7 +150,9 @@ public record Fault(
       case lossy -> network.injectBothWays(victim, others, LinkFault.lossy(lossPercent), seconds);
       case heal -> {
         processes.resume(victim);
-        network.heal(victim, others);
+        if (network.cluster().isChaosAllowed()) {
+          network.heal(victim, others);
+        }
       }
     }
   }

@@ -10,6 +10,7 @@ import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,22 +25,16 @@ public final class ProcessFaults {
 
   private final WritableDirectory cluster;
 
-  /** Creates an instance. Fails if the cluster was not started with {@code --chaos}. */
   ProcessFaults(WritableDirectory cluster) {
     this.cluster = cluster;
-    if (!cluster.isChaosAllowed()) {
-      throw TrimaranException.denied(
-          "NO_CHAOS",
-          "the cluster in " + cluster.path() + " was started without --chaos",
-          "if you can afford to lose its data, run trimaran down and then trimaran up"
-              + " --chaos");
-    }
   }
 
   void kill(Member member, long seconds) throws IOException, InterruptedException {
     ProcessHandle process = requireRunning(member);
     resumeAfter(member, seconds);
     process.destroyForcibly();
+    // The next command, such as up, must not find the node still running.
+    POLL.until(() -> cluster.process(member).running().isEmpty());
   }
 
   void pause(Member member, long seconds) throws IOException, InterruptedException {
@@ -71,7 +66,11 @@ public final class ProcessFaults {
       throws IOException, InterruptedException {
     try (FileChannel ignored = cluster.lockFaults()) {
       for (Member member : members) {
-        endFault(cluster, member);
+        if (endFault(cluster, member)) {
+          long atMs = Instant.now().toEpochMilli();
+          new FaultLog(cluster.path())
+              .add(new FaultLog.Entry(atMs, Fault.Kind.resume.name(), member.name(), "", 0));
+        }
       }
     }
   }
