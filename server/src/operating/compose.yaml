@@ -33,7 +33,7 @@ x-settings: &settings
   TRIMARAN_EVENTS_LISTEN: 0.0.0.0:2113
   TRIMARAN_CACHE_LISTEN: 0.0.0.0:6379
   TRIMARAN_CACHE_CLUSTER_LISTEN: 0.0.0.0:7001
-  TRIMARAN_CACHE_VNODES: "1"
+  TRIMARAN_CACHE_SHARDS: "1"
   TRIMARAN_CACHE_CLUSTER_SECRET: ${TRIMARAN_CACHE_CLUSTER_SECRET:-for-development-only}
 
 # The advertised addresses suit clients on the host. For clients in other containers of this

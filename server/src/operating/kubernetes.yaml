@@ -108,7 +108,7 @@ spec:
             - { name: TRIMARAN_CACHE_CLUSTER_LISTEN, value: "0.0.0.0:7001" }
             - { name: TRIMARAN_CACHE_CLUSTER_ADVERTISE, value: "$(POD_HOST):7001" }
             # Use 1 for an unsharded cluster, or 256 for a sharded one. This cannot be changed later.
-            - { name: TRIMARAN_CACHE_VNODES, value: "1" }
+            - { name: TRIMARAN_CACHE_SHARDS, value: "1" }
             - name: TRIMARAN_CACHE_PASSWORD
               valueFrom:
                 secretKeyRef: { name: trimaran, key: cache-password }

@@ -62,25 +62,27 @@ class CacheClusterIT {
 
     String primary =
         cluster.run("ring lookup a -o json").replaceAll("(?s).*\"primary\":\"(n\\d)\".*", "$1");
-    cluster.kill(primary);
+    cluster.run("fault kill " + primary + " --for 600");
     int next = Integer.parseInt(primary.substring(1)) % 3;
     assertServesAllKeys(next);
     assertThat(cluster.run("cache get key:7")).isEqualTo("key:7\n");
     assertThat(cluster.run("status")).contains("unreachable", "ring: 2 of 3 nodes alive");
 
     cluster.run("up");
+    assertThat(cluster.run("fault resume " + primary)).contains("nothing to resume");
+    cluster.run("fault heal");
     assertServesAllKeys((next + 2) % 3);
     assertThat(cluster.attempt("up --cache-vnodes 256").err())
-        .contains("created with --cache-vnodes 1");
+        .contains("created with --cache-shards 1");
   }
 
   @Test
   @Tag("long")
   void aShardedClusterGrowsAndShrinks() {
-    cluster.create("up --no-events --cache-vnodes 256");
+    cluster.create("up --no-events --cache-shards 256");
     write(1);
     assertThat(cluster.run("ring plan --add n4")).contains("128 of 512 replicas");
-    assertThat(cluster.run("ring add")).contains("added n4", "128 of 256 virtual nodes");
+    assertThat(cluster.run("ring add")).contains("added n4", "128 of 256 shards");
     assertServesAllKeys(3);
 
     assertThat(cluster.run("down")).contains("n1, n2, n3, n4");

@@ -44,7 +44,7 @@ final class Training {
       List<String> words = new ArrayList<>(List.of("server", "--name", "n" + node));
       words.addAll(List.of("--data-dir", directory.resolve("n" + node).toString()));
       words.addAll(List.of("--roles", "kv,events,cache", "--initial-cluster", founders));
-      words.addAll(List.of("--cache-vnodes", "256"));
+      words.addAll(List.of("--cache-shards", "256"));
       words.addAll(List.of("--cache-cluster-secret-file", secret.toString()));
       for (String listener : LISTENERS) {
         words.addAll(List.of(listener, address(port, node, listener)));

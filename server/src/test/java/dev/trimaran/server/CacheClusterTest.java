@@ -121,7 +121,7 @@ class CacheClusterTest {
         .withThrowableThat()
         .havingCause()
         .isInstanceOf(RefusedByClusterException.class)
-        .withMessageContaining("--cache-vnodes 1");
+        .withMessageContaining("--cache-shards 1");
     cluster.stop(4);
     RunningRoles joined =
         cluster.start(4, WHOLE, seeds, "--listen-metrics=" + cluster.address(4, Port.CLIENT));

@@ -57,7 +57,7 @@ record ClusterSettings(
     settings.put(
         "cache.save", ""); // A snapshot would bring invalidated entries back after a crash.
     if (!isTemporary && overrides.getOrDefault("server.roles", "cache").contains("cache")) {
-      settings.put("cache.vnodes", "256");
+      settings.put("cache.shards", overrides.getOrDefault("cache.vnodes", "256"));
       settings.put(Port.CACHE_CLUSTER.setting, self.address(Port.CACHE_CLUSTER));
       settings.put(Port.CACHE_BUS.setting, self.address(Port.CACHE_BUS));
     }

@@ -30,7 +30,7 @@ public record RingHealth(
         .formatted(
             alive,
             nodes,
-            vnodes == 1 ? "1 virtual node" : vnodes + " virtual nodes",
+            vnodes == 1 ? "1 shard" : vnodes + " shards",
             unavailable,
             degraded,
             moving);

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
       "  trimaran up",
       "  trimaran up --secure",
       "  trimaran up --nodes 5",
-      "  trimaran up --nodes 5 --cache-vnodes 256 --dir ./five --port-base 12379",
+      "  trimaran up --nodes 5 --cache-shards 256 --dir ./five --port-base 12379",
       "  trimaran up -- --election-timeout-ms 500",
       "  trimaran up --reset-flags"
     })
@@ -126,10 +126,10 @@ public final class UpCommand extends ConsoleCommand {
   Duration timeout = Duration.ofSeconds(60);
 
   @Option(
-      names = "--cache-vnodes",
+      names = {"--cache-shards", "--cache-vnodes"},
       paramLabel = "N",
       description =
-          "Number of virtual nodes (shards) of the cache: 1 or 256. With 1, one node serves all"
+          "Number of shards of the cache: 1 or 256. With 1, one node serves all"
               + " keys and another node holds a replica. With 256, the keys are sharded across all"
               + " nodes. The default is 1, except that --nodes 1 runs a standalone cache.")
   @Nullable Integer vnodes;

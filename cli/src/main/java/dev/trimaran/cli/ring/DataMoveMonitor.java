@@ -128,8 +128,7 @@ final class DataMoveMonitor {
             return;
           }
           RingHealth health = last.health();
-          line.status(
-              health.moving() + " of " + health.vnodes() + " virtual nodes are still moving ...");
+          line.status(health.moving() + " of " + health.vnodes() + " shards are still moving ...");
           reason = health.line();
         } catch (TrimaranException e) {
           reason = e.message();

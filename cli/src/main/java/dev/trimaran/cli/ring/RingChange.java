@@ -92,7 +92,7 @@ abstract sealed class RingChange extends ConsoleCommand {
                   "NOT_LOCAL",
                   "a new node can only be started in a local cluster created by trimaran up",
                   "specify --dir, or start the node on its own machine: trimaran server --name NAME"
-                      + " --cache-vnodes "
+                      + " --cache-shards "
                       + ring.vnodes().size()
                       + " --cache-seeds "
                       + ring.nodes().getFirst().text("bus")
@@ -113,7 +113,7 @@ abstract sealed class RingChange extends ConsoleCommand {
                 + storedVnodes
                 + " of "
                 + ring.vnodes().size()
-                + " virtual nodes, "
+                + " shards, "
                 + node.number("primary_of")
                 + " as primary";
       } else {

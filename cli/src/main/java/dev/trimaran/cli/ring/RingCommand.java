@@ -9,8 +9,8 @@ import picocli.CommandLine.Command;
     name = "ring",
     description = {
       "Inspects the cache cluster, and adds or removes nodes.",
-      "The cache cluster is also called the ring. Each key belongs to a virtual node (a shard that"
-          + " covers a range of hash slots), and each virtual node is stored on a primary and its"
+      "The cache cluster is also called the ring. Each key belongs to a shard (a"
+          + " range of hash slots), and each shard is stored on a primary and its"
           + " replicas."
     },
     footer = {"", "Examples:", "  trimaran ring show", "  trimaran ring lookup user:1"})

@@ -124,7 +124,7 @@ final class RingPrinter {
         symbols.entrySet().stream()
             .map(symbol -> symbol.getValue() + " = " + symbol.getKey())
             .collect(Collectors.joining(", "));
-    Table table = new Table("SLOTS", "", "VIRTUAL NODES (" + legend + ")");
+    Table table = new Table("SLOTS", "", "SHARDS (" + legend + ")");
     for (int first = 0; first < vnodes.size(); first += SYMBOLS_PER_LINE) {
       List<RingReply> line =
           vnodes.subList(first, Math.min(vnodes.size(), first + SYMBOLS_PER_LINE));

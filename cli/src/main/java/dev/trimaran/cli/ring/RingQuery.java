@@ -53,7 +53,7 @@ abstract sealed class RingQuery extends ConsoleCommand {
     public void run() {
       RingReply location = RingReply.fetch(connection.connect(), List.of("LOOKUP", key));
       Table table =
-          new Table("SLOT", "VNODE", "PRIMARY", "REPLICAS", "EPOCH")
+          new Table("SLOT", "SHARD", "PRIMARY", "REPLICAS", "EPOCH")
               .row(
                   location.number("slot"),
                   location.number("vnode"),
@@ -107,10 +107,7 @@ abstract sealed class RingQuery extends ConsoleCommand {
       table.print(out);
       out.println();
       out.println(
-          plan.number("moved")
-              + " of "
-              + plan.number("copies")
-              + " replicas of virtual nodes would move");
+          plan.number("moved") + " of " + plan.number("copies") + " replicas of shards would move");
     }
   }
 }

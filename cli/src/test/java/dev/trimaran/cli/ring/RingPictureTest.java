@@ -47,7 +47,7 @@ class RingPictureTest {
     assertThat(picture("n1", "n2", vnode -> vnode < 64, false))
         .containsPattern("0-4095 +n1 +n2\n4096-16383 +n2 +-\n")
         .contains("50 %")
-        .contains("ring: 1 of 2 nodes alive; 256 virtual nodes: 0 unavailable, 2 under-replicated");
+        .contains("ring: 1 of 2 nodes alive; 256 shards: 0 unavailable, 2 under-replicated");
   }
 
   @Test

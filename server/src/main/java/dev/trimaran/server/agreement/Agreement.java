@@ -109,7 +109,7 @@ public final class Agreement implements AutoCloseable {
   /** Answers {@link Profile#QUESTION}. Does not block. */
   public ByteBuffer answer() {
     Map<String, String> values = new HashMap<>();
-    settings.forEach(each -> values.put(each.setting().key(), each.value()));
+    settings.forEach(each -> values.put(each.setting().originalKey(), each.value()));
     return new Profile(servingSinceMs, values, confirmed).encode(identity.get());
   }
 
@@ -196,7 +196,7 @@ public final class Agreement implements AutoCloseable {
     Set<String> withMajority = new HashSet<>();
     for (SharedSetting setting : settings) {
       var check = new SettingCheck(setting, self, peers);
-      boolean isConfirmed = confirmed.contains(setting.setting().key());
+      boolean isConfirmed = confirmed.contains(setting.setting().originalKey());
       switch (isConfirmed ? new Verdict.Serve() : check.verdict()) {
         case Verdict.Stop(String difference) -> {
           waitsFor = "a restart with the cluster's settings: " + difference;
@@ -210,7 +210,7 @@ public final class Agreement implements AutoCloseable {
                 .ifPresent(text -> warnOnce(text + "; give all members the same value"));
       }
       if (isConfirmed || check.hasMajority()) {
-        withMajority.add(setting.setting().key());
+        withMajority.add(setting.setting().originalKey());
         isOpposed |= check.conflictingVoter().isPresent();
       } else if (setting.rule() != SharedSetting.Rule.ADVISORY) {
         isDecided = false;

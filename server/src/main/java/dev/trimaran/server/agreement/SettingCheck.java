@@ -99,11 +99,11 @@ record SettingCheck(SharedSetting own, NodeIdentity self, List<Answer> peers) {
   }
 
   private boolean isConfirmedBy(Answer peer) {
-    return peer.profile().confirmed().contains(own.setting().key());
+    return peer.profile().confirmed().contains(own.setting().originalKey());
   }
 
   private Optional<String> value(Answer peer) {
-    return Optional.ofNullable(peer.profile().settings().get(own.setting().key()));
+    return Optional.ofNullable(peer.profile().settings().get(own.setting().originalKey()));
   }
 
   private String difference(Answer peer) {

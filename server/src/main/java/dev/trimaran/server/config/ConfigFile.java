@@ -69,9 +69,8 @@ final class ConfigFile {
       if (value.isObject()) {
         collect(path, key + ".", value, values);
       } else {
-        values.put(
-            requireKnownKey(path, key),
-            new Value(text(path, key, value), new SettingSource.File(path)));
+        requireKnownKey(path, key)
+            .putOnce(values, new Value(text(path, key, value), new SettingSource.File(path)));
       }
     }
   }

@@ -152,7 +152,7 @@ public final class ConfigReader {
     if (!config.runsRaftGroup()) {
       throw new ConfigException(
           ("%s is set, but this node runs no Raft group and cannot be a member. Add kv or events to"
-                  + " --roles, or run the cache with --cache-vnodes and without --cache-seeds")
+                  + " --roles, or run the cache with --cache-shards and without --cache-seeds")
               .formatted(join));
     }
     if (!settings.isGiven(Setting.NAME)) {

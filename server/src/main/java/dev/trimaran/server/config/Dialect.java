@@ -46,6 +46,7 @@ public record Dialect(
     for (Setting setting : Setting.values()) {
       flags.put(setting.flag(), new FlagKind.SettingFlag(setting));
     }
+    addSettingFlag(flags, "cache-vnodes", Setting.CACHE_VNODES);
     return new Dialect(
         "trimaran server", "TRIMARAN_", Collections.unmodifiableMap(flags), Map.of());
   }

@@ -82,7 +82,7 @@ final class RedisImage {
   }
 
   private void rejectUnsupported() {
-    String cluster = "to run a cache cluster, set TRIMARAN_CACHE_VNODES";
+    String cluster = "to run a cache cluster, set TRIMARAN_CACHE_SHARDS";
     options.reject(cluster, "MASTER_HOST", "NODES", "SENTINEL_HOST");
     Value mode = options.take("REPLICATION_MODE").orElse(null);
     if (mode != null && !mode.text().equals("master")) {

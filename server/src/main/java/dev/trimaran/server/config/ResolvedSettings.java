@@ -91,7 +91,7 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
    * @throws ConfigException if a key is unknown
    */
   public static ResolvedSettings ofKeys(Map<String, String> given) {
-    Map<Setting, Value> values = new EnumMap<>(of(Dialect.TRIMARAN, List.of(), Map.of()).values());
+    Map<Setting, Value> values = new EnumMap<>(Setting.class);
     List<String> keys = Stream.of(Setting.values()).map(Setting::key).toList();
     given.forEach((key, text) -> {
       Setting setting =
@@ -100,8 +100,9 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
                   new ConfigException(
                       "unknown setting '%s'; did you mean %s?"
                           .formatted(key, NearestWord.find(key, keys))));
-      values.put(setting, new Value(text, new SettingSource.File("the member's settings")));
+      setting.putOnce(values, new Value(text, new SettingSource.File("the member's settings")));
     });
+    of(Dialect.TRIMARAN, List.of(), Map.of()).values().forEach(values::putIfAbsent);
     return new ResolvedSettings(Dialect.TRIMARAN, values, List.of());
   }
 
@@ -162,7 +163,8 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
       }
       switch (Objects.requireNonNull(dialect.flags().get(flag))) {
         case FlagKind.SettingFlag sets ->
-            values.put(sets.setting(), new Value(text, new SettingSource.Environment(variable)));
+            sets.setting()
+                .putOnce(values, new Value(text, new SettingSource.Environment(variable)));
         case FlagKind.Translated unused ->
             translated.put(flag, new Value(text, new SettingSource.Environment(variable)));
         case FlagKind.ConfigFileFlag unused -> {}

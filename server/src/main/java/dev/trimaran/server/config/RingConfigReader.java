@@ -101,7 +101,7 @@ final class RingConfigReader {
         throw new ConfigException(
             settings.sourceName(setting)
                 + " applies only to a cache cluster, but this cache is standalone; add"
-                + " --cache-vnodes 1 or --cache-vnodes 256, or remove the setting");
+                + " --cache-shards 1 or --cache-shards 256, or remove the setting");
       }
     }
   }

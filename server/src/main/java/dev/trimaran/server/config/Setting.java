@@ -2,6 +2,7 @@ package dev.trimaran.server.config;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -73,7 +74,7 @@ public enum Setting {
   CACHE_IMPORT_SKIP_UNSUPPORTED(
       "cache.import-skip-unsupported", "cache-import-skip-unsupported", "false"),
   CACHE_TRANSPORT("cache.transport", "cache-transport", "auto"),
-  CACHE_VNODES("cache.vnodes", "cache-vnodes", ""),
+  CACHE_VNODES("cache.shards", "cache-shards", ""),
   // The settings from here through CACHE_DISCARD_DATA are rejected unless CACHE_VNODES is set.
   CACHE_COPIES("cache.copies", "cache-copies", "2"),
   CACHE_MIN_COPIES("cache.min-copies", "cache-min-copies", "1"),
@@ -150,6 +151,14 @@ public enum Setting {
     return key;
   }
 
+  /**
+   * Returns the key under which the setting was first released. It remains valid as an alias, and
+   * members use it when they compare their settings.
+   */
+  public String originalKey() {
+    return this == CACHE_VNODES ? "cache.vnodes" : key;
+  }
+
   /** Returns the name of the flag, without the leading dashes. */
   public String flag() {
     return flag;
@@ -196,11 +205,23 @@ public enum Setting {
         || this == EVENTS_ADMIN_PASSWORD;
   }
 
+  /** Stores a value from a source that has no order, so that neither a name nor its alias wins. */
+  void putOnce(Map<Setting, Value> values, Value value) {
+    Value other = values.put(this, value);
+    if (other != null && !other.text().equals(value.text())) {
+      throw new ConfigException(
+          "%s is set twice, with different values (%s); remove one of them"
+              .formatted(key, value.origin()));
+    }
+  }
+
   static String variable(String prefix, String flag) {
     return prefix + flag.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
   static Optional<Setting> ofKey(String key) {
-    return List.of(values()).stream().filter(s -> s.key.equals(key)).findFirst();
+    return List.of(values()).stream()
+        .filter(s -> s.key.equals(key) || s.originalKey().equals(key))
+        .findFirst();
   }
 }

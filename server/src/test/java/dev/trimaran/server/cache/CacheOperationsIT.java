@@ -87,7 +87,7 @@ class CacheOperationsIT {
         }
         assertThat(count(keys, LARGE)).as("keys with %s", policy).isEqualTo(keys);
       }
-      load.verify("rolling restarts, " + vnodes + " virtual nodes");
+      load.verify("rolling restarts, " + vnodes + " shards");
     }
   }
 
@@ -111,7 +111,7 @@ class CacheOperationsIT {
       ring("REMOVE", "n4");
       assertThat(cluster.layout().server(4).awaitExit(Await.TIMEOUT)).isZero();
       awaitSettled();
-      load.verify(keys + " keys, " + vnodes + " virtual nodes");
+      load.verify(keys + " keys, " + vnodes + " shards");
     }
     assertThat(count(keys, SMALL)).isEqualTo(keys);
   }
@@ -135,7 +135,7 @@ class CacheOperationsIT {
       ring("ADD", "n" + leaving);
       restart(3 - leaving); // Replicas become primaries, so their data is read too.
       awaitSettled();
-      load.verify("FLUSHALL during a move, " + vnodes + " virtual nodes");
+      load.verify("FLUSHALL during a move, " + vnodes + " shards");
     }
     assertThat(count(keys, LARGE)).isZero();
   }
@@ -156,7 +156,7 @@ class CacheOperationsIT {
       start(3);
       awaitSettled();
       cluster.shutDown(1);
-      load.verify("one node to three, " + vnodes + " virtual nodes");
+      load.verify("one node to three, " + vnodes + " shards");
     }
     assertThat(count(keys, SMALL)).isEqualTo(keys);
   }
@@ -176,7 +176,7 @@ class CacheOperationsIT {
         restart(node);
       }
       awaitSettled();
-      load.verify("rolling upgrade, " + vnodes + " virtual nodes");
+      load.verify("rolling upgrade, " + vnodes + " shards");
     }
     assertThat(count(keys, LARGE)).isEqualTo(keys);
   }

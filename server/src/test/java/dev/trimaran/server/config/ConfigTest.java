@@ -109,6 +109,23 @@ class ConfigTest {
             "ignoring unknown environment variable TRIMARAN_NMAE; did you mean TRIMARAN_NAME?");
   }
 
+  @Test
+  void acceptsBothNamesOfTheShardCount() throws IOException {
+    for (String name : List.of("shards", "vnodes")) {
+      Path file = Files.writeString(directory.resolve("t.toml"), "[cache]\n" + name + " = 256\n");
+      assertThat(
+              List.of(
+                  resolve(Map.of(), "--cache-" + name, "256"),
+                  resolve(Map.of(), "--config", file.toString()),
+                  resolve(Map.of(Setting.variable("TRIMARAN_CACHE_", name), "256")),
+                  ResolvedSettings.ofKeys(Map.of("cache." + name, "256"))))
+          .allMatch(settings -> settings.text(Setting.CACHE_VNODES).equals("256"));
+    }
+    assertThatThrownBy(
+            () -> resolve(Map.of("TRIMARAN_CACHE_SHARDS", "1", "TRIMARAN_CACHE_VNODES", "256")))
+        .hasMessageContaining("cache.shards is set twice");
+  }
+
   /** A shell that has them for the command may start a server too. */
   @Test
   void variablesOfTheCommandAreKnown() throws IOException {

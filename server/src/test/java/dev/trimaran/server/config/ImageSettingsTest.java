@@ -104,7 +104,7 @@ class ImageSettingsTest {
           --hz 20|REDIS_PASSWORD=hush|--hz is not supported
           /etc/redis.conf|''|does not read a configuration file
           redis-server --masterauth hush|''|--masterauth is not supported
-          ''|REDIS_PASSWORD=hush;REDIS_REPLICATION_MODE=slave|TRIMARAN_CACHE_VNODES
+          ''|REDIS_PASSWORD=hush;REDIS_REPLICATION_MODE=slave|TRIMARAN_CACHE_SHARDS
           ''|REDIS_PASSWORD=hush;REDIS_DISABLE_COMMANDS=FLUSHALL|users.acl
           ''|REDIS_PASSWORD=hush;REDIS_TLS_ENABLED=yes|needs REDIS_TLS_CERT_FILE
           ''|KURRENTDB_NODE_PORT=2113|KURRENTDB_INSECURE=true

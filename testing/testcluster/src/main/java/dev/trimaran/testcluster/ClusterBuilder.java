@@ -47,7 +47,7 @@ public final class ClusterBuilder {
 
   /** Adds the cache, with its keys divided among the nodes as in Redis Cluster. */
   public ClusterBuilder shardedCache(String... flags) {
-    return cache("--cache-vnodes=256").cache(flags);
+    return cache("--cache-shards=256").cache(flags);
   }
 
   /**
@@ -76,7 +76,7 @@ public final class ClusterBuilder {
       if (!flag.matches("(?s)--[a-z-]+=.*")) {
         throw new IllegalArgumentException("write the flag '" + flag + "' as --name=value");
       }
-      all.add(flag);
+      all.add(flag.replaceFirst("^--cache-vnodes=", "--cache-shards="));
     }
     services.put(service, List.copyOf(all));
     return this;
@@ -117,7 +117,7 @@ public final class ClusterBuilder {
           "redisWithSentinel() needs at least 2 nodes, a primary and a replica; remove nodes(1)");
     }
     for (String flag : services.getOrDefault(Service.CACHE, List.of())) {
-      if (flag.startsWith("--cache-vnodes=")) {
+      if (flag.startsWith("--cache-shards=")) {
         throw new IllegalStateException(
             "Redis with Sentinel has no shards; use either redisWithSentinel() or shardedCache()");
       }

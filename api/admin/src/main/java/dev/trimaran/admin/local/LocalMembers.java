@@ -185,7 +185,7 @@ public final class LocalMembers {
       throw TrimaranException.wrongState(
           "STANDALONE_CACHE",
           listed.getName() + " runs a standalone cache, whose data no other node holds",
-          "replicate the cache first with trimaran down and trimaran up --cache-vnodes 1");
+          "replicate the cache first with trimaran down and trimaran up --cache-shards 1");
     }
   }
 

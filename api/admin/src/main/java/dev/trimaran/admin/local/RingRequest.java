@@ -23,13 +23,14 @@ public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPor
   void check(ServerFlags serverFlags) {
     if (vnodes != null && vnodes != UNSHARDED && vnodes != SHARDED) {
       throw TrimaranException.usage(
-          "--cache-vnodes is " + vnodes + ", but must be 1 or 256",
-          "use --cache-vnodes 256 to shard the keys across all nodes");
+          "--cache-shards is " + vnodes + ", but must be 1 or 256",
+          "use --cache-shards 256 to shard the keys across all nodes");
     }
-    if (serverFlags.value("--cache-vnodes").isPresent()) {
+    if (serverFlags.value("--cache-shards").isPresent()
+        || serverFlags.value("--cache-vnodes").isPresent()) {
       throw TrimaranException.usage(
-          "--cache-vnodes cannot follow --, because it must be saved in the cluster directory",
-          "put it before --: trimaran up --cache-vnodes 256");
+          "--cache-shards cannot follow --, because it must be saved in the cluster directory",
+          "put it before --: trimaran up --cache-shards 256");
     }
   }
 
@@ -46,7 +47,7 @@ public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPor
     if (layout.hasRing() && vnodes != null && vnodes != ring.vnodes()) {
       throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
-          "this cluster was created with --cache-vnodes "
+          "this cluster was created with --cache-shards "
               + ring.vnodes()
               + ", which cannot be changed",
           "omit the flag to start this cluster, or create another cluster with --dir and"
@@ -59,7 +60,7 @@ public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPor
             ? TrimaranException.usage(
                 "this cluster has no cache", "create a cluster without --no-cache in a new --dir")
             : TrimaranException.usage(
-                "a single node has no cluster port", "add --cache-vnodes 1, or increase --nodes");
+                "a single node has no cluster port", "add --cache-shards 1, or increase --nodes");
       }
       return layout;
     }

@@ -58,7 +58,7 @@ class RingLayoutTest {
         .isEqualTo(new Layout.Ring(256, 8001, List.of(4)));
     options = new RingRequest(1, 8001);
     assertThatThrownBy(() -> options.applyTo(sharded, true, 3))
-        .hasMessageContaining("created with --cache-vnodes 256");
+        .hasMessageContaining("created with --cache-shards 256");
   }
 
   @Test

@@ -96,8 +96,8 @@ final class DataSafeguard {
     } else if (peers.now() >= warnAtMs) {
       warnAtMs = peers.now() + intervalMs;
       notices.warn(
-          "this node cannot repair itself, because no other node with a current replica of virtual"
-              + " nodes "
+          "this node cannot repair itself, because no other node with a current replica of"
+              + " shards "
               + Notices.ranges(needed)
               + " is available. Its damaged files are in "
               + directory
@@ -149,7 +149,7 @@ final class DataSafeguard {
     }
     String directory = files.setAside();
     notices.warn(
-        "virtual nodes "
+        "shards "
             + Notices.ranges(vnodes)
             + " were reopened without data that this node has, and the cluster's data replaces it; "
             + (directory == null
@@ -181,7 +181,7 @@ final class DataSafeguard {
     }
     if (!reopened.isEmpty()) {
       notices.warn(
-          "virtual nodes "
+          "shards "
               + Notices.ranges(reopened)
               + " reopen from this node's files, which were not saved when the node last stopped,"
               + " so more recent writes may be lost");

@@ -204,7 +204,7 @@ final class NodeLifecycle {
       reject(
           "the cluster has "
               + table.shape().vnodes()
-              + " virtual nodes; start this node with --cache-vnodes "
+              + " shards; start this node with --cache-shards "
               + table.shape().vnodes());
     } else {
       String conflict = data.conflict(loaded);

@@ -125,7 +125,7 @@ final class Restore {
     return newer.isEmpty() // Rule 5.
         ? null
         : "the cluster was restored before this node joined, but this node's snapshot has newer"
-            + " data for virtual nodes "
+            + " data for shards "
             + Notices.ranges(newer)
             + "; to include that data, repeat the restore with this snapshot on one of the nodes"
             + " in --initial-cluster";
@@ -202,7 +202,7 @@ final class Restore {
         current.reports().values().stream().anyMatch(RestoreState.Report::allowsPartial);
     List<Integer> missing = current.withReplicas(0);
     if (!missing.isEmpty() && !allowsPartial) { // Rule 2.
-      return "no snapshot has a complete replica of virtual nodes "
+      return "no snapshot has a complete replica of shards "
           + Notices.ranges(missing)
           + ", so their keys are missing; start another node with the missing snapshot, or restart"
           + " a node with --cache-restore-partial to continue without those keys";
@@ -255,7 +255,7 @@ final class Restore {
             .toList();
     if (!missing.isEmpty()) {
       notices.warn(
-          "the backup was restored without the keys of virtual nodes "
+          "the backup was restored without the keys of shards "
               + Notices.ranges(missing)
               + ", because no snapshot has a complete replica of them");
     }

@@ -54,7 +54,7 @@ record RestoreState(
   RestoreState {
     Checks.that(
         chosen.isEmpty() || (chosen.size() == sourceVnodes && reports.isEmpty()),
-        "a decision covers every virtual node and replaces the reports");
+        "a decision covers every shard and replaces the reports");
   }
 
   /** Returns the state before the first report. */

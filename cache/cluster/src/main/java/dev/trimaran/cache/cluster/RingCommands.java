@@ -52,7 +52,7 @@ final class RingCommands {
         .docs("Shows and changes the ring of a cluster.", "")
         .with(
             spec("show", 2)
-                .docs("Describes nodes and virtual nodes.", "")
+                .docs("Describes nodes and shards.", "")
                 .build(call -> show(call.reply(), view())))
         .with(
             spec("lookup", 3)

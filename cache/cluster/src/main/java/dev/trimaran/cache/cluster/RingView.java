@@ -179,7 +179,7 @@ public final class RingView {
       return reported;
     }
     return List.of(
-        "virtual nodes "
+        "shards "
             + Notices.ranges(unavailable)
             + " are waiting for a majority of the voters, which a failover needs: start or"
             + " reconnect "
@@ -239,7 +239,7 @@ public final class RingView {
     }
     List<Integer> unavailable = unavailable();
     if (!unavailable.isEmpty()) {
-      return "virtual nodes "
+      return "shards "
           + Notices.ranges(unavailable)
           + " have no primary"
           + waits().stream().map(wait -> "; " + wait).collect(Collectors.joining());
@@ -254,9 +254,7 @@ public final class RingView {
                     && table().planned(vnode).contains(self.name())
                     && !node.primaries().redundancy().hasNoRoomFor(vnode))
             .size();
-    return lacking > 0 || !isPlanned
-        ? "this node is still receiving " + lacking + " virtual nodes"
-        : "";
+    return lacking > 0 || !isPlanned ? "this node is still receiving " + lacking + " shards" : "";
   }
 
   private boolean isPlanCurrent() {

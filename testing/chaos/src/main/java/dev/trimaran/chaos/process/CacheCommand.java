@@ -30,11 +30,11 @@ final class CacheCommand implements Callable<Integer> {
   @Mixin private final RunOptions.Timed options = new RunOptions.Timed();
 
   @Option(
-      names = "--vnodes",
+      names = {"--shards", "--vnodes"},
       paramLabel = "N",
       defaultValue = "256",
       description =
-          "Number of virtual nodes (shards): 1 for an unsharded cluster, or 256 for a sharded"
+          "Number of shards: 1 for an unsharded cluster, or 256 for a sharded"
               + " cluster (default: ${DEFAULT-VALUE}).")
   private int vnodes;
 

@@ -38,11 +38,10 @@ abstract class MixedCommand implements Callable<Integer> {
   }
 
   @Option(
-      names = "--vnodes",
+      names = {"--shards", "--vnodes"},
       paramLabel = "N",
       defaultValue = "256",
-      description =
-          "Number of the cache's virtual nodes (shards), 1 or 256 (default: ${DEFAULT-VALUE}).")
+      description = "Number of the cache's shards, 1 or 256 (default: ${DEFAULT-VALUE}).")
   private int vnodes;
 
   @Option(

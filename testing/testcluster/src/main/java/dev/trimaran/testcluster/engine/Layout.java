@@ -100,11 +100,11 @@ final class Layout {
   boolean isCacheCluster() {
     return service == Service.CACHE
         && !hasSentinel
-        && (nodes > 1 || userFlags.containsKey("cache-vnodes"));
+        && (nodes > 1 || userFlags.containsKey("cache-shards"));
   }
 
   boolean isSharded() {
-    return !userFlags.getOrDefault("cache-vnodes", "1").equals("1");
+    return !userFlags.getOrDefault("cache-shards", "1").equals("1");
   }
 
   ServerConfig config(int node, Path directory) {
@@ -137,7 +137,7 @@ final class Layout {
   private Map<String, String> defaults() {
     Map<String, String> flags = new HashMap<>(TIMING);
     if (isCacheCluster()) {
-      flags.put("cache-vnodes", "1");
+      flags.put("cache-shards", "1");
       flags.put("cache-copies", Integer.toString(Math.min(nodes, MAX_COPIES)));
       flags.put("cache-failure-timeout", "500ms");
     }

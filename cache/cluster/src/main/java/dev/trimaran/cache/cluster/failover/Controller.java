@@ -180,18 +180,16 @@ public final class Controller {
       case INTACT -> {}
       case RESTORED ->
           notices.info(
-              "virtual nodes "
-                  + vnodes
-                  + " reopen from a replica of their last in-sync replica set");
+              "shards " + vnodes + " reopen from a replica of their last in-sync replica set");
       case OUTDATED ->
           notices.warn(
-              "too few in-sync replicas of virtual nodes "
+              "too few in-sync replicas of shards "
                   + vnodes
                   + " remain; they reopen from the newest remaining replica, so more recent"
                   + " writes may be lost");
       case EMPTY ->
           notices.warn(
-              "no replica of virtual nodes "
+              "no replica of shards "
                   + vnodes
                   + " remains; their data is lost and they reopen empty");
     }

@@ -49,7 +49,7 @@ public final class Departures {
     }
     return isLastWithShare(table, node)
         ? "cache: another node that stores data (see trimaran ring add)"
-        : "cache: " + remaining(table, node) + " virtual nodes to move";
+        : "cache: " + remaining(table, node) + " shards to move";
   }
 
   private static boolean isLastWithShare(OwnershipTable table, RingNode node) {

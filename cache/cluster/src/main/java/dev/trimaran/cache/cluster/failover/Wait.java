@@ -32,7 +32,7 @@ record Wait(Reason reason, List<String> nodes) {
    */
   String describe(List<Integer> vnodes) {
     String names = String.join(" and ", nodes);
-    return "virtual nodes "
+    return "shards "
         + Notices.ranges(vnodes)
         + " are waiting for "
         + switch (reason) {

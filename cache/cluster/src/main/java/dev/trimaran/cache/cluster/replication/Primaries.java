@@ -126,11 +126,11 @@ public final class Primaries {
     }
     replicaStore.counts.takeovers += started.size() + incomplete.size();
     if (!started.isEmpty()) {
-      notices.info("this node is the primary of virtual nodes " + Notices.ranges(started));
+      notices.info("this node is the primary of shards " + Notices.ranges(started));
     }
     if (!incomplete.isEmpty()) {
       notices.warn(
-          "this node was made the primary of virtual nodes "
+          "this node was made the primary of shards "
               + Notices.ranges(incomplete)
               + " without having a complete replica of them");
     }
@@ -170,7 +170,7 @@ public final class Primaries {
       long uncommitted = primary.last() - primary.committed();
       replicaStore.counts.unsureUnits += uncommitted;
       notices.warn(
-          "virtual node "
+          "shard "
               + vnode
               + " has a new primary; "
               + uncommitted

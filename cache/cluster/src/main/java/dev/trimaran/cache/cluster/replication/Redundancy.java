@@ -60,14 +60,14 @@ public final class Redundancy {
 
   /**
    * Describes why virtual nodes whose primary is this node lack a planned replica, for example
-   * "virtual nodes 0-3: waiting for n3 to restart". Returns an empty string if none does.
+   * "shards 0-3: waiting for n3 to restart". Returns an empty string if none does.
    */
   public String underReplicationReasons() {
     Map<String, List<Integer>> byReason = new LinkedHashMap<>();
     shortfalls.forEach((vnode, choice) ->
         byReason.computeIfAbsent(choice.shortfall(), unused -> new ArrayList<>()).add(vnode));
     return byReason.entrySet().stream()
-        .map(each -> "virtual nodes " + Notices.ranges(each.getValue()) + ": " + each.getKey())
+        .map(each -> "shards " + Notices.ranges(each.getValue()) + ": " + each.getKey())
         .collect(Collectors.joining("; "));
   }
 
@@ -143,7 +143,7 @@ public final class Redundancy {
     }
     logged = reasons;
     if (reasons.isEmpty()) {
-      notices.info("no virtual node of this primary is waiting for a node or for memory any more");
+      notices.info("no shard of this primary is waiting for a node or for memory any more");
     } else if (shortfalls.values().stream().noneMatch(ReplicaPlacement.Choice::lacksMemory)) {
       notices.info("replicas are missing for " + reasons);
     } else {

@@ -281,8 +281,8 @@ final class ReplicaBudget {
     }
     if (!released.isEmpty()) {
       notices.warn(
-          "this node is close to its memory limit and gives up its replacement replicas of virtual"
-              + " nodes "
+          "this node is close to its memory limit and gives up its replacement replicas of"
+              + " shards "
               + Notices.ranges(released)
               + " instead of evicting keys or rejecting writes");
     }

@@ -86,7 +86,7 @@ public final class ReplicaLoader {
   private void beginOwnRecords(int vnodes, boolean isRestoring) {
     Checks.argument(
         vnodes == replicaStore.all().size(),
-        "the directory has " + vnodes + " virtual nodes: start with --cache-vnodes " + vnodes);
+        "the directory has " + vnodes + " shards: start with --cache-shards " + vnodes);
     if (!isRestoring) {
       backup = null;
       adoptOwnData();
@@ -123,7 +123,7 @@ public final class ReplicaLoader {
       throw new IllegalArgumentException(
           "the append-only log was written by a cluster with "
               + backup.vnodes()
-              + " virtual nodes; restore from a snapshot of that cluster instead");
+              + " shards; restore from a snapshot of that cluster instead");
     }
   }
 

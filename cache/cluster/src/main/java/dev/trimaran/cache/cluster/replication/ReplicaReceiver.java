@@ -130,7 +130,7 @@ public final class ReplicaReceiver implements Link.Listener {
       } catch (CommandException failure) {
         replicas.counts.failedEffects++;
         notices.warn(
-            "dropping the local replica of virtual node "
+            "dropping the local replica of shard "
                 + replica.vnode()
                 + " for a resync, because a replicated write failed: "
                 + failure.text());
@@ -208,7 +208,7 @@ public final class ReplicaReceiver implements Link.Listener {
   /** Empties a range, because a resync compares only versions and would find it equal. */
   private void repair(Replica replica, int range) {
     notices.warn(
-        "the replica of virtual node "
+        "the replica of shard "
             + replica.vnode()
             + " differs from the primary at the same version and will be resynced");
     replicas.begin(replica, replica.last());

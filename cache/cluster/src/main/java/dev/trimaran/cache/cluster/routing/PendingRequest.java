@@ -297,7 +297,7 @@ final class PendingRequest {
     Checks.that(state != State.SENT || replay != null, "a forwarded request can be sent again");
     Checks.that(
         state != State.BLOCKED || (exclusive && vnode != NO_VNODE),
-        "a blocked request is exclusive and belongs to a virtual node");
+        "a blocked request is exclusive and belongs to a shard");
     Checks.that(!writes || position == Position.ABSOLUTE, "only reads have a relative position");
   }
 }

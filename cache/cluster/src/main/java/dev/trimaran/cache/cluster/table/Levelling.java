@@ -156,7 +156,7 @@ final class Levelling {
         for (int node = donor; node != receiver; node = givesTo[node]) {
           Checks.that(
               passOne(node, givesTo[node]),
-              "each step of a shortest chain must be able to transfer a virtual node");
+              "each step of a shortest chain must be able to transfer a shard");
         }
         return;
       }

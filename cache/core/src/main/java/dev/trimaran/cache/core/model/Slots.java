@@ -21,7 +21,7 @@ public record Slots(int vnodes) {
   public Slots {
     Checks.argument(
         Integer.bitCount(vnodes) == 1 && vnodes > 0 && vnodes <= SHARDED,
-        "the number of virtual nodes must be a power of two up to 256, but is " + vnodes);
+        "the number of shards must be a power of two up to 256, but is " + vnodes);
   }
 
   private static char[] table() {

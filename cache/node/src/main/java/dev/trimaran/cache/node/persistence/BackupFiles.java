@@ -102,7 +102,7 @@ final class BackupFiles {
           }
         });
     LOG.info(
-        "loaded {} of {} virtual nodes from the snapshot {}",
+        "loaded {} of {} shards from the snapshot {}",
         snapshot.chosen().cardinality(),
         snapshot.manifest().vnodes(),
         disk.describe(snapshot.name()));

@@ -78,7 +78,7 @@ final class EngineReplayer implements Replayer {
     engine.close(client);
     if (backup != null && !backup.missing().isEmpty()) {
       LOG.warn(
-          "the backup is incomplete: the keys of virtual nodes {} are missing; to restore all keys,"
+          "the backup is incomplete: the keys of shards {} are missing; to restore all keys,"
               + " put a snapshot of every cluster node into an empty directory, as dump-1.rdb,"
               + " dump-2.rdb and so on",
           Notices.ranges(backup.missing()));

@@ -61,7 +61,7 @@ final class DeparturesTest {
     cluster.kill(primary);
 
     String other = remove(primary);
-    assertThat(Departures.waitsFor(cluster.table.now, primary)).contains("1 virtual nodes");
+    assertThat(Departures.waitsFor(cluster.table.now, primary)).contains("1 shards");
 
     assertThat(scenario.ask(scenario.at(other), "RING REMOVE " + primary + " LOST"))
         .isEqualTo("OK");

@@ -98,7 +98,7 @@ final class Invariants {
     for (Member member : before.inSync()) {
       if (next.running(member) != null && !isRunning(member) && !hasLostWrites(member)) {
         throw new AssertionError(
-            "the only copy is never given up without `ring remove --lost`, but virtual node "
+            "the only copy is never given up without `ring remove --lost`, but shard "
                 + vnode
                 + " opens empty while it is on the disk of "
                 + member);
@@ -157,7 +157,7 @@ final class Invariants {
       common.forEach(ours::remove);
       common.forEach(theirs::remove);
       throw new AssertionError(
-          "replicas at the same version are equal, but in virtual node %s, %s has %s and %s has %s"
+          "replicas at the same version are equal, but in shard %s, %s has %s and %s has %s"
               .formatted(vnode, one.name, ours, other.name, theirs));
     }
   }

@@ -90,7 +90,7 @@ final class OnlyCopyTest {
   void withoutThatRuleTheKeyIsLost() {
     Story story = new Story(LOGGED.with(Set.of(ClusterBug.ONLY_COPY_GIVEN_UP)));
     assertThatThrownBy(() -> story.withOnlyCopyAbsent(7000))
-        .hasMessageContaining("virtual node 0 opens empty while it is on the disk of");
+        .hasMessageContaining("shard 0 opens empty while it is on the disk of");
   }
 
   @Test

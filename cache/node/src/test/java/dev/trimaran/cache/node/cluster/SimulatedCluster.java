@@ -338,7 +338,7 @@ final class SimulatedCluster {
   void tableChanged(OwnershipTable before, OwnershipTable next) {
     for (int vnode = 0; PRINTS && vnode < before.rows().size() && before.id() != 0; vnode++) {
       if (!next.row(vnode).equals(before.row(vnode))) {
-        note("virtual node " + vnode + ": " + next.row(vnode));
+        note("shard " + vnode + ": " + next.row(vnode));
       }
     }
     invariants.tableChanged(before, next);

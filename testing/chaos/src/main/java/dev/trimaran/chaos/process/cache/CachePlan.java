@@ -32,7 +32,7 @@ public record CachePlan(
 
   public CachePlan {
     faults = List.copyOf(faults);
-    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 virtual nodes");
+    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 shards");
     Checks.argument(!faults.isEmpty(), "a run needs at least one fault");
     Checks.argument(duration.isPositive(), "the duration of a run must be positive");
     Checks.argument(every.isPositive(), "the duration of a fault must be positive");

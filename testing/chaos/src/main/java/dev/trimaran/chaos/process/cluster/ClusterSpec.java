@@ -27,7 +27,7 @@ public record ClusterSpec(
     roles = Set.copyOf(roles);
     Checks.argument(nodes >= 1, "a cluster must have at least one node");
     Checks.argument(!roles.isEmpty(), "a cluster must run at least one role");
-    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 virtual nodes");
+    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 shards");
     Checks.argument(timeout.isPositive(), "the timeout must be positive");
     Checks.argument(
         program.flags() != Program.Flags.ETCD || (roles.equals(Set.of(Role.KV)) && !acceptsFaults),

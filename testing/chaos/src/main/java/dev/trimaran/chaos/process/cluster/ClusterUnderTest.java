@@ -452,7 +452,7 @@ public final class ClusterUnderTest implements AutoCloseable {
               node ->
                   CacheProbe.isFullyReplicated(node)
                       ? ""
-                      : node.name() + " reports under-replicated virtual nodes"));
+                      : node.name() + " reports under-replicated shards"));
     }
   }
 

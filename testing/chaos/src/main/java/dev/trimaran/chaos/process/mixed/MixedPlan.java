@@ -55,7 +55,7 @@ public record MixedPlan(
 
   public MixedPlan {
     faults = List.copyOf(faults);
-    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 virtual nodes");
+    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 shards");
     Checks.argument(every.isPositive(), "the interval between faults must be positive");
     Checks.argument(pace.isPositive(), "the interval between requests must be positive");
     Checks.argument(maxPause.isPositive(), "the maximum pause must be positive");
