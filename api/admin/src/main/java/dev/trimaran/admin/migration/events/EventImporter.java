@@ -11,7 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 
-/** The steps of an import from KurrentDB, and of {@code --translate}. */
+/**
+ * The steps of an import from KurrentDB, and of {@code --translate}.
+ *
+ * <p>The source's URL may contain the parameters {@code tls}, {@code tlsCaFile}, {@code
+ * userCertFile} and {@code userKeyFile}. The import reads from the source's leader, holds a few
+ * pages of events at a time, and keeps nothing for each stream. It adds one progress event to the
+ * target for each batch of up to 500 events. It retries failed requests for a minute, and stops if
+ * the source lacks the last event that was read, for example because the source has been restored
+ * from a backup.
+ */
 public final class EventImporter {
 
   /** How long {@code --follow} waits between reads once it has caught up. */

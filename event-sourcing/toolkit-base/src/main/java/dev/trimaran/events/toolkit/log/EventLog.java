@@ -18,6 +18,10 @@ public interface EventLog extends AutoCloseable {
    * same event ids is safe: if the events were already recorded, {@link
    * AppendResult.Written#repeated} is true in the result.
    *
+   * <p>A cluster or an embedded store recognizes a retry while the original is among its latest
+   * 100,000 events. It recognizes a later retry only if the append expects a revision or no stream,
+   * and the original events are still readable.
+   *
    * @throws EventLogException if the store rejects the request or the outcome is unknown
    */
   AppendResult append(Append append);

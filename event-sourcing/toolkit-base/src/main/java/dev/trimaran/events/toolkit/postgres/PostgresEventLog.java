@@ -27,6 +27,14 @@ import javax.sql.DataSource;
  * transaction-aware: a connection with an open transaction is rejected. The application provides
  * the PostgreSQL JDBC driver. Crypto-shredding, system streams, and stream settings other than
  * {@code $maxCount} and {@code $tb} are rejected as {@link EventLogException.Kind#INVALID}.
+ *
+ * <p>While subscribers wait, the log uses one connection for {@code LISTEN}. They also poll, which
+ * suffices behind a pooler such as PgBouncer, or when the pool has no connection to spare.
+ *
+ * <p>Snapshots and checkpoints limit their streams with {@code $maxCount}. Stream reads omit older
+ * events at once. Subscribers, conditions and retries still see those events for ten minutes, and
+ * then later writes remove their rows. To change that time, run {@code UPDATE trimaran.event_log
+ * SET retention = '1 hour'}. Keep it longer than twice the {@linkplain Builder#timeout timeout}.
  */
 public final class PostgresEventLog implements EventLog {
 

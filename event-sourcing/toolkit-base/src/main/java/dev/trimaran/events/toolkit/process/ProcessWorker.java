@@ -429,6 +429,10 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * Returns the stuck processes. A process is stuck when it has failed to handle an input, such as
    * an event or an expired deadline. It then receives no further inputs until it is {@linkplain
    * #retry retried}.
+   *
+   * <p>A process is also stuck if it exceeds its {@link ProcessLimits}, or if it reacts to rejected
+   * commands 100 times with commands that are also rejected. The worker makes no progress once more
+   * than 1,000 processes would be stuck.
    */
   public List<Stuck> stuck() {
     lock.lock();

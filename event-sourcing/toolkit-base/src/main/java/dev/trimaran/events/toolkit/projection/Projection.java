@@ -74,6 +74,11 @@ public final class Projection {
    * {balances}_amount ON {balances} (amount)}. This keeps index names unique when a rebuild creates
    * a second set of tables and indexes.
    *
+   * <p>Braces are for permanent tables, so views and temporary tables in braces are rejected. A
+   * table without braces is created with a warning: the projection cannot be rebuilt, and a reset
+   * does not empty the table. Braces in a comment or string literal are not replaced, unless the
+   * literal names a database object, as in {@code nextval('{t}_id')}.
+   *
    * @param statements the statements; each string may contain several, separated by semicolons
    * @throws ProjectionException if an index name does not include its table, or a table name is too
    *     long

@@ -116,6 +116,8 @@ public final class Projector {
    * yet. If the database is unavailable, the method still returns and the projection keeps
    * retrying; {@link RunningProjection#failure} gives the reason.
    *
+   * <p>The method waits for up to 30 seconds for an unavailable database.
+   *
    * @throws ProjectionException if the tables cannot be created because the schema is invalid
    */
   public RunningProjection async(Projection projection) {
@@ -270,6 +272,8 @@ public final class Projector {
    * Delivers the pending {@linkplain Effect side effects} of a projection to the receiver, in order
    * within each stream. Call this method periodically. Any number of processes can call it
    * concurrently.
+   *
+   * <p>After a crash, an effect may be delivered twice with the same key.
    *
    * @return the number of effects delivered successfully; failed effects are redelivered after a
    *     delay

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * :$stream}, {@code :$revision}, {@code :$position}, {@code :$id}, {@code :$type} and {@code
  * :$created} refer to properties of the recorded event. A missing field is bound as NULL. An event
  * is skipped if it contained personal data that has been erased.
+ *
+ * <p>An unquoted event type may contain Unicode letters, digits and the characters {@code
+ * _$.:/+@#-}. Put other types in double quotes: {@code -- on "Order Placed"}.
  */
 public final class SqlProjection {
 

@@ -37,6 +37,13 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>Stored events are never modified. Instead, old events are converted (upcast) to the current
  * version each time they are read. Instances are immutable, and each configuration method returns a
  * modified copy.
+ *
+ * <p>Numbers, {@code java.time} types, enums, {@code Optional}, records, sealed types, collections
+ * and maps are read back exactly as written. A write is rejected if a value would be read back
+ * differently, which can happen with a component of type {@code Object}. Methods such as {@code
+ * getTotal()} are ignored unless annotated with {@code JsonProperty}. JDK types use Jackson's
+ * notation. If several applications share a store, use {@link #named} to give their event types
+ * distinct names.
  */
 public final class JsonEvents implements EventSerializer {
 

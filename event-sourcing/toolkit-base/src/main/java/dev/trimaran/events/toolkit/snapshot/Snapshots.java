@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * store.keeping(Snapshots.of(Account.class, SnapshotPolicy.everyEvents(100)))
  * }</pre>
+ *
+ * <p>A snapshot is ignored if it is corrupt, if the state's record types have changed, if the
+ * stream was truncated or recreated, or if its personal data was erased. To keep a snapshot usable
+ * when you truncate a stream, keep the last event that the snapshot includes. No snapshot is taken
+ * of a state that is built from a query, or that combines the data of several data subjects.
  */
 public final class Snapshots {
 

@@ -116,6 +116,9 @@ public record RemoteConfig(
    * Changed files are read again when a connection is opened, so certificates can be renewed while
    * the application runs.
    *
+   * <p>If the TLS handshake is rejected at every node, a call fails at once with the kind {@code
+   * UNAVAILABLE}. A wrong password gives {@code DENIED}.
+   *
    * @throws IOException if a file cannot be used
    */
   public RemoteConfig withTlsFiles(TlsFiles files) throws IOException {
