@@ -1,4 +1,4 @@
-/** The application that {@code docs/spring.md} shows in full. */
+/** The application from which {@code docs/spring.md} shows excerpts. */
 @NullMarked
 package dev.trimaran.shop;
 

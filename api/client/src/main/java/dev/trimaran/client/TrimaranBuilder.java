@@ -51,6 +51,9 @@ public final class TrimaranBuilder {
    *
    * <p>Addresses that cannot be discovered follow as parameters, as in {@code
    * trimaran://db1?cache=db1:16379&events=db1:12113}.
+   *
+   * <p>The client checks for new members every 30 seconds. It cannot discover the cache and event
+   * store of Trimaran 0.3.0; use {@link #redis} and {@link #eventStore} for them.
    */
   public TrimaranBuilder uri(String uri) {
     String[] parts = uri.strip().split("\\?", 2);
@@ -180,6 +183,8 @@ public final class TrimaranBuilder {
   /**
    * Sets the timeout of a request, including its failover, from 1 millisecond to 1 day. The default
    * is 10 seconds.
+   *
+   * <p>Discovery on first use can take as long again.
    */
   public TrimaranBuilder timeout(Duration duration) {
     require(
@@ -193,6 +198,8 @@ public final class TrimaranBuilder {
   /**
    * Sets how long locks and registrations survive after this client has crashed or lost its
    * connection, in whole seconds from 1 second to 5 minutes. The default is 10 seconds.
+   *
+   * <p>The default is enough to survive a leader failover or a node that stops responding.
    */
   public TrimaranBuilder sessionTtl(Duration ttl) {
     require(

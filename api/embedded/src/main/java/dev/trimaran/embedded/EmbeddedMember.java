@@ -19,6 +19,13 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>The member does not keep the JVM running, and installs no shutdown hook. If the JVM exits
  * before {@link #close}, the other members treat the exit as a crash.
+ *
+ * <p>The member logs through the application's SLF4J, to the loggers {@code trimaran} and {@code
+ * dev.trimaran}. Its gRPC library uses {@code java.util.logging}.
+ *
+ * <p>The server's libraries have their own class loader, so they cannot conflict with the
+ * application's. They occupy about 30 MB in the temporary directory until the JVM exits. A few
+ * shared threads exit up to ten seconds after the last member has closed.
  */
 public final class EmbeddedMember implements AutoCloseable {
 

@@ -102,13 +102,20 @@ public final class MemberBuilder {
   /**
    * Allows addresses other than loopback without TLS. Anyone who can connect can then read and
    * change all data.
+   *
+   * <p>The dashboard still needs a password, from the setting {@code dashboard.password-file}.
    */
   public MemberBuilder insecure() {
     isInsecure = true;
     return this;
   }
 
-  /** Serves the dashboard, by default on port 7070. The member logs its address. */
+  /**
+   * Serves the dashboard, by default on port 7070. The member logs its address.
+   *
+   * <p>This also changes the default of {@code trace.bytes} from 0 to 2 MiB, so that the member
+   * records its Raft activity.
+   */
   public MemberBuilder dashboard() {
     hasDashboard = true;
     return this;
@@ -117,6 +124,11 @@ public final class MemberBuilder {
   /**
    * Sets the part of the heap from which the member derives its limits, in bytes. It must be at
    * least 32 MiB, and is a quarter of the maximum heap by default. Nothing is allocated in advance.
+   *
+   * <p>Use the same budget on all members. The budget is not a hard limit: under load, the event
+   * store's buffers can reach 128 MiB even with a smaller budget. A burst of large writes can fill
+   * the key-value store's quota, but the {@code NOSPACE} alarm ends once a tenth of the quota is
+   * free.
    */
   public MemberBuilder memoryBudget(long bytes) {
     long heap = Runtime.getRuntime().maxMemory();
@@ -131,6 +143,8 @@ public final class MemberBuilder {
   /**
    * Sets a server setting by its key in a configuration file, such as {@code cache.copies}. It
    * takes precedence over the values that this builder derives.
+   *
+   * <p>The member reads no {@code TRIMARAN_} environment variables.
    */
   public MemberBuilder setting(String key, String value) {
     require(

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  *   var node = start(real.world());
  * }
  * }</pre>
+ *
+ * <p>Close it even if the node fails to start. At most 256 inbound connections can wait for their
+ * handshake; one more closes the oldest.
  */
 public final class RealWorld implements Closeable {
 
@@ -106,6 +109,9 @@ public final class RealWorld implements Closeable {
   /**
    * Adds this node's open clear-text connections to {@code gauge} while its TLS is optional. When
    * the gauges of all nodes are zero, the nodes can require TLS. Call this before starting a node.
+   *
+   * <p>To switch a running cluster to TLS, restart one node at a time with {@code
+   * TlsMode.OPTIONAL}. When all gauges are zero, restart the nodes again without that mode.
    */
   public void countClearTextConnections(AtomicInteger gauge) {
     network.countClearTextConnections(gauge);

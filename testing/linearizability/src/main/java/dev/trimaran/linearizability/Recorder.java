@@ -75,6 +75,9 @@ public final class Recorder<O, R> {
   /**
    * Creates a recorder that distinguishes definite failures from unknown outcomes.
    *
+   * <p>A definite failure must have had no effect even if the client library retried the call.
+   * Otherwise, the checker reports violations in a correct system.
+   *
    * @param isDefiniteFailure accepts the exceptions which guarantee that a call had no effect. A
    *     timeout or a broken connection gives no such guarantee
    */

@@ -27,6 +27,9 @@ public sealed interface Verdict<O, R> {
   /**
    * The calls for one key are not linearizable.
    *
+   * <p>Earlier writes remain in the counterexample, because removing a write could create a
+   * violation that did not occur. The explanation shows the last eight calls of the order.
+   *
    * @param key the {@linkplain Specification#key key}
    * @param counterexample the shortest non-linearizable prefix of the key's history, without failed
    *     calls and irrelevant reads

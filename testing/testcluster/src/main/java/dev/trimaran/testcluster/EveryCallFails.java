@@ -28,6 +28,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * such as {@code -Dtrimaran.call=7:LOSE_REPLY}. A selected run fails if its call does not recur.
  * The calls are stored for this purpose in {@code trimaran-calls}, under {@code target}, {@code
  * build} or the temporary directory.
+ *
+ * <p>Run the whole method once after a clean build or on another machine, before you select a run.
+ * Surefire's {@code rerunFailingTestsCount} also works.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

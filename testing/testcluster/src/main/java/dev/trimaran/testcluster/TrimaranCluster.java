@@ -33,6 +33,29 @@ import org.jspecify.annotations.Nullable;
  * that needs them. A method that concerns a system which the cluster does not run, or that exceeds
  * the {@linkplain ClusterBuilder#timeout timeout}, throws {@link IllegalStateException}. This class
  * is thread-safe, and JUnit tests that share a cluster wait for each other.
+ *
+ * <p>The election timeout and the cache's failure timeout default to 500 ms, half of a server's
+ * defaults.
+ *
+ * <p>The cache restores its keys, TTLs, consumer groups, scripts and functions before each test.
+ * Connections, users and {@code CONFIG SET} changes remain.
+ *
+ * <p>The key-value store restores its keys and leases, and releases the previous test's locks.
+ * Watches, sessions and leaders continue, and revisions keep increasing. If a test has added users,
+ * roles or alarms, the store is restarted.
+ *
+ * <p>The event store restores its events and persistent subscriptions by restarting, and the
+ * toolkit's clients are reset with it.
+ *
+ * <p>A cluster in a base class runs until all classes have finished. Write test data in
+ * {@code @BeforeAll} methods, which also wait for each other. Field initializers and
+ * {@code @AfterAll} methods do not wait, and an initializer's writes can reach other classes. A
+ * Spring context's startup data remains for as long as Spring reuses the context, and the context
+ * closes with its cluster.
+ *
+ * <p>The servers have their own class loader, and add no Netty, gRPC, protobuf or logging library
+ * to the class path. The faults are implemented in this artifact, except that {@link #evict} uses
+ * {@code DEBUG EVICT}, which a server rejects unless {@code cache.debug-command} allows it.
  */
 public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
 
@@ -179,7 +202,12 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     return nodes.stream().map(TrimaranNode::eventStoreEndpoint).toList();
   }
 
-  /** Returns the connection string for KurrentDB's clients. */
+  /**
+   * Returns the connection string for KurrentDB's clients.
+   *
+   * <p>KurrentDB's Java client 1.1.0 keeps sending reads to a killed node until one of its writes
+   * has failed.
+   */
   public String kurrentConnectionString() {
     return "kurrentdb://" + String.join(",", eventStoreEndpoints()) + "?tls=false";
   }
@@ -314,6 +342,9 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
 
   /**
    * Selects any request for a fault, except for {@linkplain Request#isRoutine routine} requests.
+   *
+   * <p>The toolkit's polls are routine. A toolkit read by query counts as a poll unless it is
+   * {@code upToDate()}; select it as {@code ReadEvents}.
    */
   public RequestSelector onAnyRequest() {
     return new RequestSelector(this, "any request", request -> !request.isRoutine());

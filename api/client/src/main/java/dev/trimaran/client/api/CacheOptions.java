@@ -58,6 +58,9 @@ public record CacheOptions(
    * Returns a copy that keeps recently read values in this process. A change normally invalidates
    * an entry within milliseconds, but only the maximum age and the key's TTL are guaranteed.
    *
+   * <p>The near cache limits the number of entries, not their size, and does not store misses. Each
+   * hit decodes a new object, except for immutable values such as strings.
+   *
    * @param maxAge from 1 millisecond to 1 hour, counted from when the read was sent
    */
   public CacheOptions withNearCache(long maxEntries, Duration maxAge) {

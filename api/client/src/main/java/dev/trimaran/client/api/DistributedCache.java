@@ -18,6 +18,12 @@ import java.util.function.UnaryOperator;
  *
  * <p>A time to live (TTL) must be positive. It is rounded down to whole milliseconds, with a
  * minimum of one millisecond and a maximum of one million years.
+ *
+ * <p>The client sends each request to the key's primary, and switches to another node if the
+ * primary fails. To find the primaries, it needs permission to run {@code RING SHOW}, and must
+ * reach the nodes at their advertised addresses. Otherwise it uses the addresses that it was given,
+ * and those nodes forward its requests. In a call with many keys, the timeout applies to each batch
+ * of up to 512 keys.
  */
 public interface DistributedCache<K, V> {
 

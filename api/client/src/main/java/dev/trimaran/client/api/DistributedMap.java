@@ -76,6 +76,9 @@ public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
    * thread. If changes were compacted before they could be delivered, the listener receives the
    * difference to the current entries instead. If the listener throws an exception, or an entry
    * cannot be decoded, the failure is logged and the watch continues with the next change.
+   *
+   * <p>A watch keeps the map's keys in memory, and about 4 MiB of undelivered changes. It reads
+   * further changes from the store's history when the listener has caught up.
    */
   MapWatch watch(Consumer<MapChange<K, V>> listener);
 }

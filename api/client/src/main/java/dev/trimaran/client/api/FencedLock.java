@@ -13,6 +13,9 @@ import java.util.concurrent.locks.Lock;
  * to each request in addition. An interrupt causes a {@link TrimaranException} with the code {@code
  * INTERRUPTED}, and leaves the thread's interrupt status set. After any failure, the lock is not
  * held.
+ *
+ * <p>The locks {@code a} and {@code a/b} are independent, but {@code etcdctl lock a} and jetcd also
+ * wait for {@code a/b}.
  */
 public interface FencedLock {
   /**

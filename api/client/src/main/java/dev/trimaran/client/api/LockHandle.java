@@ -14,6 +14,10 @@ public interface LockHandle extends AutoCloseable {
   /**
    * Returns false once the lock is released or may be lost, without sending a request. The process
    * can pause right after this check, so only fencing makes a write safe.
+   *
+   * <p>A loss can be reported late if somebody revokes the lease or deletes the lock's key,
+   * normally by up to two seconds. It can also be reported late against etcd and Trimaran 0.3 or
+   * earlier, where a deposed leader can still acknowledge renewals.
    */
   boolean isHeld();
 

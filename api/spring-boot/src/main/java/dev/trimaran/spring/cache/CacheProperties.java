@@ -11,6 +11,9 @@ import org.springframework.util.unit.DataSize;
 /**
  * Properties for Spring caches backed by the embedded or the distributed cache.
  *
+ * <p>Startup fails if two methods give one distributed cache different types, or if the type is
+ * {@code Object} or an interface without {@code @JsonTypeInfo}.
+ *
  * @param maxSize Maximum memory for all local caches combined. Defaults to a quarter of the maximum
  *     heap size.
  * @param timeToLive Time to live for entries of caches that do not set their own. By default,

@@ -17,6 +17,10 @@ import java.lang.annotation.Target;
  * <p>Methods with the same handler name form one handler, and receive each stream's events in
  * order. If several of them match an event, they run by {@code @Order}, then by bean name and
  * method name.
+ *
+ * <p>To use a lambda, or to change the retry policy or the lease, return {@code
+ * store.handler(name).on(...)} from a {@code @Bean} method, without calling {@code start()}. In a
+ * test, wait with {@link RunningHandlers}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

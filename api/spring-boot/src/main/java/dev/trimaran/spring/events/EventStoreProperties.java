@@ -11,6 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Properties for the event store, which can be a remote cluster, an embedded store, in PostgreSQL,
  * or in memory.
  *
+ * <p>A TLS file that has changed is read again for new connections.
+ *
  * @param endpoints Addresses of cluster nodes, each as host:port. The list does not have to include
  *     every node.
  * @param directory Data directory of an event store embedded in this process. Cannot be combined
@@ -54,7 +56,9 @@ record EventStoreProperties(
    * @param createSchema Whether to create the schema if it is missing.
    * @param lockTimeout How long an append waits for another transaction that has appended.
    * @param pollInterval How often subscribers check for events if no notification arrives.
-   * @param poolSize Maximum number of connections in the log's own HikariCP pool. Defaults to 5.
+   * @param poolSize Maximum number of connections in the log's own HikariCP pool, which has the
+   *     other settings of the application's pool. Defaults to 5. Any other kind of pool is shared,
+   *     and needs more connections than there are concurrent transactions that use the log.
    */
   record Postgresql(
       @DefaultValue("false") boolean enabled,

@@ -17,6 +17,12 @@ import org.springframework.context.SmartLifecycle;
  * <pre>{@code
  * projections.get("balances").await(decision.position(), Duration.ofSeconds(2));
  * }</pre>
+ *
+ * <p>To run a projection in another mode or with several workers, start it through a {@code
+ * Projector} bean, in a {@code @Bean} method that returns the {@code RunningProjection}.
+ *
+ * <p>Startup fails if the database rejects a schema or if two definitions have the same name. At
+ * shutdown, projections, process managers and handlers stop after the web server.
  */
 public final class RunningProjections implements SmartLifecycle {
 

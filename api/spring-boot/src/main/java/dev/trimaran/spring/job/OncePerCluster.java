@@ -14,6 +14,11 @@ import java.lang.annotation.Target;
  * work before it returns. It runs on the job's own thread, through the bean's proxy. {@link
  * JobRun#current()} returns its lock. A direct call of the method is an ordinary call, without a
  * lock.
+ *
+ * <p>A {@code @Transactional} method commits before the lock is released. At shutdown, running jobs
+ * have {@code spring.lifecycle.timeout-per-shutdown-phase} to finish. The client closes after the
+ * beans that use it, which interrupts the remaining jobs and releases all locks. An embedded member
+ * stops last.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures fail with a {@link MembershipException}. Futures complete and listeners run on the
  * membership's own thread, so callbacks must be short. Cancelling a future stops the wait, but not
  * the change. See {@code docs/internals/membership.md} for the protocol.
+ *
+ * <p>The member list uses the group ID 5. Name any further groups in {@link
+ * MembershipConfig#withGroups}. An existing cluster can adopt this interface in a rolling restart,
+ * with its current voters as the founders. Nodes that are added later start with the same founders.
  */
 public interface Membership {
 

@@ -34,6 +34,10 @@ public interface TypedMachine<C, R> {
    * CommandFailedException}. Undoing takes time in proportion to the whole state, so return a
    * result to reject a command. An {@link Error} stops the node, because other nodes may not get
    * the same error.
+   *
+   * <p>Undoing rebuilds the state and tries the command once more, because a node that has restored
+   * a snapshot has only mutable collections. After an {@code Error}, the node tries the command
+   * again when it is restarted.
    */
   R apply(C command);
 }

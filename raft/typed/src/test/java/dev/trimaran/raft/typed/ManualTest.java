@@ -30,7 +30,7 @@ class ManualTest {
           Files.readString(Path.of("src/test/java/dev/trimaran/raft/typed", name + ".java")));
     }
     String page = Files.readString(Path.of("../../docs/raft/library.md"));
-    String typedPart = page.substring(0, page.indexOf("## The byte-level API"));
+    String typedPart = page.substring(0, page.indexOf("## Use TLS between nodes"));
     assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(typedPart).results())
         .hasSize(3)
         .allSatisfy(block -> assertThat(code).containsIgnoringWhitespaces(block.group(1)));

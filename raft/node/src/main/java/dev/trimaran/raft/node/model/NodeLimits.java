@@ -6,6 +6,9 @@ import java.time.Duration;
 /**
  * The limits on a node's requests.
  *
+ * <p>To disable a timeout, pass {@code ChronoUnit.FOREVER.getDuration()}. Durations are capped at
+ * 73 years.
+ *
  * @param maxCommandBytes the maximum size of a command; larger commands fail with {@code TOO_LARGE}
  * @param maxInFlight the maximum number of pending proposals; further proposals fail with {@code
  *     OVERLOADED}

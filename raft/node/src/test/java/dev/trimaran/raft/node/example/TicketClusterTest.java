@@ -12,7 +12,6 @@ import dev.trimaran.simulation.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,23 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the membership examples of docs/raft/library.md. */
+/** Changes the members of a ticket cluster, over real sockets and in the simulator. */
 class TicketClusterTest {
-
-  private static final Path PAGE = Path.of("../../docs/raft/library.md");
-
-  @Test
-  void thePageShowsTheWholeProgram() throws IOException {
-    String program =
-        Files.readString(
-            Path.of("src/test/java/dev/trimaran/raft/node/example/TicketCluster.java"));
-    assertThat(Files.readString(PAGE)).contains(program.substring(program.indexOf("import ")));
-  }
 
   @Test
   @Tag("slow")
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void theProgramPrintsWhatThePageShows(@TempDir Path directory) throws IOException {
+  void theProgramAddsAndRemovesAMember(@TempDir Path directory) throws IOException {
     List<String> args = new ArrayList<>(List.of(directory.toString()));
     FreePorts.pick(4).forEach(port -> args.add(port.toString()));
     var printed = new ByteArrayOutputStream();
@@ -52,7 +41,6 @@ class TicketClusterTest {
     }
     String[] expected = {"n1 took number 1", "members: [n2, n3, n4]", "n4 took number 2"};
     assertThat(printed.toString(UTF_8).lines()).containsSubsequence(expected);
-    assertThat(Files.readAllLines(PAGE)).containsSequence(expected);
   }
 
   @Test

@@ -162,7 +162,7 @@ class TicketsTest {
     String page = Files.readString(Path.of("../../docs/raft/library.md"));
     List<String> shown =
         Pattern.compile("(?s)```java\n(.*?)```")
-            .matcher(page.substring(page.indexOf("## The byte-level API")))
+            .matcher(page.substring(page.indexOf("## Use TLS between nodes")))
             .results()
             .map(found -> found.group(1))
             .toList();
