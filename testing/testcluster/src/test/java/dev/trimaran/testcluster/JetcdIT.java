@@ -255,7 +255,7 @@ class JetcdIT {
     }
   }
 
-  /** The fencing that docs/raft/key-value-store.md describes. */
+  /** The example of docs/raft/key-value-store.md. */
   @Test
   void aLockFencesTheWritesOfAFormerHolder() {
     long lease = grant();

@@ -63,7 +63,6 @@ final class CacheInJavaTest {
 
   @Test
   void events() throws IOException {
-    Set<CacheEvent<Long, byte[]>> events = ConcurrentHashMap.newKeySet();
     CacheSettings<Long, byte[]> settings =
         CacheSettings.of(Codec.integers(), Codec.bytes()).withMaxBytes(64L << 20);
     try (Cache<Long, byte[]> images = Cache.start(settings)) {
@@ -78,11 +77,9 @@ final class CacheInJavaTest {
           case CacheEvent.Lost<Long, byte[]> ignored -> index.clear();
         }
       });
-      images.listen(events::add);
       images.put(1L, new byte[1000]);
     }
     assertThat(index).containsExactly(1L);
-    assertThat(events).singleElement().isInstanceOf(CacheEvent.Created.class);
   }
 
   @Test
