@@ -57,6 +57,7 @@ class DashboardLoadTest {
       for (int i = 0; i < 3; i++) {
         kv.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")).build()).join();
       }
+      cache.get("text");
       cache.set("text", "a");
       assertThatThrownBy(() -> cache.incr("text")).hasMessageContaining("not an integer");
 
@@ -66,6 +67,9 @@ class DashboardLoadTest {
       try (var in = new BufferedReader(new InputStreamReader(url.openStream(), UTF_8))) {
         while (sums.getOrDefault("kv/requests", 0L) < 3
             || sums.getOrDefault("cache/errors", 0L) < 1
+            || sums.getOrDefault("kv/latency", 0L) < 3
+            || sums.getOrDefault("cache/latency", 0L) < 3
+            || sums.getOrDefault("misses", 0L) < 1
             || local == null) {
           JsonNode event = JsonMapper.shared().readTree(in.readLine().replaceFirst("^data: ", ""));
           assertThat(Thread.interrupted()).as("timed out with %s", sums).isFalse();
@@ -74,6 +78,12 @@ class DashboardLoadTest {
               .as("older pages ignore load")
               .isFalse();
           for (JsonNode sample : event.path("load")) {
+            sums.merge("misses", sample.at("/lookups/misses").asLong(), Long::sum);
+            for (String field : List.of("kv/latency", "cache/latency")) {
+              sample
+                  .at("/systems/" + field)
+                  .forEach(count -> sums.merge(field, count.asLong(), Long::sum));
+            }
             for (String field : List.of("kv/requests", "kv/errors", "kv/micros", "cache/errors")) {
               sums.merge(field, sample.at("/systems/" + field).asLong(), Long::sum);
             }
@@ -82,6 +92,7 @@ class DashboardLoadTest {
       }
       assertThat(sums).containsEntry("kv/requests", 3L).containsEntry("kv/errors", 0L);
       assertThat(sums.get("kv/micros")).isPositive();
+      assertThat(sums).containsEntry("kv/latency", 3L).containsEntry("misses", 1L);
       assertThat(local).hasToString("{\"demo\":{\"atMs\":7}}");
     }
   }

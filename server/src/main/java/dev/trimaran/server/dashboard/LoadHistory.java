@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The requests that one node completed in each recent second. This class is thread-safe. */
 final class LoadHistory {
@@ -19,8 +20,20 @@ final class LoadHistory {
    *
    * @param second the time of the sample, in seconds since the Unix epoch
    * @param systems the counts by system: {@code kv}, {@code cache} or {@code events}
+   * @param lookups null if the node runs no cache, or its release does not report lookups
    */
-  record Sample(long second, Map<String, RequestCounts> systems) {}
+  record Sample(long second, Map<String, RequestCounts> systems, @Nullable Lookups lookups) {}
+
+  /** The cache's lookups that found a key, and those that did not. */
+  record Lookups(long hits, long misses) {
+
+    /** Returns the increase since an earlier reading, or since the counters were reset. */
+    Lookups since(Lookups earlier) {
+      return hits < earlier.hits || misses < earlier.misses
+          ? this
+          : new Lookups(hits - earlier.hits, misses - earlier.misses);
+    }
+  }
 
   /** Sorted by {@code second}, without duplicates. */
   private final Deque<Sample> samples = new ArrayDeque<>();

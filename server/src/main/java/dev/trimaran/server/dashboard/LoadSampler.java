@@ -1,10 +1,13 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.cache.node.model.CacheStats;
+import dev.trimaran.server.dashboard.LoadHistory.Lookups;
 import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.metrics.RequestCounts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records this node's {@link LoadHistory}. The sampler also runs while no browser is connected, so
@@ -17,6 +20,7 @@ final class LoadSampler implements AutoCloseable {
   private final LoadHistory history = new LoadHistory();
   private final Dashboard.Systems systems;
   private final Thread thread;
+  private Lookups previousLookups = new Lookups(0, 0);
 
   LoadSampler(Dashboard.Systems systems) {
     this.systems = systems;
@@ -36,7 +40,7 @@ final class LoadSampler implements AutoCloseable {
         Map<String, RequestCounts> increases = new HashMap<>(totals);
         previous.forEach(
             (name, earlier) -> increases.computeIfPresent(name, (key, now) -> now.since(earlier)));
-        history.add(new LoadHistory.Sample(second, increases));
+        history.add(new LoadHistory.Sample(second, increases, newLookups()));
         previous = totals;
         // Wake up in the middle of the next second, so that jitter cannot repeat a second.
         long wakeMicros = (second + 1) * MICROS_PER_SECOND + MICROS_PER_SECOND / 2;
@@ -46,6 +50,16 @@ final class LoadSampler implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private @Nullable Lookups newLookups() {
+    if (systems.cache() == null || !systems.cache().isRunning()) {
+      return null;
+    }
+    CacheStats stats = systems.cache().stats();
+    Lookups earlier = previousLookups;
+    previousLookups = new Lookups(stats.hits(), stats.misses());
+    return previousLookups.since(earlier);
   }
 
   private Map<String, RequestCounts> totals() {

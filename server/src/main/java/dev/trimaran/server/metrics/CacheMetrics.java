@@ -1,5 +1,6 @@
 package dev.trimaran.server.metrics;
 
+import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.node.CacheNode;
 import dev.trimaran.cache.node.model.CacheStats;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -19,14 +20,19 @@ public final class CacheMetrics implements MultiCollector {
    * Returns the totals of {@code INFO commandstats}. Durations cover only a command's execution.
    */
   public RequestCounts requests() {
-    return node.metrics().commands().stream()
-        .map(each ->
-            new RequestCounts(
-                each.calls() + each.rejected(),
-                each.failed() + each.rejected(),
-                each.calls(),
-                each.micros()))
-        .reduce(RequestCounts.NONE, RequestCounts::plus);
+    ServerFigures metrics = node.metrics();
+    long calls = 0;
+    long rejected = 0;
+    long failed = 0;
+    long micros = 0;
+    for (ServerFigures.OfCommand command : metrics.commands()) {
+      calls += command.calls();
+      rejected += command.rejected();
+      failed += command.failed();
+      micros += command.micros();
+    }
+    return new RequestCounts(
+        calls + rejected, failed + rejected, calls, micros, new LatencyCounts(metrics.latency()));
   }
 
   @Override

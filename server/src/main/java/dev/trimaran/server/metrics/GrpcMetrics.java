@@ -76,6 +76,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory implements Mul
 
     private final String[] labels;
     private final DurationHistogram durations = new DurationHistogram(BOUNDS_MICROS);
+    private final LatencyCounts.Recorder latency = new LatencyCounts.Recorder();
     private final LongAdder started = new LongAdder();
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
@@ -95,7 +96,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory implements Mul
       long errors =
           RequestCounts.FAILURES.stream().mapToLong(code -> handled[code.value()].sum()).sum();
       long calls = Arrays.stream(handled).mapToLong(LongAdder::sum).sum();
-      return new RequestCounts(calls, errors, calls, durations.sumMicros());
+      return new RequestCounts(calls, errors, calls, durations.sumMicros(), latency.counts());
     }
   }
 
@@ -132,7 +133,9 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory implements Mul
     @Override
     public void streamClosed(Status status) {
       method.handled[reportedCode(status).value()].increment();
-      method.durations.add(System.nanoTime() - startNanos);
+      long nanos = System.nanoTime() - startNanos;
+      method.durations.add(nanos);
+      method.latency.add(nanos);
     }
   }
 

@@ -18,6 +18,7 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
   private final LongAdder appends = new LongAdder();
   private final LongAdder failedAppends = new LongAdder();
   private final LongAdder appendNanos = new LongAdder();
+  private final LatencyCounts.Recorder appendLatency = new LatencyCounts.Recorder();
   private final LongAdder batches = new LongAdder();
 
   private final ServerStreamTracer tracer = new Call();
@@ -51,7 +52,9 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
     public void streamClosed(Status status) {
       super.streamClosed(status);
       appends.increment();
-      appendNanos.add(System.nanoTime() - startNanos);
+      long nanos = System.nanoTime() - startNanos;
+      appendNanos.add(nanos);
+      appendLatency.add(nanos);
       if (RequestCounts.FAILURES.contains(status.getCode())) {
         failedAppends.increment();
       }
@@ -70,7 +73,8 @@ final class KurrentCalls extends ServerStreamTracer.Factory {
   RequestCounts appends() {
     long errors = failedAppends.sum();
     long timed = appends.sum();
-    return new RequestCounts(timed + batches.sum(), errors, timed, appendNanos.sum() / 1000);
+    return new RequestCounts(
+        timed + batches.sum(), errors, timed, appendNanos.sum() / 1000, appendLatency.counts());
   }
 
   void addTo(Samples samples) {

@@ -2,6 +2,7 @@ package dev.trimaran.server.metrics;
 
 import io.grpc.Status;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -11,10 +12,12 @@ import java.util.Set;
  * @param errors the number of requests that failed
  * @param timed the number of requests whose duration is known
  * @param micros the total duration of the timed requests, in microseconds
+ * @param latency the durations of the timed requests
  */
-public record RequestCounts(long requests, long errors, long timed, long micros) {
+public record RequestCounts(
+    long requests, long errors, long timed, long micros, LatencyCounts latency) {
 
-  public static final RequestCounts NONE = new RequestCounts(0, 0, 0, 0);
+  public static final RequestCounts NONE = new RequestCounts(0, 0, 0, 0, LatencyCounts.NONE);
 
   /**
    * The status codes with which a store fails to serve a valid request. A client's timeout reaches
@@ -30,12 +33,18 @@ public record RequestCounts(long requests, long errors, long timed, long micros)
           Status.Code.UNAVAILABLE,
           Status.Code.DATA_LOSS);
 
+  public RequestCounts {
+    // The JSON of a node of release 0.3 has no histogram.
+    latency = Objects.requireNonNullElse(latency, LatencyCounts.NONE);
+  }
+
   public RequestCounts plus(RequestCounts other) {
     return new RequestCounts(
         requests + other.requests,
         errors + other.errors,
         timed + other.timed,
-        micros + other.micros);
+        micros + other.micros,
+        latency.plus(other.latency));
   }
 
   /**
@@ -49,6 +58,7 @@ public record RequestCounts(long requests, long errors, long timed, long micros)
             requests - earlier.requests,
             errors - earlier.errors,
             timed - earlier.timed,
-            micros - earlier.micros);
+            micros - earlier.micros,
+            latency.minus(earlier.latency));
   }
 }

@@ -13,12 +13,22 @@ import java.util.Map;
  *     {@code err}
  * @param commands the statistics of the commands that clients have sent
  * @param databases the statistics of database 0 and of every other database that has keys
+ * @param latency the number of executed commands, by upper bound of their duration in microseconds
  */
 public record ServerFigures(
-    Map<String, Long> fields, List<OfCommand> commands, List<OfDatabase> databases) {
+    Map<String, Long> fields,
+    List<OfCommand> commands,
+    List<OfDatabase> databases,
+    Map<Long, Long> latency) {
 
   /** The statistics of a node that has just started. */
   public static final ServerFigures NONE = new ServerFigures(Map.of(), List.of(), List.of());
+
+  /** Creates statistics without a latency histogram. */
+  public ServerFigures(
+      Map<String, Long> fields, List<OfCommand> commands, List<OfDatabase> databases) {
+    this(fields, commands, databases, Map.of());
+  }
 
   /** A line of {@code INFO commandstats}. */
   public record OfCommand(String name, long calls, long micros, long rejected, long failed) {}

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.commands.server;
 
+import dev.trimaran.base.LatencyBuckets;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.CommandStats;
 import dev.trimaran.cache.core.protocol.session.Session;
@@ -36,7 +37,13 @@ public final class ServerMetrics {
   /** Returns a copy of the current statistics. */
   public static ServerFigures of(ServerContext server) {
     List<OfCommand> commands = new ArrayList<>();
-    InfoCounts.commands(server, spec -> commands.add(command(spec)));
+    long[] latency = new long[LatencyBuckets.COUNT];
+    InfoCounts.commands(
+        server,
+        spec -> {
+          commands.add(command(spec));
+          spec.stats().addLatencyTo(latency);
+        });
     List<OfDatabase> databases = new ArrayList<>();
     for (int i = 0; i < server.databases().count(); i++) {
       Keyspace keys = server.databases().database(i);
@@ -44,7 +51,8 @@ public final class ServerMetrics {
         databases.add(new OfDatabase(i, keys.size(), keys.volatileSize()));
       }
     }
-    return new ServerFigures(fields(server), commands, databases);
+    return new ServerFigures(
+        fields(server), commands, databases, LatencyBuckets.byUpperBound(i -> latency[i]));
   }
 
   private static OfCommand command(CommandSpec spec) {

@@ -1,14 +1,13 @@
 package dev.trimaran.cache.core.commands.spec;
 
+import dev.trimaran.base.LatencyBuckets;
 import java.util.Arrays;
 
 /**
  * Statistics for one command since startup or the last {@code CONFIG RESETSTAT}: call counts, and a
- * latency histogram whose bucket bounds are powers of two.
+ * latency histogram with {@link LatencyBuckets}.
  */
 public final class CommandStats {
-
-  private static final int BUCKETS = 64;
 
   private long calls;
   private long nanos;
@@ -21,9 +20,9 @@ public final class CommandStats {
     calls++;
     nanos += durationNanos;
     if (buckets.length == 0) {
-      buckets = new long[BUCKETS];
+      buckets = new long[LatencyBuckets.COUNT];
     }
-    buckets[BUCKETS - Long.numberOfLeadingZeros(Math.max(0, durationNanos / 1000 - 1))]++;
+    buckets[LatencyBuckets.index(durationNanos / 1000)]++;
   }
 
   /**
@@ -66,16 +65,24 @@ public final class CommandStats {
   /** Returns the number of calls that took at most 2<sup>exponent</sup> microseconds. */
   public long countAtMost(int exponent) {
     long sum = 0;
-    for (int i = 0; i <= exponent && i < buckets.length; i++) {
+    int last = LatencyBuckets.index(1L << exponent);
+    for (int i = 0; i <= last && i < buckets.length; i++) {
       sum += buckets[i];
     }
     return sum;
   }
 
-  /** Returns the given latency percentile in microseconds. */
+  /** Adds the latency histogram to {@code sums}, which has an element for each bucket. */
+  public void addLatencyTo(long[] sums) {
+    for (int i = 0; i < buckets.length; i++) {
+      sums[i] += buckets[i];
+    }
+  }
+
+  /** Returns the given latency percentile in microseconds, rounded up to a power of two. */
   public double percentile(double percent) {
     long rank = Math.max(1, (long) Math.ceil(calls * percent / 100));
-    for (int i = 0; i < buckets.length - 1; i++) {
+    for (int i = 0; i < Long.SIZE - 1; i++) {
       if (countAtMost(i) >= rank) {
         return 1L << i;
       }
