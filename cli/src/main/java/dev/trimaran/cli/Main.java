@@ -98,6 +98,10 @@ public final class Main {
       console.err().println("trimaran: " + e.getMessage());
       return ExitCode.USAGE.number();
     }
+    if (typed.length == 2 && typed[0].equals(FaultRequests.COMMAND)) {
+      new FaultRequests(typed[1]).serve(console);
+      return ExitCode.OK.number();
+    }
     return new Cli(console).run(typed);
   }
 

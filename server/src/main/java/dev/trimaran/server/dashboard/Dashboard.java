@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -42,6 +43,7 @@ public final class Dashboard implements AutoCloseable {
   private @Nullable TraceFile file;
   private @Nullable WebServer server;
   private @Nullable LoadSampler sampler;
+  private @Nullable FaultWorker faultWorker;
 
   /** Creates the flight recorder. Nothing is served until {@link #serve} is called. */
   public Dashboard(ServerConfig config) {
@@ -125,12 +127,15 @@ public final class Dashboard implements AutoCloseable {
     if (config.inspection().chaos()) {
       routes.put("POST /api/links", faults::inject);
       routes.put("POST /api/disk", faults::injectIntoDisks);
-      config
-          .inspection()
-          .chaosCluster()
-          .ifPresent(cluster -> routes.put("POST /api/fault", new FaultRoute(cluster)));
+      config.inspection().chaosCluster().ifPresent(cluster -> addFaults(routes, cluster));
     }
     return routes;
+  }
+
+  private void addFaults(Map<String, Route> routes, Path cluster) {
+    String launcher = System.getProperty("trimaran.launcher", "trimaran");
+    faultWorker = new FaultWorker(List.of(launcher, "fault-worker", cluster.toString()));
+    routes.put("POST /api/fault", new FaultRoute(faultWorker));
   }
 
   private void addKeys(Map<String, Route> routes, @Nullable KvServer store, boolean hasPassword) {
@@ -227,6 +232,9 @@ public final class Dashboard implements AutoCloseable {
   private void writeNode(
       OutputStream out, Collector.Cursor cursor, NodeReport report, LoadHistory load)
       throws IOException {
+    if (faultWorker != null) {
+      faultWorker.prepare(); // A dashboard is open, and may send a fault to any node.
+    }
     long after = cursor.incarnation().equals(incarnation) ? cursor.offset() : 0;
     long next = recorder == null ? 0 : recorder.writeTo(out, after);
     StringJoiner links = new StringJoiner(",");
@@ -246,6 +254,9 @@ public final class Dashboard implements AutoCloseable {
     }
     if (sampler != null) {
       sampler.close();
+    }
+    if (faultWorker != null) {
+      faultWorker.close();
     }
     if (file != null) {
       file.close();

@@ -1,11 +1,6 @@
 package dev.trimaran.server.dashboard;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimaran.base.port.LinkFault;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +11,7 @@ import java.util.regex.Pattern;
  * Injects a fault by running {@code trimaran fault}, so that the dashboard and the CLI behave
  * identically.
  */
-record FaultRoute(Path cluster) implements Route {
+record FaultRoute(FaultWorker worker) implements Route {
 
   private static final Set<String> FAULTS =
       Set.of("kill", "pause", "resume", "restart", "cut", "oneway", "slow", "lossy", "heal");
@@ -24,29 +19,18 @@ record FaultRoute(Path cluster) implements Route {
   private static final Pattern SECONDS = Pattern.compile("\\d{0,4}");
 
   @Override
-  public Object handle(Request request)
-      throws IOException, InterruptedException, RejectedRequestException {
-    List<String> commandLine = new ArrayList<>();
-    commandLine.add(System.getProperty("trimaran.launcher", "trimaran"));
-    commandLine.addAll(
+  public Object handle(Request request) throws InterruptedException, RejectedRequestException {
+    List<String> arguments =
         arguments(
             request.text("fault"),
             request.text("node"),
             request.text("to"),
-            request.text("seconds")));
-    Process command = new ProcessBuilder(commandLine).redirectErrorStream(true).start();
-    String output;
-    try (InputStream out = command.getInputStream()) {
-      output = new String(out.readAllBytes(), UTF_8).strip();
-    }
-    if (command.waitFor() != 0) {
-      throw new RejectedRequestException(409, output);
-    }
-    return Map.of("said", output);
+            request.text("seconds"));
+    return Map.of("said", worker.run(arguments));
   }
 
   /** Returns the command's arguments. All values except {@code fault} may be empty. */
-  List<String> arguments(String fault, String node, String peer, String seconds)
+  static List<String> arguments(String fault, String node, String peer, String seconds)
       throws RejectedRequestException {
     if (!FAULTS.contains(fault) || !NODE.matcher(node).matches() || !NODE.matcher(peer).matches()) {
       throw new RejectedRequestException(
@@ -57,11 +41,10 @@ record FaultRoute(Path cluster) implements Route {
           400,
           "seconds is '" + seconds + "'; expected an integer from 1 to " + LinkFault.MAX_SECONDS);
     }
-    List<String> arguments = new ArrayList<>(List.of("fault", fault));
+    List<String> arguments = new ArrayList<>(List.of(fault));
     arguments.addAll(node.isEmpty() ? List.of() : List.of(node));
     arguments.addAll(peer.isEmpty() ? List.of() : List.of("--to", peer));
     arguments.addAll(seconds.isEmpty() ? List.of() : List.of("--for", seconds));
-    arguments.addAll(List.of("--dir", cluster.toString()));
     return arguments;
   }
 }

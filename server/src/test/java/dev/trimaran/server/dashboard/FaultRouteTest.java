@@ -3,26 +3,47 @@ package dev.trimaran.server.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FaultRouteTest {
 
-  private final FaultRoute route = new FaultRoute(Path.of("cluster"));
+  /** A worker that numbers its replies, rejects "cut", and exits at "kill". */
+  private static final String WORKER =
+      """
+      echo a warning of the JVM
+      while read -r words; do
+        case $words in
+          kill) echo out of memory; exit ;;
+          cut) echo 'reply {"exit":2,"output":"no node"}' ;;
+          *) printf 'reply {"exit":0,"output":"%s %s"}\\n' $((n += 1)) "$words" ;;
+        esac
+      done
+      """;
+
+  @Test
+  void reusesTheWorkerUntilItExits() throws Exception {
+    try (var worker = new FaultWorker(List.of("sh", "-c", WORKER))) {
+      assertThat(worker.run(List.of("slow", "n1"))).isEqualTo("1 slow n1");
+      assertThatThrownBy(() -> worker.run(List.of("cut"))).hasMessage("no node");
+      assertThat(worker.run(List.of("heal"))).isEqualTo("2 heal");
+      assertThatThrownBy(() -> worker.run(List.of("kill"))).hasMessageContaining("out of memory");
+      assertThat(worker.run(List.of("heal"))).isEqualTo("1 heal");
+    }
+  }
 
   @Test
   void passesOnlyTheGivenOptions() throws RejectedRequestException {
-    assertThat(String.join(" ", route.arguments("cut", "n1", "n2", "10")))
-        .isEqualTo("fault cut n1 --to n2 --for 10 --dir cluster");
-    assertThat(String.join(" ", route.arguments("heal", "", "", "")))
-        .isEqualTo("fault heal --dir cluster");
+    assertThat(String.join(" ", FaultRoute.arguments("cut", "n1", "n2", "10")))
+        .isEqualTo("cut n1 --to n2 --for 10");
+    assertThat(String.join(" ", FaultRoute.arguments("heal", "", "", ""))).isEqualTo("heal");
   }
 
   @Test
   void rejectsAnInvalidPeerOrDuration() {
-    assertThatThrownBy(() -> route.arguments("cut", "n1", "--help", ""))
+    assertThatThrownBy(() -> FaultRoute.arguments("cut", "n1", "--help", ""))
         .hasMessageContaining("a node name");
-    assertThatThrownBy(() -> route.arguments("cut", "n1", "", "-1"))
+    assertThatThrownBy(() -> FaultRoute.arguments("cut", "n1", "", "-1"))
         .hasMessageContaining("from 1 to 3600");
   }
 }

@@ -11,11 +11,13 @@ import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.NodeProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Comparator;
@@ -256,7 +258,12 @@ public final class WritableDirectory extends ClusterDirectory {
   public static void writeReport(Path file, String json) throws IOException {
     // A late report must not recreate the directory of a destroyed cluster.
     if (Files.isDirectory(file.resolveSibling("."))) {
-      DurableFiles.replace(file, out -> out.write(json.getBytes(UTF_8)));
+      // A report is only for display, so it does not wait for an fsync.
+      Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+      try (var out = Channels.newOutputStream(DurableFiles.create(temporary))) {
+        out.write(json.getBytes(UTF_8));
+      }
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials.Password;
+import dev.trimaran.client.local.NodeProcess;
 import dev.trimaran.client.transport.HttpConnection;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -24,6 +25,12 @@ record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
 
   /** Allows for the first TLS handshake of this process. */
   private static final Duration TLS_TIMEOUT = Duration.ofSeconds(5);
+
+  /**
+   * A paused node cannot reply, and waiting would delay the fault on the other nodes. Without TLS,
+   * the node still reads the request when it resumes.
+   */
+  private static final Duration PAUSED_TIMEOUT = Duration.ofMillis(50);
 
   /** Injects the fault into the messages that the victim sends, for {@code seconds}. */
   void injectOutgoing(Member victim, List<Member> others, LinkFault link, long seconds) {
@@ -55,13 +62,11 @@ record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
     }
     peers.removeIf(String::isEmpty);
     try {
-      Credentials credentials = credentials();
-      var http =
-          new HttpConnection(
-              cluster.requireLayout().dashboard(sender),
-              credentials,
-              credentials.usesTls() ? TLS_TIMEOUT : TIMEOUT);
-      int status = http.post(LinkFault.PATH, link.request(peers, seconds)).statusCode();
+      int status =
+          connection(sender).post(LinkFault.PATH, link.request(peers, seconds)).statusCode();
+      if (status == HttpURLConnection.HTTP_UNAVAILABLE) {
+        return false; // The node is still starting.
+      }
       if (status != HttpURLConnection.HTTP_OK) {
         throw TrimaranException.denied(
             "NO_CHAOS",
@@ -75,8 +80,17 @@ record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
     }
   }
 
-  private Credentials credentials() {
+  HttpConnection connection(Member member) {
+    Credentials credentials = credentials();
+    Duration usual = credentials.usesTls() ? TLS_TIMEOUT : TIMEOUT;
+    boolean isKilledOrPaused = cluster.timer(member).state() == NodeProcess.State.RUNNING;
+    return new HttpConnection(
+        cluster.requireLayout().dashboard(member),
+        credentials,
+        isKilledOrPaused ? PAUSED_TIMEOUT : usual);
+  }
 
+  private Credentials credentials() {
     return cluster
         .credentials()
         .map(files -> files.certificateOnly().withLogin("", files.read(Password.DASHBOARD)))

@@ -1,0 +1,31 @@
+package dev.trimaran.admin.local.fault;
+
+import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.Layout.Member;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+
+/**
+ * Initializes what a fault needs, so that the first fault of a process is as quick as later ones:
+ * the JDK's support for child processes, HTTP and TLS. It changes nothing in the cluster.
+ */
+public record FaultWarmUp(Path directory) implements Runnable {
+
+  @Override
+  public void run() {
+    try {
+      new ProcessBuilder("sh", "-c", ":").start();
+      var cluster = new WritableDirectory(directory);
+      for (Member member : cluster.requireLayout().members()) {
+        if (cluster.isRunning(member)) {
+          new NetworkFaults(cluster, "").connection(member).get("/");
+          return;
+        }
+      }
+    } catch (IOException | UncheckedIOException | TrimaranException ignored) {
+      // A fault that meets the same problem reports it.
+    }
+  }
+}
