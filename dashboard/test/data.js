@@ -22,6 +22,8 @@ function withData(cluster) {
   const numbered = (first) => Array.from({ length: 25 }, (_, i) => key(`item/${first + i}`, text("v")));
   const lease = { lease: "694d", expiry: { ttlMs: 457_000, grantedMs: 3_600_000 } };
   const keys = [{ ...key("order", text(ORDER)), ...lease }, key("bin\\xff", { size: 3, hex: "00ff41" }), key(MARKUP, text(MARKUP))];
+  const contender = (position) => ({ ...key(`billing/694d-${position}`, text("")), ...lease, lock: { position, waiting: 1, holder: "billing/694d-0" } });
+  keys.push(contender(0), contender(1));
   const history = [{ revision: "5" }, { revision: "3", created: "3", version: 1, value: text("first value") }];
   const entries = [
     { key: "user:1", type: "hash", length: 2, ttlMs: 7_290_000, items: [{ field: "a", value: text("1") }, { field: MARKUP, value: text(MARKUP) }] },
@@ -44,7 +46,7 @@ function withData(cluster) {
     },
     "data/key": ({ key, revision }) => {
       const items = [...keys.filter((each) => each.key === key), ...history];
-      return { shown: items.find((each) => !revision || each.revision === revision), isLatest: !revision, items, next: "", compacted: "2" };
+      return { shown: items.find((each) => !revision || each.revision === revision), isLatest: !revision, lock: items[0].lock, items, next: "", compacted: "2" };
     },
     "data/entries": (query) => ({ items: entries.filter(({ type }) => !query.type || type === query.type), next: "", total: 6 }),
     "data/entry": ({ key }) => entries.find((each) => each.key === key) ?? { type: "none" },
@@ -67,6 +69,10 @@ async function values(page) {
   await inspect(page, "data-key");
   await press(page, "Hex");
   await shows(page, "0000  7b 22 69 64", "#detail");
+  await row(page, "Keys", ([key, value]) => key === "billing/694d-0" && value === "(holds the lock)");
+  await follow(page, "billing/694d-1");
+  await follow(page, "Show the holder");
+  await shows(page, "holds the lock, with the fencing token 3", "#detail");
   await follow(page, "bin\\xff");
   await until("a hex dump", async () => /00 ff 41 +\.\.A/.test(await page.innerText("#detail")));
   await follow(page, MARKUP);
@@ -206,6 +212,8 @@ async function send(page, form, fields, button) {
 export async function demoKeysAndCache(page) {
   await inspect(page, "cluster");
   await page.keyboard.press("5");
+  const [holder] = await row(page, "Keys", ([, value]) => value === "(holds the lock)");
+  await row(page, "Keys", ([key, value]) => key !== holder && value === "(holds the lock)");
   await send(page, "New key", { key: MARKUP, value: MARKUP }, "Create");
   await shows(page, MARKUP, "#detail pre");
   await type(page, "Search", "<img", "");
@@ -213,16 +221,16 @@ export async function demoKeysAndCache(page) {
   await go(page, "data?store=cache");
   await send(page, "New entry", { key: MARKUP, value: `${MARKUP}!` }, "Create");
   await shows(page, `${MARKUP}!`, "#detail pre");
-  assert.match(await page.innerText("#detail"), /virtual node \d+\s+Primary\s+n\d/);
+  assert.match(await page.innerText("#detail"), /shard \d+\s+Primary\s+n\d/);
   assert.equal(await page.locator("main img, main b").count(), 0);
   await send(page, "Delete", {}, "Delete entry");
   await shows(page, "This key does not exist", "#detail");
   await page.keyboard.press("3");
-  await shows(page, "256 virtual nodes: 0 moving", "#ring");
+  await shows(page, "256 shards: 0 moving", "#ring");
   await row(page, "Caches", ([, keys]) => keys && keys !== "0");
-  await row(page, "Hot keys", ([key]) => key === "demo:ranking");
+  await row(page, "Hot keys", ([key]) => key === "bestsellers");
   await inspect(page, "cache");
-  await follow(page, "demo:ranking");
+  await follow(page, "bestsellers");
   await shows(page, "Sorted set", "#detail");
 }
 

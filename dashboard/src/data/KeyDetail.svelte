@@ -11,6 +11,13 @@
     lease?: string;
     expiry?: { ttlMs?: number; grantedMs?: number };
   }
+
+  /** The place of a key in the queue of a lock or an election. Position 0 is the holder. */
+  export interface LockPlace {
+    position: number;
+    waiting: number;
+    holder: string;
+  }
 </script>
 
 <script lang="ts">
@@ -18,6 +25,7 @@
   import Message from "../parts/Message.svelte";
   import Detail, { type Fact } from "./Detail.svelte";
   import { preview, remaining, timeSpan } from "./format";
+  import { openLink } from "./links";
   import { Paged, type Listing } from "./paged.svelte";
   import Prompt from "./Prompt.svelte";
   import Rows, { type Column } from "./Rows.svelte";
@@ -27,7 +35,7 @@
 
   const { key, changed }: { key: string; changed: () => void } = $props();
 
-  const found = new Paged<Listing<Version> & { shown?: Version; isLatest?: boolean; compacted: string }>("data/key", {
+  const found = new Paged<Listing<Version> & { shown?: Version; isLatest?: boolean; lock?: LockPlace; compacted: string }>("data/key", {
     query: () => ({ key, revision: page.param("rev"), cursor: page.param("part") }),
     source: () => page.sourceFor("kv"),
     everyMs: () => 1_000,
@@ -103,6 +111,18 @@
       </p>
     {:else if found.value && !shown}
       <p class="empty">This key does not exist.</p>
+    {/if}
+    {#if isCurrent && found.value?.lock}
+      {@const { position, waiting, holder } = found.value.lock}
+      <p class="callout">
+        {#if position === 0}
+          The client with this lease holds the lock, with the fencing token {shown?.created}.
+          {waiting === 1 ? "One contender is" : `${waiting || "No"} contenders are`} waiting.
+        {:else}
+          The client with this lease is waiting for the lock, as number {position} of {waiting}.
+          <a href={openLink(holder)}>Show the holder</a>
+        {/if}
+      </p>
     {/if}
     {#if shown && !shown.value}<p class="callout">This key was deleted at revision {shown.revision}.</p>{/if}
   {/snippet}

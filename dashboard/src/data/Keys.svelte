@@ -3,7 +3,7 @@
   import { Action, bytes, count, page } from "../page.svelte";
   import Message from "../parts/Message.svelte";
   import { preview, remaining } from "./format";
-  import KeyDetail, { type Version } from "./KeyDetail.svelte";
+  import KeyDetail, { type LockPlace, type Version } from "./KeyDetail.svelte";
   import KeyField from "./KeyField.svelte";
   import { openLink } from "./links";
   import { Paged, type Listing } from "./paged.svelte";
@@ -14,7 +14,7 @@
   import TtlField from "./TtlField.svelte";
   import ValueField from "./ValueField.svelte";
 
-  type Key = Version & { key: string; keyTooLong?: boolean };
+  type Key = Version & { key: string; keyTooLong?: boolean; lock?: LockPlace };
 
   const open = $derived(page.param("open"));
   const isSearch = $derived(Boolean(page.param("starts") || page.param("contains")));
@@ -25,9 +25,15 @@
     everyMs: () => (page.param("contains") ? 0 : 1_000),
   });
 
+  function valueText({ value, lock }: Key): string {
+    if (!lock) return preview(value!);
+    const place = lock.position ? `(waiting, ${lock.position} of ${lock.waiting})` : "(holds the lock)";
+    return value!.size ? `${place} ${preview(value!)}` : place;
+  }
+
   const columns: Column<Key>[] = [
     { name: "key", kind: "data", text: (k) => k.key + (k.keyTooLong ? "…" : ""), href: (k) => (k.keyTooLong ? undefined : openLink(k.key)) },
-    { name: "value", kind: "data", text: (k) => preview(k.value!) },
+    { name: "value", kind: "data", text: valueText },
     { name: "size", kind: "number", width: 5.5, minor: 1, text: (k) => bytes(k.value!.size) },
     { name: "revision", kind: "number", width: 7, minor: 2, text: (k) => k.revision },
     { name: "expires in", kind: "number", width: 7.5, minor: 1, text: (k) => (k.lease ? remaining(k.expiry?.ttlMs, 0) : "") },

@@ -7,6 +7,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
+import dev.trimaran.raft.client.etcd.PutRequest;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URLEncoder;
@@ -16,6 +19,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -130,6 +134,24 @@ class DataBrowserTest {
       cursor = page.get("next").asString();
     } while (!cursor.isEmpty());
     return pages;
+  }
+
+  @Test
+  void theOldestContenderHoldsALock() throws IOException {
+    int clientPort = Objects.requireNonNull(node.store()).clientPorts().getFirst();
+    try (var kv = KvClient.connect(List.of("127.0.0.1:" + clientPort))) {
+      kv.leaseGrant(LeaseGrantRequest.newBuilder().setID(0xab).setTTL(600).build()).join();
+      for (String key : List.of("lock/nested/other", "lock/ab-7", "lock/ab", "lock/ab-1")) {
+        kv.put(PutRequest.newBuilder().setKey(KvClient.bytes(key)).setLease(0xab).build()).join();
+      }
+    }
+    assertThat(flat(pages("/lock/position", "GET data/keys", "prefix", "lock/")))
+        .containsExactly("1", "2", "0", "");
+    assertThat(flat(pages("/lock/holder", "GET data/keys", "prefix", "lock/ab-1")))
+        .containsExactly("lock/ab-7");
+    ok("POST data/key/delete", "key", "lock/ab-7");
+    assertThat(ok("GET data/key", "key", "lock/ab").path("lock"))
+        .hasToString("{\"position\":0,\"waiting\":1,\"holder\":\"lock/ab\"}");
   }
 
   private static List<String> flat(List<List<String>> pages) {

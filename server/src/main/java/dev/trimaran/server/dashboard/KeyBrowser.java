@@ -30,6 +30,9 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
   /** The maximum number of keys, including deleted keys, that one request examines. */
   private static final int MAX_EXAMINED_KEYS = 20_000;
 
+  /** The same for each lock that a response shows. The holder of a larger lock is omitted. */
+  private static final int MAX_LOCK_KEYS = 1_000;
+
   Map<String, Route> routes() {
     return Map.of(
         "GET /api/data/keys", this::list,
@@ -45,12 +48,21 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
     var span =
         new KeySpan(Arrays.compareUnsigned(cursor, prefix) > 0 ? cursor : prefix, endOf(prefix));
     var filter = ByteText.containing(request.bytes("contains"));
-    KeyPage page = read(() -> reader.list(span, filter, PAGE_KEYS, MAX_EXAMINED_KEYS));
+    Map<Version, LockQueues.Place> places = new HashMap<>();
+    KeyPage page =
+        read(() -> {
+          KeyPage keys = reader.list(span, filter, PAGE_KEYS, MAX_EXAMINED_KEYS);
+          places.putAll(lockPlaces(keys.versions()));
+          return keys;
+        });
     Map<Long, Object> leases = leases(page.versions());
     List<Object> items = new ArrayList<>();
     for (Version version : page.versions()) {
       Map<String, Object> item = describe(version, ByteText.MAX_PREVIEW_BYTES, leases);
       item.putAll(ByteText.key(version.key()));
+      if (places.containsKey(version)) {
+        item.put("lock", places.get(version));
+      }
       items.add(item);
     }
     byte[] next = page.next();
@@ -61,6 +73,18 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
         next == null ? "" : ByteText.escape(next),
         "total",
         reader.keyCount());
+  }
+
+  private Map<Version, LockQueues.Place> lockPlaces(List<Version> versions) {
+    var queues =
+        new LockQueues(prefix ->
+            reader.list(
+                new KeySpan(prefix, endOf(prefix)), key -> true, MAX_LOCK_KEYS, MAX_LOCK_KEYS));
+    Map<Version, LockQueues.Place> places = new HashMap<>();
+    for (Version version : versions) {
+      queues.placeOf(version).ifPresent(place -> places.put(version, place));
+    }
+    return places;
   }
 
   /** Returns the first key after all keys with this prefix, or no bytes if there is none. */
@@ -85,13 +109,16 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
     long revision = request.number("revision", Long.MAX_VALUE);
     long cursor = request.number("cursor", Long.MAX_VALUE);
     record Versions(List<Version> latest, List<Version> shown, List<Version> history) {}
-    Versions found =
-        read(() ->
-            new Versions(
-                reader.history(key, Long.MAX_VALUE, 1),
-                reader.history(key, revision, 1),
-                reader.history(key, cursor, PAGE_VERSIONS + 1)));
     Map<String, Object> reply = new HashMap<>();
+    Versions found =
+        read(() -> {
+          List<Version> shown = reader.history(key, revision, 1);
+          lockPlaces(shown).values().forEach(place -> reply.put("lock", place));
+          return new Versions(
+              reader.history(key, Long.MAX_VALUE, 1),
+              shown,
+              reader.history(key, cursor, PAGE_VERSIONS + 1));
+        });
     for (Version shown : found.shown()) {
       boolean isLatest = found.latest().contains(shown);
       Map<Long, Object> leases = isLatest ? leases(found.shown()) : Map.of();

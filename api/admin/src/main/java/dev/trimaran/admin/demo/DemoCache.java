@@ -1,5 +1,6 @@
 package dev.trimaran.admin.demo;
 
+import static dev.trimaran.admin.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.client.config.Credentials;
@@ -7,7 +8,7 @@ import dev.trimaran.client.transport.ClientConfigs;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
@@ -20,6 +21,7 @@ final class DemoCache implements RecordedLoad.Target {
 
   private static final int TIMEOUT_MS = 2_000;
   private static final int BATCH_SIZE = 1_000;
+  private static final int WRITES_PER_VISIT = 10;
 
   private final List<String> endpoints;
   private final Credentials credentials;
@@ -37,7 +39,7 @@ final class DemoCache implements RecordedLoad.Target {
         ClientConfigs.jedis(credentials).timeoutMillis(TIMEOUT_MS).build());
   }
 
-  private synchronized Object send(Protocol.Command command, String... words) {
+  private synchronized @Nullable Object send(Protocol.Command command, String... words) {
     Connection open = client == null ? connect() : client;
     // Keep the connection only if the command succeeds. After an error, a late reply could be
     // mistaken for the reply to the next command.
@@ -53,16 +55,50 @@ final class DemoCache implements RecordedLoad.Target {
     }
   }
 
-  /**
-   * Writes a key. Also causes some cache misses and updates one hot key, so that the dashboard has
-   * data to show.
-   */
+  /** Writes a price quote. Only the quotes are checked, because the other keys change or expire. */
   @Override
   public void write(int number) {
-    int other = ThreadLocalRandom.current().nextInt(number + number / 8 + 1);
-    send(Protocol.Command.GET, "demo:" + other);
-    send(Protocol.Command.ZINCRBY, "demo:ranking", "1", "player-" + other % 500);
-    send(Protocol.Command.SET, "demo:" + number, Integer.toString(number));
+    Purchase purchase = Purchase.of(number);
+    Purchase.Product product = purchase.product();
+    String key = "product:" + product.sku();
+    if (send(Protocol.Command.GET, key) == null) {
+      send(
+          Protocol.Command.SETEX, key, "5", json("name", product.name(), "price", product.price()));
+    }
+    send(
+        Protocol.Command.ZINCRBY,
+        "bestsellers",
+        Integer.toString(purchase.quantity()),
+        product.sku());
+    if (number % WRITES_PER_VISIT == 0) {
+      recordVisit(purchase);
+    }
+    send(Protocol.Command.SET, "quote:" + number, quote(number));
+  }
+
+  /** Writes a hash, a list, a set and a stream. None of them grows without limit. */
+  private void recordVisit(Purchase purchase) {
+    String customer = purchase.customer();
+    String sku = purchase.product().sku();
+    String session = "session:" + purchase.number();
+    send(
+        Protocol.Command.HSET, session, "customer", customer, "city", purchase.city(), "cart", sku);
+    send(Protocol.Command.EXPIRE, session, "1800");
+    send(Protocol.Command.LPUSH, "viewed:" + customer, sku);
+    send(Protocol.Command.LTRIM, "viewed:" + customer, "0", "9");
+    send(Protocol.Command.SADD, "wishlist:" + customer, sku);
+    send(Protocol.Command.XADD, "visits", "MAXLEN", "200", "*", "customer", customer, "sku", sku);
+  }
+
+  private static String quote(int number) {
+    Purchase purchase = Purchase.of(number);
+    return json(
+        "sku",
+        purchase.product().sku(),
+        "quantity",
+        purchase.quantity(),
+        "total",
+        purchase.total());
   }
 
   @Override
@@ -71,11 +107,11 @@ final class DemoCache implements RecordedLoad.Target {
     for (int first = from; first < end; first += BATCH_SIZE) {
       String[] keys =
           IntStream.range(first, Math.min(end, first + BATCH_SIZE))
-              .mapToObj(i -> "demo:" + i)
+              .mapToObj(i -> "quote:" + i)
               .toArray(String[]::new);
-      List<?> values = (List<?>) send(Protocol.Command.MGET, keys);
+      List<?> values = (List<?>) Objects.requireNonNull(send(Protocol.Command.MGET, keys));
       for (int i = 0; i < keys.length; i++) {
-        byte[] wanted = Integer.toString(first + i).getBytes(UTF_8);
+        byte[] wanted = quote(first + i).getBytes(UTF_8);
         found.set(first + i, Arrays.equals(wanted, (byte[]) values.get(i)));
       }
     }

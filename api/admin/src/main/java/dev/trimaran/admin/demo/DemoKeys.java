@@ -1,26 +1,38 @@
 package dev.trimaran.admin.demo;
 
+import static dev.trimaran.admin.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.client.kv.EtcdCall;
 import dev.trimaran.client.kv.EtcdClient;
 import dev.trimaran.client.kv.EtcdMessage;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 
-/** The demo's workload for the key-value store. */
+/** The demo's workload for the key-value store: a payment for each order. */
 record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
 
   private static final int BATCH_SIZE = 2_000;
 
-  private static byte[] key(int number) {
-    return String.format(Locale.ROOT, "demo/%09d", number).getBytes(UTF_8);
+  private static String key(int number) {
+    return String.format(Locale.ROOT, "shop/payments/%09d", number);
+  }
+
+  private static String payment(int number) {
+    Purchase purchase = Purchase.of(number);
+    return json(
+        "order", purchase.order(), "amount", purchase.total(), "method", purchase.paymentMethod());
   }
 
   @Override
   public void write(int number) {
-    byte[] value = Integer.toString(number).getBytes(UTF_8);
-    client.call(EtcdCall.PUT, new EtcdMessage().with("key", key(number)).with("value", value));
+    client.call(
+        EtcdCall.PUT,
+        new EtcdMessage()
+            .with("key", key(number).getBytes(UTF_8))
+            .with("value", payment(number).getBytes(UTF_8)));
   }
 
   @Override
@@ -28,12 +40,15 @@ record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
     BitSet found = new BitSet();
     for (int first = from; first < end; first += BATCH_SIZE) {
       var range =
-          new EtcdMessage().with("key", key(first)).with("range_end", key(first + BATCH_SIZE));
+          new EtcdMessage()
+              .with("key", key(first).getBytes(UTF_8))
+              .with("range_end", key(first + BATCH_SIZE).getBytes(UTF_8));
+      Map<String, String> stored = new HashMap<>();
       for (EtcdMessage each : client.call(EtcdCall.RANGE, range).messages("kvs")) {
-        String value = new String(each.bytes("value"), UTF_8);
-        if (value.matches("\\d{1,9}")) {
-          found.set(Integer.parseInt(value));
-        }
+        stored.put(new String(each.bytes("key"), UTF_8), new String(each.bytes("value"), UTF_8));
+      }
+      for (int number = first; number < Math.min(end, first + BATCH_SIZE); number++) {
+        found.set(number, payment(number).equals(stored.get(key(number))));
       }
     }
     return found;

@@ -1,5 +1,6 @@
 package dev.trimaran.admin.demo;
 
+import static dev.trimaran.admin.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.client.text.Json;
@@ -41,8 +42,26 @@ public record DemoOrders(EventLog log) implements RecordedLoad.Target {
   @Override
   public void write(int number) {
     int step = number % STEPS.size();
-    String order = "order-" + number / STEPS.size();
-    Map<String, Object> data = Map.of("order", order, "total", 5 + (number - step) * 7L % 95);
+    Purchase purchase = Purchase.of(number / STEPS.size());
+    String order = purchase.order();
+    String data =
+        switch (step) {
+          case 0 ->
+              json(
+                  "order",
+                  order,
+                  "customer",
+                  purchase.customer(),
+                  "sku",
+                  purchase.product().sku(),
+                  "quantity",
+                  purchase.quantity(),
+                  "total",
+                  purchase.total());
+          case 1 ->
+              json("order", order, "total", purchase.total(), "method", purchase.paymentMethod());
+          default -> json("order", order, "city", purchase.city());
+        };
     Map<String, Object> metadata =
         step == 0 ? Map.of() : Map.of("$causationId", new UUID(ID_PREFIX, number - 1).toString());
     var event =
@@ -50,7 +69,7 @@ public record DemoOrders(EventLog log) implements RecordedLoad.Target {
             new UUID(ID_PREFIX, number),
             STEPS.get(step),
             ContentType.JSON,
-            Json.write(data).getBytes(UTF_8),
+            data.getBytes(UTF_8),
             Json.write(metadata).getBytes(UTF_8),
             List.of());
     AppendResult result = log.append(Append.to(order, ExpectedRevision.ANY, List.of(event)));

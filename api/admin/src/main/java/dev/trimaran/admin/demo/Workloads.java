@@ -1,5 +1,6 @@
 package dev.trimaran.admin.demo;
 
+import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.kv.EtcdClient;
@@ -45,9 +46,19 @@ public final class Workloads implements AutoCloseable {
       startInBackground(load::run);
       startInBackground(load::runChecks);
     }
+    for (String name : List.of("worker-a", "worker-b")) {
+      startInBackground(() -> runWorker(name, cluster));
+    }
     startInBackground(new DemoReport(cluster.path(), loads)::run);
     startInBackground(new AcknowledgingConsumer(events, login, "$et-OrderShipped", "mail")::run);
     startInBackground(new CrashMonitor(cluster, List.copyOf(loads.values()), crashes)::run);
+  }
+
+  private static void runWorker(String name, ClusterDirectory cluster) throws InterruptedException {
+    try (Trimaran client =
+        Trimaran.builder().directory(cluster.path()).namespace("shop/").build()) {
+      new DemoWorker(name, client).run();
+    }
   }
 
   /** Returns the log to which the orders are written. */
