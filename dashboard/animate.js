@@ -66,7 +66,7 @@ function draw(first, last, when) {
     const tone = state.role === "leader" ? "ok" : "warn";
     const votes = tally && `<text class="${tone}" y="${i ? RADIUS + 24 : -RADIUS - 14}">${tallyLabel(tally)}</text>`;
     const role = health === "alive" ? state.role : health;
-    const body = `<circle r="${RADIUS}"/><text class="name" y="-10">${escape(name)}</text><text y="6">${role}</text><text y="21">term ${state.term}</text>`;
+    const body = `<circle r="${RADIUS}"/><text class="name" y="-10">${escape(name)}</text><text y="6">${role}</text><text y="21">${health === "alive" ? `term ${state.term}` : ""}</text>`;
     const look = health === "alive" ? role : "alarm";
     return `<g class="hue${i}" transform="translate(${coordinates(at.get(name))})">${ring ?? ""}<g class="${look}">${body}</g>${votes ?? ""}</g>`;
   });

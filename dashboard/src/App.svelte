@@ -50,8 +50,7 @@
 
   function onkeydown(event: KeyboardEvent) {
     const isTyping = (event.target as Element).matches("input:not([type=checkbox]), select, textarea, dialog, dialog *");
-    const isScrolling = event.key.startsWith("Arrow") && (event.target as Element).matches(".table");
-    if (isTyping || isScrolling || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
     const view = views[Number(event.key) - 1];
     const action = view ? () => page.go({}, view) : keys[event.key];
     if (!action) return;
@@ -85,7 +84,7 @@
   {#if page.hello && !page.hello.file}
     <a class="badge {status.tone}" href={page.link({}, "cluster")} title={health.headline.text}>
       {status.symbol}
-      {status.word}
+      {page.isLive && !page.isReplaying ? status.word : `Now: ${status.word.toLowerCase()}`}
     </a>
   {/if}
   <span class="faint">{page.hello?.file ? "recorded trace" : `served by ${page.hello?.node ?? "…"}`}</span>
@@ -93,13 +92,6 @@
 </header>
 <main>
   {#if page.caveat && !isCluster}<p id="caveat" class="callout warn wide">{page.caveat}</p>{/if}
-  <div class="notice">
-    <div role="status" class="gone">{#if page.gone}<p class="callout warn">{page.gone}</p>{/if}</div>
-    <!-- The Cluster view shows this outcome next to its controls. -->
-    {#if !isCluster && (page.faultAction.isPending || page.faultAction.ageMs < TOAST_MS)}
-      <Message of={page.faultAction} />
-    {/if}
-  </div>
   {#if page.needsPassword}
     <section>
       <h2>Enter the dashboard password</h2>
@@ -116,7 +108,16 @@
   {:else}
     <Cluster />
   {/if}
-  <ReplayOffer />
+  <div class="dock wide">
+    <div class="notice">
+      <div role="status" class="gone">{#if page.gone}<p class="callout warn">{page.gone}</p>{/if}</div>
+      <!-- The Cluster view shows this outcome next to its controls. -->
+      {#if !isCluster && (page.faultAction.isPending || page.faultAction.ageMs < TOAST_MS)}
+        <Message of={page.faultAction} />
+      {/if}
+    </div>
+    <ReplayOffer />
+  </div>
 </main>
 <HelpPanel />
 
@@ -131,7 +132,9 @@
   nav kbd { margin-left: 2px; border-color: var(--line); }
   header .badge { padding: 2px 10px; text-decoration: none; }
   #caveat { margin: 0; }
-  .notice { position: fixed; z-index: 10; right: 16px; bottom: 8px; max-width: min(460px, 100vw - 32px); pointer-events: none; }
+  /* The dock is at the end of the page, so that a new notice moves no control from under the pointer. */
+  .dock { position: sticky; z-index: 10; bottom: 12px; min-width: 0; pointer-events: none; }
+  .notice { width: fit-content; max-width: 460px; margin-left: auto; }
   .notice :global(p) { padding: 8px 12px; border-radius: 6px; background: var(--tone-soft, var(--card)); box-shadow: 0 2px 12px #0004; }
 
   @media (max-width: 760px) {

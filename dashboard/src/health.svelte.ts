@@ -1,5 +1,6 @@
 // The current faults and verdicts, derived from the feed. They describe the present even if the URL selects the past.
 import { linkFaults, processFaults } from "./api/faults";
+import type { RingState } from "./api/ring";
 import { cacheVerdict, headline, raftVerdict, SYSTEMS, withErrors, type Verdict } from "./api/verdict";
 import { page } from "./page.svelte";
 
@@ -13,6 +14,9 @@ const SETTLING_SECONDS = 2;
 const DETECTION_MS = 5_000;
 
 class Health {
+  /** The current ring while the Cache view draws it. The verdict must not contradict that picture. */
+  drawnRing = $state.raw<RingState>();
+
   readonly systems = $derived(
     Object.keys(SYSTEMS).filter(
       (system) =>
@@ -49,7 +53,9 @@ class Health {
       ["dead", "starting"].includes(page.healthOf(node)) || this.stopped.some((fault) => fault.node === node);
     const starting = page.missing.filter((node) => page.healthOf(node) === "starting");
     const verdict =
-      system === "cache" ? cacheVerdict(page.statistics, isDown, starting) : raftVerdict(page.present(system), isDown);
+      system === "cache"
+        ? cacheVerdict(page.statistics, isDown, starting, this.drawnRing)
+        : raftVerdict(page.present(system), isDown);
     return withErrors(verdict, this.recent(system));
   }
 }

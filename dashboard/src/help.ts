@@ -18,7 +18,9 @@ export const TOPICS: Topic[] = [
       "Serving means that a system accepts requests and has all its replicas. Degraded means that it still serves, " +
         "but a replica is missing or more than 5% of its requests fail. Unknown means that the page's data is old, " +
         "or that the node which serves this page cannot reach enough of the others to tell.",
-      "In the demo, three clients remember every write that the cluster has acknowledged. They read all those writes " +
+      "A node is dead if its dashboard port rejects connections, and starting while it loads its data. A node that is " +
+        "silent or unreachable may still be running. The page is not live if its data is more than three seconds old.",
+      "In the demo, the clients record every write that the cluster has acknowledged. They read all those writes " +
         "back every minute and after each crash, and count a missing write as lost. A write that failed or timed out " +
         "was never promised, so it is not checked.",
       "Green means healthy, committed or acknowledged. Amber means in progress or doubtful. Red means failed, or an " +
@@ -32,11 +34,13 @@ export const TOPICS: Topic[] = [
     title: "Charts",
     paragraphs: [
       "Each node counts the client requests that it completes, and keeps the counts for ten minutes. The charts add " +
-        "up all nodes. Point at a chart to read its values at that time.",
+        "up all nodes. The numbers cover the last five seconds; point at a chart to read the values at another time.",
       "A red band is an injected fault, or a period in which a node did not respond. A diamond is an election: " +
         "select it to open that moment in the Raft view.",
       "The nodes cannot count a request that never reached them, so a crashed node causes a drop in throughput " +
         "rather than errors. The cache's latency is the time to execute a command, without replication.",
+      "Half of the requests took at most the p50 latency, and 99% at most the p99 latency. A triangle marks a value " +
+        "above the scale. The dashboard's own reads are counted too, so an idle cluster shows a few requests.",
     ],
     manual: { Charts: "dashboard.md#throughput-errors-and-latency", Monitoring: "operations/monitoring.md" },
   },
@@ -64,6 +68,8 @@ export const TOPICS: Topic[] = [
       "Each follower has an election timer, which every message from the leader restarts. If the timer runs out, the " +
         "follower first asks whether a majority would vote for it (a pre-vote), and then starts a new term as a " +
         "candidate. The ring around a node shows its timer, but only if the node has recorded it.",
+      "A node's last moments before a crash are not recorded. Its log is therefore drawn in gray as last known, and " +
+        "what follows is marked as unknown. A running node can also have entries that its latest sample does not show.",
       "The guided scenes explain three failures step by step, and change nothing in your cluster. A replay explains a " +
         "real failover in the same way. Save writes the trace and this viewer into one HTML file that works offline.",
     ],
@@ -74,10 +80,10 @@ export const TOPICS: Topic[] = [
     id: "cache",
     title: "Cache",
     paragraphs: [
-      "The cache divides its keys among virtual nodes, which are its shards. Each virtual node has a primary, which " +
+      "The cache divides its keys among shards. Each shard has a primary, which " +
         "serves its keys, and replicas on other nodes. If the primary fails, an in-sync replica replaces it.",
       "The nodes probe each other by gossip. A node that does not respond is first suspect, and then dead. The plan " +
-        "says where each virtual node belongs, and a virtual node is moving until it is there.",
+        "says where each shard belongs, and a shard is moving until it is there.",
     ],
     manual: { "The dashboard": "dashboard.md" },
   },
@@ -99,10 +105,14 @@ export const TOPICS: Topic[] = [
       "Browse the keys of the key-value store, the entries of the cache and the streams of the event store. Select " +
         "an item to see its value, and to change or delete it. The URL records the search and the open item.",
       "In a key or a search, \\xNN stands for the byte with that hexadecimal value, so binary keys can be typed.",
+      "Cache keys are in no particular order, and the empty key is written as \\x. Their list is loaded only once, because " +
+        "the dashboard's reads count in the cache's statistics. The reads do not protect a key from eviction.",
       "A revision numbers each write to the key-value store, and a key's history lists its values by revision. A lease " +
         "deletes its keys unless a client renews it. A TTL (time to live) is the time until a key expires.",
       "In the event store, a position numbers the events of the whole store, and a revision numbers the events of one " +
         "stream. The stream $ce-order contains the events of all streams whose names start with order-.",
+      "An event's $causationId metadata identifies the event that caused it. The dashboard looks for that cause among " +
+        "the preceding 20,000 events. Times are in the browser's time zone.",
     ],
     manual: { "The dashboard": "dashboard.md" },
   },

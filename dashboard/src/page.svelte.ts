@@ -4,7 +4,6 @@ import { Connection } from "./api/connection";
 import type { Hello, LocalReports, Statistics } from "./api/feed";
 import { ago, Freshness, STALE_MS, type Report } from "./api/freshness";
 import { LoadHistory } from "./api/load";
-import { Rates } from "./api/rates";
 import type { Line } from "./trace/lines";
 import { majority, present } from "./api/present";
 import { Recording } from "./trace/recording";
@@ -23,7 +22,6 @@ class Page {
   private recording = new Recording();
   private latest = new Map<string, Statistics>();
   private freshness = new Freshness();
-  readonly rates = new Rates();
   private loadHistory = new LoadHistory();
   /** The results of `present` for the current frame. Computing one can scan the whole timeline. */
   private presents = new Map<string, Moment>();
@@ -51,6 +49,9 @@ class Page {
   readonly view = $derived(this.hash.slice(2).split("?")[0] || (this.hello?.file ? "raft" : "cluster"));
   private query = $derived(new URLSearchParams(this.hash.split("?")[1]));
   readonly isLive = $derived(!this.query.has("t"));
+  readonly isReplaying = $derived(
+    Boolean(this.view === "cache" ? this.param("ring") : this.view === "raft" && this.param("scene") + this.param("replay")),
+  );
   readonly groups = $derived([...this.recorded().groups.keys()].sort());
   readonly group = $derived(this.param("group") || (this.groups.includes("kv") ? "kv" : this.groups[0]));
 
@@ -148,7 +149,6 @@ class Page {
     this.statistics = Object.keys(this.hello?.nodes ?? {})
       .flatMap((node) => this.latest.get(node) ?? [])
       .map((statistics) => this.freshness.report(statistics, this.now));
-    this.rates.add(this.statistics);
   }
 
   healthOf(node: string): string {

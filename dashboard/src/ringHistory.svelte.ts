@@ -43,11 +43,11 @@ class RingHistory {
   private isBusy(): boolean {
     // A node rejects every request for the ring if the cache requires a password and the dashboard does not.
     if (!this.latest) return false;
-    const { nodes, vnodes } = this.latest;
+    const { nodes, shards } = this.latest;
     const alive = nodes.filter((node) => node.health === "alive").length;
     const isDisputed = page.statistics.some((each) => each.isFresh && (each.ringNodesAlive ?? alive) !== alive);
     const isNewlyMissing = nodes.some((node) => node.health !== "dead" && page.missing.includes(node.name));
-    return isDisputed || isNewlyMissing || vnodes.some((vnode) => vnode.isMoving || vnode.isUnavailable);
+    return isDisputed || isNewlyMissing || shards.some((shard) => shard.isMoving || shard.isUnavailable);
   }
 }
 

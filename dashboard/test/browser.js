@@ -52,12 +52,12 @@ async function walkElection(page, winner) {
   await page.keyboard.press("[");
   const pictures = [await picture(page)];
   if (!pictures[0].includes(`${winner} is leader`)) return `the last election was not won by ${winner}`;
-  while (!/sends to n\d: pre-vote\?/.test(await text(page, "#moment"))) {
+  while (!/sends n\d a request for a pre-vote/.test(await text(page, "#moment"))) {
     if (pictures.length === 60) return "no pre-vote was recorded";
     await page.keyboard.press("ArrowLeft");
     pictures.push(await picture(page));
   }
-  if (!pictures.some((each) => each.includes(": vote granted"))) return "no vote was recorded";
+  if (!pictures.some((each) => each.includes("grants the vote"))) return "no vote was recorded";
   if (new Set(pictures).size < pictures.length) return "two steps have the same picture";
   for (const before of pictures.toReversed().slice(1)) {
     await page.keyboard.press("ArrowRight");
@@ -75,12 +75,12 @@ async function otherFaults(page) {
     await page.press(`button[data-fault="${fault}"]`, "Enter");
     await shows(page, "#faults .outcome", `${fault} ${node}`);
   };
-  const hasLinks = (node, links) => row(page, "kv", (cells) => cells[0] === node && links.test(cells[5]));
-  const [leader] = await leaderIn(page, "kv");
+  const hasLinks = (node, links) => row(page, "Key-value store", (cells) => cells[0] === node && links.test(cells[5]));
+  const [leader] = await leaderIn(page, "Key-value store");
   // Nobody hears the leader, but it hears of its successor.
   await press("oneway", leader);
-  await leaderIn(page, "kv", leader);
-  await row(page, "kv", (cells) => cells[0] === leader && cells[1] === "follower" && /cut to/.test(cells[5]));
+  await leaderIn(page, "Key-value store", leader);
+  await row(page, "Key-value store", (cells) => cells[0] === leader && cells[1] === "follower" && /cut to/.test(cells[5]));
   for (const fault of ["slow", "lossy"]) {
     await press(fault, leader);
     await hasLinks(leader, new RegExp(`${fault} to n\\d, ${fault} to n\\d`));
@@ -120,7 +120,7 @@ async function openWithLongFaults(url) {
 
 /** Kills the node that serves the page. The notices disappear, so the test waits for all of them at once. */
 async function killServingLeader(page, leader) {
-  await row(page, "kv", ([node, role]) => node === leader && role === "leader");
+  await row(page, "Key-value store", ([node, role]) => node === leader && role === "leader");
   await shows(page, "#verdict h2", "The cluster is serving");
   await page.keyboard.press("k");
   await Promise.all([
@@ -128,7 +128,7 @@ async function killServingLeader(page, leader) {
     shows(page, ".gone", `${leader}, which served this page, is unreachable. Switched to`),
   ]);
   await shows(page, `button[data-node="${leader}"]`, "killed · ");
-  await row(page, "kv", ([node, role]) => node === leader && role === "dead");
+  await row(page, "Key-value store", ([node, role]) => node === leader && role === "dead");
   assert.doesNotMatch(await text(page, "header"), new RegExp(`served by ${leader}`));
 }
 
@@ -154,18 +154,18 @@ async function live() {
   const [, directory] = await demo.said(/--dir (\S+)/);
   const urlOf = (node) => `http://127.0.0.1:${Number(new URL(first).port) + 10 * (node[1] - 1)}/`;
   let page = await open(first);
-  await check("the page shows a leader", () => leaderIn(page, "kv"));
+  await check("the page shows a leader", () => leaderIn(page, "Key-value store"));
   await check("keys and cache, with text that looks like markup", () => demoKeysAndCache(page));
   await check("events, the same", () => demoEvents(page));
 
   await page.keyboard.press("1");
   await check("health, load and acknowledged writes", () => demoHealth(page));
   await check("the help links to the manual", () => realManual(page));
-  const [leader] = await leaderIn(page, "kv");
+  const [leader] = await leaderIn(page, "Key-value store");
   await page.close();
   page = await openWithLongFaults(urlOf(leader));
   await check("a kill is seen", () => killServingLeader(page, leader));
-  const [winner] = await leaderIn(page, "kv", leader);
+  const [winner] = await leaderIn(page, "Key-value store", leader);
   const [verdict, lost] = await demo.said(/n\d killed, .*, (\d+) acknowledged writes lost/);
   assert.equal(lost, "0", verdict);
   console.log(" ", (await demo.said(/n\d killed, n\d leads after \d+ ms, 0 acknowledged writes lost/))[0]);
@@ -178,13 +178,13 @@ async function live() {
   await page.keyboard.press("l");
   await page.keyboard.press("1");
   await page.keyboard.press("h");
-  await row(page, "kv", ([node, role]) => node === leader && role === "follower");
-  const [cut] = await leaderIn(page, "kv");
+  await row(page, "Key-value store", ([node, role]) => node === leader && role === "follower");
+  const [cut] = await leaderIn(page, "Key-value store");
   await page.keyboard.press("c");
   await shows(page, "#faults .outcome", `cut ${cut}`);
   await row(page, "Members", ([node, state]) => node === cut && state === "voter");
-  await check("a cut is seen", () => row(page, "kv", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
-  await leaderIn(page, "kv", cut);
+  await check("a cut is seen", () => row(page, "Key-value store", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
+  await leaderIn(page, "Key-value store", cut);
   await check("its node shows the majority's view", () => fromTheMinority(urlOf(cut), cut));
   await furtherFaults(page, { cut, directory, urlOf });
 
@@ -200,11 +200,11 @@ async function live() {
 async function furtherFaults(page, { cut, directory, urlOf }) {
   await check("a cut and a pause end by themselves", async () => {
     await trimaran("fault", "cut", cut, "--for", "1", "--dir", directory).said(/for 1 s/);
-    await row(page, "kv", (cells) => cells[0] === cut && cells[1] === "follower" && !cells[5]);
+    await row(page, "Key-value store", (cells) => cells[0] === cut && cells[1] === "follower" && !cells[5]);
     await trimaran("fault", "pause", cut, "--for", "600", "--dir", directory).said(/for 600 s/);
-    await row(page, "kv", ([node, role]) => node === cut && role === "silent");
+    await row(page, "Key-value store", ([node, role]) => node === cut && role === "silent");
     await trimaran("fault", "pause", cut, "--for", "1", "--dir", directory).said(/for 1 s/);
-    await row(page, "kv", ([node, role]) => node === cut && role === "follower");
+    await row(page, "Key-value store", ([node, role]) => node === cut && role === "follower");
   });
   await check("the buttons of the other faults", () => otherFaults(page));
   await check("one link is partitioned and healed", () => realLinkFault(page));
@@ -244,8 +244,8 @@ async function hunt() {
 
 async function large() {
   const page = await open(await largeCluster());
-  await until("100 nodes", async () => (await rows(page, "kv")).length === 100);
-  for (const [key, table] of Object.entries({ 2: "Nodes", 3: "Caches", 1: "kv" })) {
+  await until("100 nodes", async () => (await rows(page, "Key-value store")).length === 100);
+  for (const [key, table] of Object.entries({ 2: "Nodes", 3: "Caches", 1: "Key-value store" })) {
     await page.keyboard.press(key);
     await until(`100 in ${table}`, async () => (await rows(page, table)).length === 100);
     const longest = await page.evaluate(async () => {

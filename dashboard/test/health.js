@@ -2,17 +2,18 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { inspect, open, row, until } from "./harness.js";
+import { inspect, open, row, rows, until } from "./harness.js";
 import { healthyCluster, serve } from "./scripted.js";
 
 const shows = (page, selector, pattern) =>
   until(`${pattern} in ${selector}`, async () => pattern.test(await page.innerText(selector)));
 
-/** A cluster in which each node serves 10 requests per second to each system, in 2 ms each. */
+/** A cluster in which each node serves 10 requests per second to each system. One request of n3 takes 80 ms, and the others 2 ms. */
 export function busyCluster() {
   const cluster = { ...healthyCluster(), chaos: true, local: { faults: [] } };
   for (const node of Object.values(cluster.nodes)) {
-    const counts = { requests: 10, errors: 0, timed: 10, micros: 20_000 };
+    const latency = node === cluster.nodes.n3 ? { 2000: 9, 80000: 1 } : { 2000: 10 };
+    const counts = { requests: 10, errors: 0, timed: 10, latency };
     node.load = () => ({ kv: counts, cache: counts, events: counts });
     node.figures.ring = { nodes: 3, vnodes: 256, unavailable: 0, degraded: 0 };
   }
@@ -54,7 +55,7 @@ async function verdicts(cluster, page) {
 
 async function charts(cluster, page) {
   const { n1, n2, n3 } = cluster.nodes;
-  await shows(page, "#system-kv", /requests\/s\s+30\s+errors\/s\s+0\s+ms latency\s+2\b/);
+  await shows(page, "#system-kv", /requests\/s\s+30\s+errors\/s\s+0\s+p50 latency\s+2 ms\s+p99 latency\s+80 ms/);
   cluster.local.faults.push({ atMs: Date.now() - 40_000, fault: "pause", node: "n1", to: "", seconds: 10 });
   await shows(page, "#load .labels", /n1 paused/);
 
@@ -62,15 +63,44 @@ async function charts(cluster, page) {
   await page.click('a[aria-label="Key-value store: n2 was elected for term 3"]');
   await until("the Raft view", () => /#\/raft\?.*t=\d+/.test(page.url()));
 
-  for (const node of [n1, n2, n3]) node.load = () => ({ kv: { requests: 10, errors: 5, timed: 0, micros: 0 } });
+  for (const node of [n1, n2, n3]) node.load = () => ({ kv: { requests: 10, errors: 5, timed: 10 } });
   await page.goto(page.url().split("#")[0]);
   await shows(page, "#system-kv", /Degraded[^]*50% of recent requests failed/);
+  assert.match(await page.innerText("#system-kv"), /p99 latency\s+–/, "these nodes send no histograms");
   const drawn = await page.$eval("#load path.line", (path) => path.getBBox().width);
   assert.ok(drawn > 990, `a new page draws only ${drawn / 10}% of the history`);
   await page.hover("#load .plots", { position: { x: 40, y: 60 } });
   await shows(page, "#load h2", /at \d\d:\d\d:\d\d/);
   await page.click("text=10 min");
   await until("a longer axis", () => page.$eval("#load path.line", (path) => path.getBBox().width < 300));
+}
+
+async function outagesAndLayout(cluster, page) {
+  const now = 1000 * Math.floor(Date.now() / 1000);
+  const health = (node, agoMs, health) => ({ kind: "health", t: 1000 * (now - agoMs), node, health, links: "" });
+  const kill = (node, agoMs) => ({ atMs: now - agoMs, fault: "kill", node, to: "", seconds: 5 });
+  cluster.history = [health("n1", 700_000, "silent"), health("n1", 20_000, "alive")];
+  cluster.history.push(health("n2", 40_000, "dead"), health("n2", 10_000, "alive"));
+  cluster.local.faults.push(kill("n2", 40_000), kill("n3", 39_000));
+  // No dashboard was open during the outage of n3, so only its samples show when it was back.
+  const since = (agoMs) => (second) => (1000 * second < now - agoMs ? {} : cluster.nodes.n1.load());
+  [cluster.nodes.n2.load, cluster.nodes.n3.load] = [since(12_000), since(19_000)];
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.reload();
+  await row(page, "Faults and elections", ([, text]) => text?.startsWith("n3 killed"));
+  const listed = (await rows(page, "Faults and elections")).map(([, text]) => text);
+  assert.deepEqual(listed, ["n3 killed for 20 s", "n2 killed for 30 s", "n1 silent for 11 min"]);
+
+  const box = (selector) => page.locator(selector).boundingBox();
+  const [upper, lower] = [await box('.labels :text("n2 killed")'), await box('.labels :text("n3 killed")')];
+  assert.ok(upper.y + upper.height <= lower.y, "two labels overlap");
+  assert.ok((await box('button[data-node="n3"]')).y < 700, "the nodes are not on the first screen");
+  await page.keyboard.press("2");
+  await row(page, "Nodes", ([, role]) => role === "leader");
+  await until("no table is cut off", () => page.$$eval(".table", (all) => all.every((each) => each.scrollWidth <= each.clientWidth + 1)));
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.waitForSelector('th:text-is("term")');
+  assert.equal(await page.isVisible('th:text-is("diverges at")'), false, "an empty column is shown");
 }
 
 async function lostWrites(cluster, page) {
@@ -133,6 +163,7 @@ async function help(cluster, page) {
 export const healthStories = Object.entries({
   "the verdict follows the cluster, and admits what it cannot know": verdicts,
   "the charts have a history, faults and elections": charts,
+  "an outage lasts until the node is back, and the views fit a phone": outagesAndLayout,
   "a fault replaces the node's previous fault": replacedFault,
   "lost writes, the help panel, and faults of nodes and links": async (cluster, page) => {
     for (const story of [lostWrites, help, faults]) await story(cluster, page);
@@ -176,7 +207,7 @@ export async function realManual(page) {
 }
 
 export async function realLinkFault(page) {
-  const links = (node, wanted) => row(page, "kv", (cells) => cells[0] === node && cells[5] === wanted);
+  const links = (node, wanted) => row(page, "Key-value store", (cells) => cells[0] === node && cells[5] === wanted);
   await page.click('button[data-link="n2 n3"]');
   await page.click('button[data-fault="cut"]');
   await shows(page, 'button[data-link="n2 n3"]', /^cut · \d+:\d\d$/);

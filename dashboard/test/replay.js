@@ -36,7 +36,7 @@ async function aFailoverIsOffered() {
   Object.assign(n2.state, { role: "candidate", term: 3, leader: "" });
   await row(page, "Nodes", ([, role]) => role === "candidate");
   for (const node of [n1, n2, n3]) Object.assign(node.state, { role: node === n2 ? "leader" : "follower", term: 3, leader: "n2" });
-  await shows(page, '[aria-label="Failover"]', /n2 has taken over as the leader of kv/);
+  await shows(page, '[aria-label="Failover"]', /Key-value store: n2 was elected for term 3/);
   await page.click("text=Replay the election");
   await shows(page, "#sentence", /Before the failover, n1 is the leader of term 2/);
   // These nodes record no timers, as in release 0.2.0, so none may be drawn.
@@ -64,8 +64,31 @@ async function aRealFailoverIsNarrated() {
   await goTo(page, "has 2 of 3 votes");
   await shows(page, ".scene", /●●○ 2 of 3 votes/);
   await shows(page, ".strips", /match \d+, next \d+/);
+  await shows(page, '.strips [data-node="n2"]', /last known, \d+ m?s earlier/);
   await page.click("text=Inspect messages");
   await page.waitForSelector("#moment strong");
+  await page.close();
+}
+
+/** The leader n1 replicates entries 6 to 8 after its last recorded state, and crashes. The lines of n3 just stop. */
+async function unrecordedEntriesAreUnknown() {
+  const at = (ms) => 1_800_000_000_000_000 + 1000 * ms;
+  const state = (ms, node, last) => ({
+    ...{ t: at(ms), node, kind: "state", group: "kv", role: node === "n1" ? "leader" : "follower", term: 1, vote: "", leader: "n1" },
+    ...{ first: 1, last, commit: 5, applied: 5, terms: [{ index: 1, term: 1 }], followers: [] },
+  });
+  const crash = { t: at(90), node: "n1", kind: "health", health: "dead", links: "" };
+  const lines = [state(0, "n1", 5), state(1, "n3", 5), state(50, "n2", 8), crash, state(9_000, "n2", 8)];
+  const page = await view(lines, `#/raft?t=${at(50)}`);
+  const count = (node, selector) => page.locator(`.strips [data-node="${node}"] ${selector}`).count();
+  assert.equal((await row(page, "Nodes", ([node]) => node === "n1"))[4], "≥ 8");
+  assert.deepEqual([await count("n1", ".unknown"), await count("n3", ".unknown")], [1, 0]);
+  await page.keyboard.press("ArrowRight");
+  assert.equal((await row(page, "Nodes", ([, role]) => role === "dead"))[4], "was 5");
+  await shows(page, '.strips [data-node="n1"]', /unknown[^]*last known, 90 ms earlier/);
+  assert.equal(await count("n1", ".committed"), 0);
+  await page.keyboard.press("l");
+  await row(page, "Nodes", ([node, role]) => node === "n3" && role === "unknown");
   await page.close();
 }
 
@@ -176,9 +199,9 @@ async function theRingIsNarrated() {
   const { answers } = cluster.nodes.n1;
   answers.ring = ring("alive", "n2", ["n2", "n3"]);
   const page = await open(`${await serve(cluster)}#/cache`);
-  await shows(page, "#ring", /1 virtual node: 0 moving/);
+  await shows(page, "#ring", /1 shard: 0 moving/);
   answers.ring = ring("suspect", "n2", ["n2", "n3"], ["unavailable"]);
-  await shows(page, "#ring-change", /n1 cannot serve the keys of 1 virtual node/);
+  await shows(page, "#ring-change", /n1 cannot serve the keys of 1 shard/);
   answers.ring = ring("dead", "n3", ["n3"], ["moving", "degraded"]);
   await shows(page, "#ring-change", /n3 replaces n2/);
   answers.ring = ring("alive", "n3", ["n3", "n2"]);
@@ -188,8 +211,8 @@ async function theRingIsNarrated() {
   assertInOrder(await sentences(page), [
     /^n1 suspects n2/,
     /^n1 now considers n2 dead/,
-    /^n3 replaces n2 as the primary of 1 virtual node, which needs no copying/,
-    /^n2 has copied the data of 1 virtual node from n3/,
+    /^n3 replaces n2 as the primary of 1 shard, which needs no copying/,
+    /^n2 has copied the data of 1 shard from n3/,
   ]);
   await goTo(page, "suspects");
   await row(page, "Ring", ([node, health]) => node === "n2" && health === "suspect");
@@ -202,6 +225,7 @@ async function theRingIsNarrated() {
 export const replays = Object.entries({
   "a failover is offered for replay": aFailoverIsOffered,
   "a real failover is narrated": aRealFailoverIsNarrated,
+  "entries that were not recorded are drawn as unknown": unrecordedEntriesAreUnknown,
   "the guided scenes play, and respect reduced motion": theScenesPlay,
   "a hunt can be solved in the viewer and in a saved file": aHuntIsSolvedAndSaved,
   "the ring's changes are narrated": theRingIsNarrated,

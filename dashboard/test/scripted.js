@@ -16,13 +16,12 @@ export function healthyCluster() {
     silenceMs: 0,
     state: { role: name === "n1" ? "leader" : "follower", term: 2, leader: "n1", commit: 10 },
     figures: { run: "first", ringNodesAlive: 3, events: 40, streams: 4, groups: [], projections: [] },
-    commands: 1_000_000,
     answers: { ring: ring(NAMES), "data/keys": { items: [], next: "", total: 0 }, events: [] },
   });
   return { hasData: true, feedDelayMs: 0, nodes: Object.fromEntries(NAMES.map((name) => [name, node(name)])) };
 }
 
-/** The reply to RING SHOW of a node that sees these nodes alive. n2 is the primary of the one virtual node. */
+/** The reply to RING SHOW of a node that sees these nodes alive. n2 is the primary of the one shard. */
 export function ring(alive) {
   const counts = ["primary-of", 0, "in-sets-of", 1, "planned", 1];
   const node = (name) => ["name", name, "voter", 1, "health", alive.includes(name) ? "alive" : "dead", ...counts];
@@ -41,13 +40,14 @@ function* batch(cluster, isFirst) {
     const { commit } = node.state;
     const log = { vote: "", first: 1, last: commit, applied: commit, terms: [], followers: [] };
     for (const group of ["kv", "events"]) yield { ...common, kind: "state", group, ...log, ...node.state };
-    const commands = node.commands + Math.floor((now % 1e7) / 100);
-    const cache = { keys: 7, usedBytes: 1, maxBytes: 2, hits: 0, misses: 0, evicted: 0, clients: 1, commands };
+    const cache = { keys: 7, usedBytes: 1, maxBytes: 2, hits: 0, misses: 0, evicted: 0, clients: 1 };
     yield { ...common, kind: "figures", ageMs: 0, cache, ...node.figures };
     const latest = Math.floor(answered / 1000);
     const seconds = Array.from({ length: isFirst ? 150 : 1 }, (_, i) => latest - i).reverse();
-    if (node.load) yield { node: name, load: seconds.map((second) => ({ second, systems: node.load(second) })) };
+    const sample = (second) => ({ second, systems: node.load(second), lookups: node.lookups });
+    if (node.load) yield { node: name, load: seconds.map(sample) };
   }
+  if (isFirst) yield* cluster.history ?? [];
   if (cluster.local) yield { local: cluster.local };
   yield { now, contacts };
 }

@@ -34,7 +34,7 @@ async function servedByAnIsolatedNode(cluster, visit) {
   const page = await visit("cache");
   await shows(page, /As seen by n2[^]* 0 unavailable/);
   const drawn = await page.$eval(".ring .hue1 .primary", (path) => path.getTotalLength() / (2 * Math.PI * 132));
-  assert.ok(drawn > 0.99, `one virtual node fills ${drawn} of the ring`);
+  assert.ok(drawn > 0.99, `one shard fills ${drawn} of the ring`);
   await view(page, "cluster");
   await shows(page, /n2 leads term 3\. Not following this leader: n1\./);
   await view(page, "data");
@@ -65,7 +65,7 @@ async function oldDataHasItsAge(cluster, visit) {
   n3.silenceMs = 9_000; // The serving node is still waiting for its answer.
   n1.figures.projections = [{ name: "orders", state: "running", position: 1, quarantined: 0, atMs: Date.now() - 30_000 }];
   const page = await visit("cluster");
-  await row(page, "kv", (cells) => /^n3,unknown,2,10,unknown,,\d+ s ago$/.test(cells.join()));
+  await row(page, "Key-value store", (cells) => /^n3,unknown,was 2,was 10,unknown,,\d+ s ago$/.test(cells.join()));
   await view(page, "data");
   await shows(page, /0 in the store/);
   n1.answers["data/keys"] = { error: "etcdserver: request timed out" };
@@ -74,7 +74,7 @@ async function oldDataHasItsAge(cluster, visit) {
   await row(page, "Nodes", (cells) => cells[1] === "unknown" && /s ago/.test(cells.at(-1)));
   await inspect(page, "stale");
   await view(page, "events");
-  await row(page, "Projections", (cells) => /^orders,unknown,unknown,0,\d+ s ago$/.test(cells.join()));
+  await row(page, "Projections", (cells) => /^orders,unknown,unknown,was 0,\d+ s ago$/.test(cells.join()));
 }
 
 async function aFeedThatIsAMinuteBehind(cluster, visit) {
@@ -82,27 +82,28 @@ async function aFeedThatIsAMinuteBehind(cluster, visit) {
   const page = await visit("cluster");
   await shows(page, /Not live: this page was last updated \d\d+ s ago/);
   assert.equal(await page.locator('button[aria-pressed="true"]').count(), 0);
-  assert.deepEqual((await rows(page, "kv")).map((cells) => cells[1]), ["unknown", "unknown", "unknown"]);
+  assert.deepEqual((await rows(page, "Key-value store")).map((cells) => cells[1]), ["unknown", "unknown", "unknown"]);
   cluster.feedDelayMs = 0;
-  await row(page, "kv", (cells) => cells[1] === "leader");
+  await row(page, "Key-value store", (cells) => cells[1] === "leader");
   await page.waitForSelector('button[aria-pressed="true"]');
 }
 
 async function aFollowerSampledAfterItsLeader(cluster, visit) {
   const page = await visit("cluster");
-  await row(page, "kv", (cells) => cells[1] === "leader");
+  await row(page, "Key-value store", (cells) => cells[1] === "leader");
   cluster.nodes.n2.state.commit = 12;
   cluster.nodes.n3.state.term = 7; // Arrives in the same batch, and shows that the page has it.
   const table = await until("the batch", async () => {
-    const cells = await rows(page, "kv");
+    const cells = await rows(page, "Key-value store");
     return cells[2][2] === "7" && cells;
   });
   assert.deepEqual(table.slice(0, 2).map((cells) => cells[3]), ["10", "10"]);
 }
 
 async function aRateSurvivesANodeThatJoins(cluster, visit) {
-  const { n3 } = cluster.nodes;
-  n3.figures.cache = undefined;
+  const { n1, n2, n3 } = cluster.nodes;
+  n1.load = n2.load = () => ({ cache: { requests: 10, errors: 0, timed: 0 } });
+  n1.lookups = { hits: 7, misses: 0 };
   const page = await visit("cache");
   const seen = [];
   const reaches = (wanted) =>
@@ -111,9 +112,26 @@ async function aRateSurvivesANodeThatJoins(cluster, visit) {
       return Math.abs(seen.at(-1) - wanted) <= 3;
     });
   await reaches(20);
-  delete n3.figures.cache;
-  await reaches(30);
+  await shows(page, /Hit ratio: 100%\s+100%\s+0\s/);
+  const widths = (selector) => page.$$eval(selector, (all) => all.map((each) => each.getBBox().width));
+  assert.deepEqual(await widths(".charts path.line"), [1000, 1000], "a new page draws the whole history");
+  assert.equal(await page.locator(".charts .gap").count(), 2, "the charts lack the counts of n3");
+  n3.load = n1.load;
+  await reaches(25);
   assert.ok(Math.max(...seen) < 40, `${Math.max(...seen)} commands per second`);
+}
+
+async function theHeaderAgreesWithTheRing(cluster, visit) {
+  for (const node of Object.values(cluster.nodes)) node.figures.ring = { nodes: 3, vnodes: 1, unavailable: 0, degraded: 1 };
+  cluster.nodes.n1.answers.ring = ring(["n1", "n3"]);
+  const page = await visit("cache");
+  await row(page, "Caches", ([node]) => node === "n1");
+  await shows(page, / 1 unavailable/);
+  assert.match(await text(page, "header"), /Not serving/);
+  cluster.nodes.n1.answers.ring = { error: "timed out" };
+  await row(page, "Ring", ([, health]) => health === "was alive");
+  await view(page, "raft?scene=minority");
+  await shows(page, /Now: degraded/, "header");
 }
 
 async function aMemberIsReplaced(cluster, visit) {
@@ -128,10 +146,10 @@ async function aMemberIsReplaced(cluster, visit) {
   cluster.nodes.n4 = structuredClone(n3);
   n1.answers.members.push(member("n4", "joining", "events: 61 % copied"));
   await row(page, "Members", (cells) => cells.join() === "n4,joining,n4:2380,yes,events: 61 % copied");
-  await until("n4 in the group", async () => (await names("kv")) === "n1,n2,n3,n4");
+  await until("n4 in the group", async () => (await names("Key-value store")) === "n1,n2,n3,n4");
 
   delete cluster.nodes.n3;
-  await until("n3 has left the group", async () => (await names("kv")) === "n1,n2,n4");
+  await until("n3 has left the group", async () => (await names("Key-value store")) === "n1,n2,n4");
   assert.doesNotMatch(await text(page), /nodes respond/);
 }
 
@@ -144,6 +162,7 @@ export const stories = Object.entries({
   "a page that is behind is not live": aFeedThatIsAMinuteBehind,
   "no follower is ahead of its leader": aFollowerSampledAfterItsLeader,
   "a rate does not jump when a node joins": aRateSurvivesANodeThatJoins,
+  "the header agrees with the ring": theHeaderAgreesWithTheRing,
   "members join and leave": aMemberIsReplaced,
 }).map(([name, story]) => [
   name,

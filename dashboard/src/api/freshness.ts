@@ -88,3 +88,9 @@ export function duration(ms: number): string {
 export function ago(ageMs: number): string {
   return Number.isFinite(ageMs) ? `${duration(Math.max(0, ageMs))} ago` : "unknown";
 }
+
+/** The age of a value that is not current, relative to the present or to the displayed moment. */
+export function age(ageMs: number | undefined, isLive: boolean): string {
+  if (ageMs === undefined) return "";
+  return isLive || !Number.isFinite(ageMs) ? ago(ageMs) : `${duration(Math.max(0, ageMs))} earlier`;
+}

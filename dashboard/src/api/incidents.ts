@@ -3,8 +3,10 @@ import { isSimulated } from "../trace/lines";
 import type { Timeline } from "../trace/timeline";
 import { FAULT_WORDS, isProcessFault, periods, target } from "./faults";
 import type { LoggedFault } from "./feed";
+import type { LoadHistory } from "./load";
 
 export interface Outage {
+  node: string;
   text: string;
   startMs: number;
   endMs: number;
@@ -20,6 +22,9 @@ export interface Election {
 
 /** A node that stops responding this close to the start of an injected fault has stopped because of it. */
 const ATTRIBUTION_MS = 5_000;
+
+/** The last sample of a node that is stopped can be this much later than the start of its outage. */
+const STOPPING_MS = 2_000;
 
 /** Calls `visit` for the notable lines since a time, oldest first. */
 function scan(timeline: Timeline, sinceMs: number, visit: (index: number) => void) {
@@ -40,38 +45,54 @@ export function elections(group: string, timeline: Timeline, sinceMs: number): E
   return [...byTerm.values()];
 }
 
-/** Returns the injected faults, and the other periods in which a node did not respond or reported a link fault. */
-export function outages(log: LoggedFault[] | undefined, timeline: Timeline, sinceMs: number): Outage[] {
-  const injected = periods(log ?? []);
-  const open = new Map<string, Outage>();
-  const observed: Outage[] = [];
-  scan(timeline, sinceMs, (index) => {
-    const line = timeline.lines[index];
+/** The return of a stopped node is noticed only while a dashboard is open, so its first sample can be much earlier. */
+function returnMs(noticedMs: number, sampledMs: number): number {
+  return noticedMs > sampledMs + ATTRIBUTION_MS ? sampledMs : noticedMs;
+}
+
+/** Returns the periods in which a node did not respond or, if `withLinks` is set, reported a link fault. */
+function observed(timeline: Timeline, load: LoadHistory, withLinks: boolean): Outage[] {
+  const open = new Map<string, Outage & { hasCrashed: boolean }>();
+  const all: Outage[] = [];
+  for (const { node, health, links, t } of timeline.healths) {
     // If the page loses a node before it has received any of its lines, the loss has no wall-clock time.
-    if (line.kind !== "health" || isSimulated(line.t)) return;
-    const atMs = line.t / 1000;
-    const earlier = open.get(line.node);
-    const isDown = !["alive", "removed"].includes(line.health);
-    if (!isDown && (log || !line.links)) {
-      if (earlier) earlier.endMs = atMs;
-      open.delete(line.node);
+    if (isSimulated(t)) continue;
+    const atMs = t / 1000;
+    const earlier = open.get(node);
+    const isDown = !["alive", "removed"].includes(health);
+    if (!isDown && !(withLinks && links)) {
+      if (earlier) earlier.endMs = earlier.hasCrashed ? returnMs(atMs, load.firstSampleMs(node, earlier.startMs + STOPPING_MS)) : atMs;
+      open.delete(node);
     } else if (!earlier) {
-      const text = `${line.node} ${isDown ? line.health : "has a link fault"}`;
-      const outage = { text, startMs: atMs, endMs: Infinity };
-      open.set(line.node, outage);
-      const isInjected = injected.some(
-        ({ fault, node, atMs: startMs, endMs }) =>
-          node === line.node &&
-          (isProcessFault(fault) || fault === "restart") &&
-          atMs > startMs - ATTRIBUTION_MS &&
-          atMs < endMs + ATTRIBUTION_MS,
-      );
-      if (!isInjected) observed.push(outage);
+      const text = `${node} ${isDown ? health : "has a link fault"}`;
+      const outage = { node, text, startMs: atMs, endMs: Infinity, hasCrashed: ["dead", "starting"].includes(health) };
+      open.set(node, outage);
+      all.push(outage);
     }
+  }
+  return all;
+}
+
+/**
+ * Returns the injected faults and the observed outages. The outage of a stopped node lasts until the node responds
+ * again, which can be long after the fault has ended.
+ */
+export function outages(log: LoggedFault[] | undefined, timeline: Timeline, load: LoadHistory, sinceMs: number): Outage[] {
+  const stops = (fault: string) => isProcessFault(fault) || fault === "restart";
+  const seen = observed(timeline, load, !log);
+  const unexplained = new Set(seen);
+  const injected = periods(log ?? []).map((period, i, all) => {
+    const { fault, node, atMs, endMs } = period;
+    const outage = { node, text: `${target(period)} ${FAULT_WORDS[fault]}`, startMs: atMs, endMs };
+    if (!stops(fault)) return outage;
+    const nextMs = all.slice(i + 1).find((later) => later.node === node && stops(later.fault))?.atMs ?? Infinity;
+    const effects = seen.filter((each) => each.node === node && each.endMs > atMs && each.startMs < endMs + ATTRIBUTION_MS);
+    effects.filter((each) => each.startMs > atMs - ATTRIBUTION_MS).forEach((each) => unexplained.delete(each));
+    const sampledMs = load.firstSampleMs(node, Math.max(endMs, atMs + STOPPING_MS));
+    const noticedMs = effects.at(-1)?.endMs;
+    if (noticedMs) return { ...outage, endMs: Math.min(nextMs, returnMs(noticedMs, sampledMs)) };
+    // A later kill discards the samples that showed when the node was back.
+    return sampledMs < nextMs ? { ...outage, endMs: Math.max(endMs, sampledMs) } : outage;
   });
-  return injected
-    .map((each) => ({ text: `${target(each)} ${FAULT_WORDS[each.fault]}`, startMs: each.atMs, endMs: each.endMs }))
-    .concat(observed)
-    .filter(({ endMs }) => endMs >= sinceMs)
-    .sort((a, b) => a.startMs - b.startMs);
+  return [...injected, ...unexplained].filter(({ endMs }) => endMs >= sinceMs).sort((a, b) => a.startMs - b.startMs);
 }

@@ -1,5 +1,5 @@
 // The live state of a Raft group: its latest recorded state, with outdated nodes marked as such.
-import type { Report, Sighting } from "./freshness";
+import { STALE_MS, type Report, type Sighting } from "./freshness";
 import { leaderOf, type Moment, type NodeMoment } from "../trace/timeline";
 
 /** A running group repeats its state every 100 ticks, which is every second by default. */
@@ -20,7 +20,7 @@ export function present(
       ...node,
       health: hasStalled ? "unknown" : health,
       links: isCurrent ? node.links : new Map<string, string>(),
-      ageMs: isCurrent ? undefined : ageMs + (hasStalled ? stateAgeMs : 0),
+      ageMs: isCurrent && stateAgeMs <= STALE_MS ? undefined : ageMs + stateAgeMs,
     };
   });
   const alive = new Set(nodes.filter((node) => node.health === "alive").map((node) => node.name));

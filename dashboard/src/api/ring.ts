@@ -7,7 +7,7 @@ import { about, list } from "../trace/words";
 const MAX_STEPS = 100;
 const MAX_EPISODES = 5;
 
-export interface VNode {
+export interface Shard {
   primary: string;
   inSync: string[];
   planned: string[];
@@ -33,7 +33,7 @@ export interface RingState {
   at: number;
   version: number;
   nodes: RingNode[];
-  vnodes: VNode[];
+  shards: Shard[];
   /** The observer's own explanations of why failovers are waiting. */
   waiting: string[];
 }
@@ -42,7 +42,7 @@ export interface RingStep {
   kind: string;
   text: string;
   ring: RingState;
-  /** The virtual nodes that this step concerns. */
+  /** The shards that this step concerns. */
   changed: number[];
   /** The pairs of nodes between which a role or data passes. */
   flows: [from: string, to: string][];
@@ -67,7 +67,7 @@ export function ringState(reply: Reply, observer: string, at: number): RingState
     replicaOf: Number(node["in-sets-of"]),
     planned: Number(node.planned),
   }));
-  const vnodes = listed("vnodes").map(fields).map((row, i) => ({
+  const shards = listed("vnodes").map(fields).map((row, i) => ({
     primary: `${row.primary}`,
     inSync: row["in-sync"] as string[],
     planned: (row.planned ?? []) as string[],
@@ -75,7 +75,7 @@ export function ringState(reply: Reply, observer: string, at: number): RingState
     isUnavailable: unavailable.has(i),
     isDegraded: degraded.has(i),
   }));
-  return { observer, at, version: Number(ring.version ?? 0), nodes, vnodes, waiting: listed("waiting").map(String) };
+  return { observer, at, version: Number(ring.version ?? 0), nodes, shards, waiting: listed("waiting").map(String) };
 }
 
 function areAlive({ nodes }: RingState): boolean {
@@ -83,10 +83,10 @@ function areAlive({ nodes }: RingState): boolean {
 }
 
 function isStable(ring: RingState): boolean {
-  return areAlive(ring) && !ring.vnodes.some((each) => each.isMoving || each.isUnavailable);
+  return areAlive(ring) && !ring.shards.some((each) => each.isMoving || each.isUnavailable);
 }
 
-const counted = (vnodes: number[]) => `${vnodes.length} virtual ${vnodes.length === 1 ? "node" : "nodes"}`;
+const counted = (shards: number[]) => `${shards.length} ${shards.length === 1 ? "shard" : "shards"}`;
 const distinct = (names: string[]) => [...new Set(names)];
 
 /** A change of the ring. Its sentence depends on its extent, because repeated changes of one kind share a step. */
@@ -94,7 +94,7 @@ interface Change {
   kind: string;
   changed?: number[];
   flows?: [string, string][];
-  say: (vnodes: string, from: string[], to: string[]) => string;
+  say: (shards: string, from: string[], to: string[]) => string;
 }
 
 function gossip(before: RingState, after: RingState): Change[] {
@@ -116,37 +116,37 @@ function gossip(before: RingState, after: RingState): Change[] {
   return all.filter(Boolean).map((text) => ({ kind: "gossip", say: () => text }));
 }
 
-/** Recognizes one kind of change of a virtual node. */
+/** Recognizes one kind of change of a shard. */
 interface Rule {
   kind: string;
   /** The pairs of nodes that the change involves, if it has happened. The second name is empty if there is only one. */
-  flows: (was: VNode, is: VNode) => string[][];
+  flows: (was: Shard, is: Shard) => string[][];
   say: Change["say"];
 }
 
 function rules(observer: string, hasFailed: (node: string) => boolean): Rule[] {
-  const moved = (was: VNode, is: VNode) => (was.primary === is.primary ? [] : [[was.primary, is.primary]]);
-  const missing = (from: VNode, of: VNode) => from.inSync.filter((name) => !of.inSync.includes(name));
+  const moved = (was: Shard, is: Shard) => (was.primary === is.primary ? [] : [[was.primary, is.primary]]);
+  const missing = (from: Shard, of: Shard) => from.inSync.filter((name) => !of.inSync.includes(name));
   const alone = (name: string) => [name, ""];
-  const replaces = (vnodes: string, from: string[]) => `{replaces|replace} ${list(from)} as the primary of ${vnodes}`;
+  const replaces = (shards: string, from: string[]) => `{replaces|replace} ${list(from)} as the primary of ${shards}`;
   return [
     {
       kind: "unavailable",
       flows: (was, is) => (is.isUnavailable && !was.isUnavailable ? [alone(is.primary)] : []),
-      say: (vnodes, from) =>
-        `${observer} cannot serve the keys of ${vnodes}` +
+      say: (shards, from) =>
+        `${observer} cannot serve the keys of ${shards}` +
         (from.every(hasFailed) ? `, because it cannot reach ${list(from)}, where their primary is.` : " at the moment."),
     },
     {
       kind: "failover",
       flows: (was, is) => (hasFailed(was.primary) && was.inSync.includes(is.primary) ? moved(was, is) : []),
-      say: (vnodes, from, to) =>
-        about(to, `${replaces(vnodes, from)}, which needs no copying because {it was an in-sync replica|they were in-sync replicas}.`),
+      say: (shards, from, to) =>
+        about(to, `${replaces(shards, from)}, which needs no copying because {it was an in-sync replica|they were in-sync replicas}.`),
     },
     {
       kind: "reassignment",
       flows: (was, is) => (hasFailed(was.primary) && !was.inSync.includes(is.primary) ? moved(was, is) : []),
-      say: (vnodes, from, to) => about(to, `${replaces(vnodes, from)}.`),
+      say: (shards, from, to) => about(to, `${replaces(shards, from)}.`),
     },
     {
       kind: "eviction",
@@ -154,13 +154,13 @@ function rules(observer: string, hasFailed: (node: string) => boolean): Rule[] {
         missing(was, is)
           .filter((name) => (hasFailed(name) || is.planned.includes(name)) && name !== was.primary)
           .map(alone),
-      say: (vnodes, from) =>
-        about(from, `{is|are} removed from the in-sync replicas of ${vnodes}, so that writes do not wait for {it|them}.`),
+      say: (shards, from) =>
+        about(from, `{is|are} removed from the in-sync replicas of ${shards}, so that writes do not wait for {it|them}.`),
     },
     {
       kind: "plan",
       flows: (was, is) => (is.isMoving && !was.isMoving && !is.isDegraded && !was.isDegraded ? [alone(is.primary)] : []),
-      say: (vnodes) => `The planned placement of ${vnodes} now differs from the actual placement, so the ring starts to rebalance.`,
+      say: (shards) => `The planned placement of ${shards} now differs from the actual placement, so the ring starts to rebalance.`,
     },
     {
       kind: "copy",
@@ -168,15 +168,15 @@ function rules(observer: string, hasFailed: (node: string) => boolean): Rule[] {
         missing(is, was)
           .filter((name) => name !== is.primary || !hasFailed(was.primary))
           .map((name) => [name === is.primary ? was.primary : is.primary, name]),
-      say: (vnodes, from, to) =>
-        about(to, `{has|have} copied the data of ${vnodes} from ${from.length > 1 ? "the primaries" : from[0]} and caught up, `) +
+      say: (shards, from, to) =>
+        about(to, `{has|have} copied the data of ${shards} from ${from.length > 1 ? "the primaries" : from[0]} and caught up, `) +
         (to.length > 1 ? "so they become in-sync replicas." : "so it becomes an in-sync replica."),
     },
     {
       kind: "handover",
       flows: (was, is) => (hasFailed(was.primary) ? [] : moved(was, is)),
-      say: (vnodes, from, to) =>
-        about(from, `{hands|hand} the primary role of ${vnodes} over to ${list(to)}, so that each node serves its planned share.`),
+      say: (shards, from, to) =>
+        about(from, `{hands|hand} the primary role of ${shards} over to ${list(to)}, so that each node serves its planned share.`),
     },
     {
       kind: "release",
@@ -184,8 +184,8 @@ function rules(observer: string, hasFailed: (node: string) => boolean): Rule[] {
         missing(was, is)
           .filter((name) => !hasFailed(name) && !is.planned.includes(name))
           .map(alone),
-      say: (vnodes, from) =>
-        about(from, `{leaves|leave} the in-sync replicas of ${vnodes}, because the plan places that data on other nodes.`),
+      say: (shards, from) =>
+        about(from, `{leaves|leave} the in-sync replicas of ${shards}, because the plan places that data on other nodes.`),
     },
   ];
 }
@@ -198,13 +198,13 @@ function ownership(before: RingState, after: RingState): Change[] {
     if (!hadFailed && is.health === "alive" && was.run === is.run) failed.delete(is.name);
   }
   return rules(after.observer, (node) => failed.has(node)).flatMap(({ kind, flows, say }) => {
-    const found = after.vnodes.map((is, i) => (before.vnodes[i] ? flows(before.vnodes[i], is) : []));
+    const found = after.shards.map((is, i) => (before.shards[i] ? flows(before.shards[i], is) : []));
     const changed = found.flatMap((each, i) => (each.length ? [i] : []));
     return changed.length ? [{ kind, changed, flows: found.flat() as [string, string][], say }] : [];
   });
 }
 
-/** The kinds of change that proceed a few virtual nodes at a time. */
+/** The kinds of change that proceed a few shards at a time. */
 const GRADUAL = ["plan", "copy", "handover", "release"];
 
 function extend(steps: RingStep[], { kind, changed = [], flows = [], say }: Change, ring: RingState) {
@@ -232,11 +232,11 @@ export function record(episodes: Episode[], before: RingState, after: RingState)
   const isNewFailure = areAlive(before) && !areAlive(after) && last?.steps.some(({ kind }) => kind === "failover");
   const continues = last && !isStable(before) && !isNewFailure && last.steps.length < MAX_STEPS;
   const opening = isStable(before)
-    ? "At first, all nodes are alive, and each virtual node has a primary that serves its keys and all of its planned replicas."
+    ? "At first, all nodes are alive, and each shard has a primary that serves its keys and all of its planned replicas."
     : `This is the ring as ${before.observer} reported it before the following changes.`;
   const steps = continues ? [...last.steps] : [plain("opening", opening, before)];
   changes.forEach((change) => extend(steps, change, after));
-  if (hasSettled) steps.push(plain("stable", "The ring is stable: all nodes are alive, and every virtual node is where the plan places it.", after));
+  if (hasSettled) steps.push(plain("stable", "The ring is stable: all nodes are alive, and every shard is where the plan places it.", after));
   const id = continues ? last.id : (last?.id ?? 0) + 1;
   return [...episodes.filter((episode) => episode.id !== id), { id, steps }].slice(-MAX_EPISODES);
 }

@@ -3,6 +3,7 @@ import { majority } from "./present";
 import type { Moment } from "../trace/timeline";
 import type { Report } from "./freshness";
 import type { Point } from "./load";
+import type { RingState } from "./ring";
 
 export const SYSTEMS: Record<string, string> = { kv: "Key-value store", cache: "Cache", events: "Event store" };
 
@@ -67,8 +68,23 @@ export function raftVerdict(moment: Moment, isDown: IsDown): Verdict {
   return { status: "down", reason: hasQuorum ? "no leader has been elected" : `no majority: ${absences(absent, isDown)}` };
 }
 
-/** Uses the view of the node that sees the most nodes alive, which is on the larger side of a partition. */
-export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string[]): Verdict {
+/** Converts a ring into the summary that a node's statistics contain. */
+function summarize({ observer, nodes, shards }: RingState) {
+  const [unavailable, degraded] = [shards.filter((each) => each.isUnavailable), shards.filter((each) => each.isDegraded)];
+  return {
+    node: observer,
+    ringNodesAlive: nodes.filter(({ health }) => health === "alive").length,
+    ring: { nodes: nodes.length, vnodes: shards.length, unavailable: unavailable.length, degraded: degraded.length },
+  };
+}
+
+/**
+ * Uses the view of the node that sees the most nodes alive, which is on the larger side of a partition.
+ *
+ * @param drawn the ring that the page displays. It takes precedence over the statistics, which are up to a second older,
+ *     unless it is a minority's view.
+ */
+export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string[], drawn?: RingState): Verdict {
   const caches = reports.filter((report) => report.cache);
   const current = caches.filter((report) => report.isFresh && !isDown(report.node));
   const absent = caches.filter((report) => !current.includes(report)).map(({ node }) => node);
@@ -76,7 +92,9 @@ export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string
   if (!current.length) {
     return { status: absent.length && absent.every(isDown) ? "down" : "unknown", reason: missing || "no node has reported" };
   }
-  const best = current.reduce((a, b) => ((b.ringNodesAlive ?? 0) > (a.ringNodesAlive ?? 0) ? b : a));
+  const reported = current.reduce((a, b) => ((b.ringNodesAlive ?? 0) > (a.ringNodesAlive ?? 0) ? b : a));
+  const shown = drawn?.shards.length ? summarize(drawn) : undefined;
+  const best = shown && (shown.node === reported.node || 2 * shown.ringNodesAlive > shown.ring.nodes) ? shown : reported;
   if (best.ringNodesAlive === undefined) {
     // Standalone caches do not share their keys.
     if (!absent.length) return { status: "serving", reason: "standalone, without replicas" };
@@ -91,7 +109,7 @@ export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string
   }
   if (unavailable) {
     const status = unavailable < vnodes ? "partial" : "down";
-    return { status, reason: `${unavailable} of ${vnodes} virtual nodes have no primary` };
+    return { status, reason: `${unavailable} of ${vnodes} shards are unavailable` };
   }
   // The cache of a node that is starting can rejoin the ring before its dashboard responds.
   const stopped = down.filter((node) => !starting.includes(node));
@@ -100,10 +118,10 @@ export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string
   }
   const flaws = [
     missing || (alive < nodes && `${alive} of ${nodes} nodes are in contact`),
-    degraded && `${degraded} virtual ${degraded === 1 ? "node lacks" : "nodes lack"} a replica`,
+    degraded && `${degraded} ${degraded === 1 ? "shard lacks" : "shards lack"} a replica`,
   ].filter(Boolean);
   if (flaws.length) return { status: "degraded", reason: flaws.join("; ") };
-  return { status: "serving", reason: "every virtual node has its replicas" };
+  return { status: "serving", reason: "every shard has its replicas" };
 }
 
 /** A system can reject requests although it has a leader, for example when its disk is full. */

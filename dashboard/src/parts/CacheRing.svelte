@@ -2,7 +2,7 @@
 <script lang="ts" module>
   import type { Reply } from "../api/feed";
   import type { Answer } from "../page.svelte";
-  import { ringState, type Episode, type RingState, type VNode } from "../api/ring";
+  import { ringState, type Episode, type RingState, type Shard } from "../api/ring";
 
   function warningFor({ nodes, observer }: RingState): string {
     const voters = nodes.filter((node) => node.isVoter);
@@ -19,6 +19,8 @@
 
 <script lang="ts">
   import { untrack } from "svelte";
+  import { STATUSES } from "../api/verdict";
+  import { health } from "../health.svelte";
   import { page } from "../page.svelte";
   import { ringHistory } from "../ringHistory.svelte";
   import Help from "./Help.svelte";
@@ -27,9 +29,9 @@
   import Ring from "./Ring.svelte";
   import Status from "./Status.svelte";
   import Steps from "./Steps.svelte";
-  import Table, { type Cell, type Tone } from "./Table.svelte";
+  import Table, { lastKnown, type Cell, type Tone } from "./Table.svelte";
 
-  /** `shown` is the response of the route `ring`, and `marked` is the virtual node to point at. */
+  /** `shown` is the response of the route `ring`, and `marked` is the shard to point at. */
   const { shown, marked }: { shown: Answer<Reply>; marked?: number } = $props();
 
   const TONES: Record<string, Tone> = { alive: "ok", suspect: "warn", dead: "alarm" };
@@ -39,20 +41,29 @@
     if (value) untrack(() => ringHistory.add(value, node));
   });
 
+  const isStale = $derived(shown.isStale);
+  const reported = $derived(ringState(shown.value ?? [], shown.node, 0));
+  const verdict = $derived(health.verdicts.find(([system]) => system === "cache")?.[1]);
+  $effect(() => {
+    health.drawnRing = isStale ? undefined : reported;
+    return () => (health.drawnRing = undefined);
+  });
+
   const episode = $derived(ringHistory.episodes.find(({ id }) => `${id}` === page.param("ring")));
   const step = $derived(selectedStep(episode?.steps.length ?? 0));
   const replayed = $derived(episode?.steps[step]);
-  const ring = $derived(replayed?.ring ?? ringState(shown.value ?? [], shown.node, 0));
+  const ring = $derived(replayed?.ring ?? reported);
+  const isOutdated = $derived(isStale && !replayed);
   const isKnown = $derived(replayed !== undefined || shown.value !== undefined);
   const latest = $derived(ringHistory.episodes.at(-1));
 
-  const howMany = (wanted: (vnode: VNode) => boolean) => ring.vnodes.filter(wanted).length;
+  const howMany = (wanted: (shard: Shard) => boolean) => ring.shards.filter(wanted).length;
   const timeOfDay = (atMs: number) => new Date(atMs).toTimeString().slice(0, 8);
   const startOf = ({ steps }: Episode) => steps[1].ring.at;
   const rows: Cell[][] = $derived(
     ring.nodes.map(({ name, health, primaryOf, replicaOf, planned }) => [
       { text: name, isNode: true },
-      { text: health, tone: TONES[health] },
+      isOutdated ? lastKnown(health, true) : { text: health, tone: TONES[health] },
       primaryOf,
       replicaOf,
       planned,
@@ -72,11 +83,11 @@
 {/if}
 <section class="wide">
   <div class="heading">
-    <h2>Ring</h2>
+    <h2>Cache ring</h2>
     <Help topic="cache" />
   </div>
   <div class="halves">
-    <div>
+    <div class:outdated={isOutdated}>
       {#key replayed && step}<Ring {ring} {marked} changed={replayed?.changed} flows={replayed?.flows} />{/key}
       <Legend
         items={[
@@ -91,11 +102,14 @@
       {#if replayed}
         <p><span class="faint">As seen by {ring.observer} at {timeOfDay(ring.at)}.</span> <strong class="warning">{warningFor(ring)}</strong></p>
       {:else}
+        {#if verdict}
+          <p><span class="badge {STATUSES[verdict.status].tone}">{STATUSES[verdict.status].word}</span> {verdict.reason}</p>
+        {/if}
         <Status of={shown} warning={warningFor(ring)} />
       {/if}
       <p id="ring">
         {#if isKnown}
-          {ring.vnodes.length} virtual {ring.vnodes.length === 1 ? "node" : "nodes"}: {howMany((v) => v.isMoving)} moving, {howMany((v) => v.isUnavailable)} unavailable, {howMany((v) => v.isDegraded)} under-replicated
+          {ring.shards.length} {ring.shards.length === 1 ? "shard" : "shards"}: {howMany((v) => v.isMoving)} moving, {howMany((v) => v.isUnavailable)} unavailable, {howMany((v) => v.isDegraded)} under-replicated
         {/if}
       </p>
       <Table name="Ring" head={["node", "health", "primary of", "in-sync replica of", "planned"]} rows={isKnown ? rows : undefined} />
@@ -124,4 +138,5 @@
   .halves { display: flex; flex-wrap: wrap; gap: 8px 32px; }
   .halves > div { flex: 3 1 320px; min-width: 0; }
   .halves > :first-child { flex-grow: 1; }
+  .outdated :global(svg) { filter: grayscale(1); opacity: 0.4; }
 </style>

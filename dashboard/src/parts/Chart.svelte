@@ -1,46 +1,36 @@
-<script lang="ts" module>
-  const LENGTH_SECONDS = 120;
-
-  /** The samples of one metric. Sampling starts when its chart is first shown, and continues in other views. */
-  class Sampled {
-    samples = $state.raw<[second: number, value: number | undefined][]>([]);
-    read: () => number | null = () => null;
-
-    constructor() {
-      setInterval(() => {
-        this.samples = [...this.samples.slice(-LENGTH_SECONDS), [Date.now() / 1000, this.read() ?? undefined]];
-      }, 1000);
-    }
-  }
-
-  const metrics: Record<string, Sampled> = {};
-</script>
-
-<!-- Plots the last two minutes of a metric. `value` must not depend on the state of a component. -->
+<!-- Plots the last two minutes of one of the cache's metrics, from the history that the nodes keep. -->
 <script lang="ts">
-  import Plot from "./Plot.svelte";
+  import { untrack } from "svelte";
+  import { health } from "../health.svelte";
+  import { page } from "../page.svelte";
+  import Plot, { measure } from "./Plot.svelte";
   import TimeAxis from "./TimeAxis.svelte";
 
-  const { name, value }: { name: string; value: () => number | null } = $props();
+  const { name, field }: { name: string; field: "throughput" | "hitPercent" } = $props();
 
-  // svelte-ignore state_referenced_locally
-  const metric = (metrics[name] ??= new Sampled());
-  metric.read = () => value();
+  const LENGTH_SECONDS = 120;
 
-  const end = $derived(metric.samples.at(-1)?.[0] ?? Date.now() / 1000);
-  const points = $derived(
-    metric.samples
-      .filter(([second]) => end - second <= LENGTH_SECONDS)
-      .map(([second, sample]): [number, number | undefined] => [1 - (end - second) / LENGTH_SECONDS, sample]),
-  );
+  const unit = $derived(field === "hitPercent" ? "%" : "");
+  const current = $derived(health.recent("cache")?.[field]);
+  const points = $derived.by(() => {
+    const first = health.second - LENGTH_SECONDS;
+    const at = (i: number) => page.load.point("cache", first + i, 1, page.hello?.nodes ?? {});
+    return untrack(() => Array.from({ length: LENGTH_SECONDS + 1 }, (_, i) => at(i)));
+  });
 </script>
 
-<h3>{name}: {metric.samples.at(-1)?.[1]?.toFixed(0) ?? "unknown"}</h3>
+<h3>{name}: {current === undefined ? "unknown" : measure(current) + unit}</h3>
 <div>
-  <Plot series={[{ points, color: "var(--faint)", isFilled: true }]} height={72} unit="" />
-  <TimeAxis {end} length={LENGTH_SECONDS} />
+  <Plot
+    series={[{ points: points.map((each, i) => [i / LENGTH_SECONDS, each?.[field]]), color: "var(--faint)", isFilled: true }]}
+    partial={points.map((each) => Boolean(each?.missing.length))}
+    height={72}
+    top={unit ? 100 : undefined}
+    {unit}
+  />
+  <TimeAxis end={health.second} length={LENGTH_SECONDS} />
 </div>
 
 <style>
-  div { margin: 12px 0 0 36px; }
+  div { margin: 12px 0 0 40px; }
 </style>

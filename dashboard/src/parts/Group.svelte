@@ -46,6 +46,8 @@
       { text: "committed", color: "var(--ok)", shape: "outline" },
       { text: "not known to be committed", color: "var(--edge)", shape: "dashed" },
       { text: "conflicts with the leader's log", color: "var(--alarm)", shape: "outline" },
+      { text: "last known", color: "var(--line)", shape: "box" },
+      { text: "not recorded", color: "var(--warn)", shape: "dotted" },
     ]}
   />
   <p class="faint">
@@ -55,5 +57,6 @@
 </section>
 
 <style>
+  h2 { white-space: nowrap; }
   p { font-size: 12px; }
 </style>

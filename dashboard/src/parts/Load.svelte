@@ -7,6 +7,7 @@
   import { list, STATUSES, SYSTEMS } from "../api/verdict";
   import { health } from "../health.svelte";
   import { page } from "../page.svelte";
+  import { groupName } from "../trace/words";
   import Help from "./Help.svelte";
   import Legend from "./Legend.svelte";
   import Plot, { measure, type Series } from "./Plot.svelte";
@@ -14,6 +15,7 @@
   import TimeAxis, { timeOfDay } from "./TimeAxis.svelte";
 
   const POINTS = 120;
+  const LABEL_CHARACTER_PX = 7.5;
 
   /** The Raft group on which each system depends. The cache keeps its ring table in a group. */
   const GROUPS: Record<string, string> = { kv: "kv", cache: "ring", events: "events" };
@@ -36,7 +38,7 @@
         const points = seconds.map((second) => page.load.point(system, second, step, page.hello?.nodes ?? {}));
         return { system, points, elections: elections(GROUPS[system], page.timeline(GROUPS[system]), sinceMs) };
       });
-      return { lanes, outages: outages(page.local?.faults, page.timeline(), sinceMs) };
+      return { lanes, outages: outages(page.local?.faults, page.timeline(), page.load, sinceMs) };
     });
   });
 
@@ -48,20 +50,24 @@
     pointed = Math.round(POINTS * Math.min(1, Math.max(0, (event.clientX - left) / width)));
   }
 
-  function series(points: (Point | undefined)[], field: "throughput" | "errors" | "latencyMs"): Series["points"] {
+  function series(points: (Point | undefined)[], field: "throughput" | "errors" | "p50Ms" | "p99Ms"): Series["points"] {
     return points.map((each, i) => [i / POINTS, each?.[field]]);
   }
 
-  /** Returns the ranges of points for which some nodes did not report. */
-  function gaps(points: (Point | undefined)[]): [number, number][] {
-    const ranges: [number, number][] = [];
-    points.forEach((each, i) => {
-      if (!each?.missing.length) return;
-      if (ranges.at(-1)?.[1] === i - 1) ranges.at(-1)![1] = i;
-      else ranges.push([Math.max(0, i - 1), i]);
+  let labelsWidth = $state(0);
+
+  /** Places the outages' labels in two rows, the latest first. A label that has no room appears only in the list. */
+  const labels = $derived.by(() => {
+    const free = [labelsWidth, labelsWidth];
+    return drawn.outages.toReversed().flatMap(({ text, startMs }) => {
+      const width = Math.ceil(LABEL_CHARACTER_PX * text.length);
+      const left = Math.min(labelsWidth * x(startMs / 1000), labelsWidth - width);
+      const row = free.findIndex((edge) => left + width <= edge);
+      if (row < 0) return [];
+      free[row] = left;
+      return [{ text, left, width, row }];
     });
-    return ranges;
-  }
+  });
 
   const momentOf = (group: string, t: number) => page.link({ group, t: `${t}`, n: "" }, "raft");
 
@@ -71,10 +77,10 @@
         atMs: startMs,
         cell: endMs > startMs && endMs < 1000 * health.second ? `${text} for ${duration(endMs - startMs)}` : text,
       })),
-      ...drawn.lanes.flatMap(({ system, elections }) =>
+      ...drawn.lanes.flatMap(({ elections }) =>
         elections.map(({ group, node, term, t }) => ({
           atMs: t / 1000,
-          cell: { text: `${SYSTEMS[system]}: ${node} was elected for term ${term}`, href: momentOf(group, t) },
+          cell: { text: `${groupName(group)}: ${node} was elected for term ${term}`, href: momentOf(group, t) },
         })),
       ),
     ].sort((a, b) => b.atMs - a.atMs),
@@ -94,16 +100,9 @@
     <p class="empty loading">Waiting for the nodes to report …</p>
   {:else}
     <div class="lanes">
-      <div class="labels" aria-hidden="true">
-        {#each drawn.outages as { text, startMs }, i (i)}
-          {@const next = drawn.outages[i + 1]}
-          {@const left = x(startMs / 1000)}
-          {#if next || left < 0.8}
-            <span title={text} style:left={percent(left)} style:max-width={percent((next ? x(next.startMs / 1000) : 1) - left)}>{text}</span>
-          {:else}
-            {@const isCrowded = i > 0 && x(drawn.outages[i - 1].startMs / 1000) > 0.6}
-            <span class="latest" class:raised={isCrowded}>{text}</span>
-          {/if}
+      <div class="labels" aria-hidden="true" bind:clientWidth={labelsWidth}>
+        {#each labels as { text, left, width, row }, i (i)}
+          <span style:left="{left}px" style:width="{width}px" style:bottom="{14 * row}px">{text}</span>
         {/each}
       </div>
       {#each drawn.lanes as { system, points, elections } (system)}
@@ -117,10 +116,12 @@
             <div><dt>{UNITS[system]}</dt><dd>{shown ? measure(shown.throughput) : "unknown"}</dd></div>
             {#if shown}
               <div><dt>errors/s</dt><dd class:error={shown.errors}>{measure(shown.errors)}</dd></div>
-              <div>
-                <dt>{system === "cache" ? "ms to execute" : "ms latency"}</dt>
-                <dd>{shown.latencyMs === undefined ? "–" : measure(shown.latencyMs)}</dd>
-              </div>
+              {#each Object.entries({ p50: shown.p50Ms, p99: shown.p99Ms }) as [name, ms] (name)}
+                <div>
+                  <dt>{name} {system === "cache" ? "execution time" : "latency"}</dt>
+                  <dd>{ms === undefined ? "–" : `${measure(ms)} ms`}</dd>
+                </div>
+              {/each}
             {/if}
           </dl>
           {#if shown?.missing.length}<p class="reason">The load excludes {list(shown.missing.slice(0, 5))}.</p>{/if}
@@ -134,16 +135,22 @@
               { points: series(points, "throughput"), color: "var(--ok)", isFilled: true },
               { points: series(points, "errors"), color: "var(--alarm)", isFilled: true, hidesZero: true },
             ]}
-            height={54}
+            partial={points.map((each) => Boolean(each?.missing.length))}
+            height={48}
             unit="/s"
             clipsBursts
           />
-          <Plot series={[{ points: series(points, "latencyMs"), color: "var(--faint)" }]} height={34} unit=" ms" />
-          {#each gaps(points) as [from, to], i (i)}
-            <i class="gap" style:left={percent(from / POINTS)} style:right={percent(1 - to / POINTS)}></i>
-          {/each}
+          <Plot
+            series={[
+              { points: series(points, "p99Ms"), color: "var(--edge)" },
+              { points: series(points, "p50Ms"), color: "var(--ink)" },
+            ]}
+            height={40}
+            unit=" ms"
+            clipsBursts
+          />
           {#each elections as { group, node, term, t } (term)}
-            {@const text = `${SYSTEMS[system]}: ${node} was elected for term ${term}`}
+            {@const text = `${groupName(group)}: ${node} was elected for term ${term}`}
             <a class="election" href={momentOf(group, t)} title={text} aria-label={text} style:left={percent(x(t / 1e6))}></a>
           {/each}
           {#if pointed !== undefined}<i class="cursor" style:left={percent(pointed / POINTS)}></i>{/if}
@@ -156,7 +163,8 @@
       items={[
         { text: "successful requests", color: "var(--ok)", shape: "line" },
         { text: "errors", color: "var(--alarm)", shape: "line" },
-        { text: "mean latency", color: "var(--faint)", shape: "line" },
+        { text: "p50", color: "var(--ink)", shape: "line" },
+        { text: "p99", color: "var(--edge)", shape: "line" },
         { text: "fault or outage", color: "color-mix(in srgb, var(--alarm) 25%, transparent)", shape: "box" },
         { text: "election", color: "var(--link)", shape: "diamond" },
         { text: "a node did not report", color: "var(--warn)", shape: "dotted" },
@@ -180,21 +188,18 @@
   .labels, .plots, .axis { margin-left: 52px; }
   .labels, .axis { grid-column: -2; }
   .labels { position: relative; height: 30px; }
-  .labels span { position: absolute; bottom: 0; overflow: hidden; color: var(--alarm); font-size: 11px; font-weight: 600; }
+  .labels span { position: absolute; overflow: hidden; color: var(--alarm); font-size: 11px; font-weight: 600; }
   .labels span { line-height: 14px; text-overflow: ellipsis; white-space: nowrap; }
-  .labels .latest { right: 0; }
-  .labels .raised { bottom: 14px; }
   .facts { padding-top: 10px; }
   h3 { display: flex; gap: 8px; justify-content: space-between; align-items: center; margin: 0; }
   .reason { margin: 0; color: var(--faint); font-size: 12px; line-height: 1.3; }
-  dl { display: flex; margin: 4px 0 0; }
-  dl div { display: flex; flex: 1; flex-direction: column-reverse; }
+  dl { display: grid; grid-template-columns: 1fr 1fr; gap: 2px 8px; margin: 4px 0 0; }
+  dl div { display: flex; flex-direction: column-reverse; }
   dt { color: var(--faint); font-size: 11px; white-space: nowrap; }
   dd { margin: 0; font-size: 17px; font-weight: 650; font-variant-numeric: tabular-nums; line-height: 1.2; }
-  .plots { position: relative; display: grid; gap: 6px; align-content: end; min-height: 126px; padding-top: 18px; }
+  .plots { position: relative; display: grid; gap: 22px; align-content: end; padding-top: 32px; }
   i { position: absolute; top: 0; bottom: 0; pointer-events: none; }
   .outage { border-left: 1px solid var(--alarm); background: color-mix(in srgb, var(--alarm) 9%, transparent); }
-  .gap { top: auto; bottom: 36px; border-top: 2px dotted var(--warn); }
   .cursor { border-left: 1px solid var(--link); }
   .election { position: absolute; top: -2px; width: 24px; height: 24px; translate: -50%; }
   .election::before { content: ""; position: absolute; inset: 7.5px; background: var(--link); rotate: 45deg; }
@@ -204,10 +209,8 @@
 
   @media (max-width: 600px) {
     .lanes { grid-template-columns: minmax(0, 1fr); }
-    .labels, .plots, .axis { margin-left: 46px; }
+    .labels, .plots, .axis { margin-left: 54px; }
     .labels { order: 1; }
-    .labels span { top: 0; bottom: auto; }
-    .labels .raised { top: 14px; }
     .facts { padding-top: 16px; }
   }
 </style>

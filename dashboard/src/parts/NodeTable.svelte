@@ -1,24 +1,28 @@
 <!-- The state of each node of a Raft group, as a table. -->
 <script lang="ts">
-  import { ago } from "../api/freshness";
-  import { divergence, type Moment, type NodeMoment } from "../trace/timeline";
-  import Table from "./Table.svelte";
+  import { age } from "../api/freshness";
+  import { divergence, isOutdated, reached, type Moment, type NodeMoment } from "../trace/timeline";
+  import Table, { lastKnown } from "./Table.svelte";
 
   const { moment, isLive }: { moment: Moment; isLive: boolean } = $props();
 
-  const HEAD = ["node", "role", "term", "vote", "last", "commit", "applied", "match", "next", "mode", "diverges at"];
+  const HEAD = ["node", "role", "term", "vote", "last", "commit", "applied", "match", "next", "mode", "diverges at", "as of"];
 
-  function row({ name, health, state, ageMs }: NodeMoment) {
+  const atLeast = (recorded = 0, known = 0) => (known > recorded ? `≥ ${known}` : recorded);
+
+  function row(node: NodeMoment) {
+    const { name, health, state, ageMs } = node;
     const seen = moment.leader?.followers.find((follower) => follower.node === name);
-    const own = [state?.term, state?.vote, state?.last, state?.commit, state?.applied];
+    const known = state && !isOutdated(node) ? reached(state, moment) : undefined;
+    const indexes = (["last", "commit"] as const).map((field) => state && atLeast(state[field], known?.[field]));
+    const own = [state?.term, state?.vote, ...indexes, state?.applied].map((value) => lastKnown(value, isOutdated(node)));
     const role = health === "alive" ? state?.role : health;
-    const age = isLive ? [ageMs === undefined ? "" : ago(ageMs)] : [];
     const progress = [seen?.match, seen?.next, seen?.state];
-    return [{ text: name, isNode: true }, role, ...own, ...progress, divergence(state, moment.leader), ...age];
+    return [{ text: name, isNode: true }, role, ...own, ...progress, divergence(node, moment.leader), age(ageMs, isLive)];
   }
 </script>
 
 <section class="wide">
   <h2>State of each node</h2>
-  <Table name="Nodes" head={isLive ? [...HEAD, "as of"] : HEAD} rows={moment.nodes.length ? moment.nodes.map(row) : undefined} />
+  <Table name="Nodes" head={HEAD} rows={moment.nodes.length ? moment.nodes.map(row) : undefined} />
 </section>

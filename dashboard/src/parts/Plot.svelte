@@ -30,16 +30,34 @@
     unit: string;
     /** Whether a short burst may leave the scale, so that it does not flatten the rest of the line. */
     clipsBursts?: boolean;
+    /** A fixed top of the scale, such as 100 for a percentage. */
+    top?: number;
+    /** For each point, whether it lacks the counts of a node. */
+    partial?: boolean[];
   }
 
-  const { series, height, unit, clipsBursts = false }: Props = $props();
+  const { series, height, unit, clipsBursts = false, top, partial = [] }: Props = $props();
 
   const values = $derived(series.flatMap(({ points }) => points.flatMap(([, value]) => value ?? [])));
   const max = $derived.by(() => {
+    if (top) return top;
     const sorted = values.filter((value) => value > 0).sort((a, b) => a - b);
     const limit = clipsBursts ? 2 * sorted[Math.floor(0.9 * sorted.length)] : Infinity;
     return ceiling(sorted.length ? Math.min(sorted.at(-1)!, limit) : 0);
   });
+
+  /** The points above the scale. Each is marked, and the highest is labeled with its value. */
+  const clipped = $derived(series.flatMap(({ points }) => points.filter(([, value = 0]) => value > max)));
+  const peak = $derived(clipped.toSorted((a, b) => b[1]! - a[1]!)[0]);
+
+  /** The ranges of positions in which the points are partial. */
+  const gaps = $derived(
+    partial.flatMap((isPartial, i) => {
+      if (!isPartial || partial[i - 1]) return [];
+      const last = [...partial, false].indexOf(false, i) - 1;
+      return [[Math.max(0, i - 1), last].map((each) => each / (partial.length - 1))];
+    }),
+  );
 
   /** Splits a series at its gaps, and returns the coordinates of each part. */
   function parts({ points, hidesZero }: Series): string[][] {
@@ -67,7 +85,10 @@
       </g>
     {/each}
   </svg>
-  {#if values.length}<span>{measure(max)}{unit}</span>{/if}
+  {#each gaps as [from, to], i (i)}<i class="gap" style:left="{100 * from}%" style:width="{100 * (to - from)}%"></i>{/each}
+  {#each clipped as [x], i (i)}<i class="clipped" style:left="{100 * x}%"></i>{/each}
+  {#if peak}<small class:before={peak[0] > 0.5} style:left="{100 * peak[0]}%">peak {measure(peak[1]!)}{unit}</small>{/if}
+  {#if values.length}<span class="top">{measure(max)}{unit}</span><span class="zero">0</span>{/if}
 </div>
 
 <style>
@@ -76,6 +97,13 @@
   .area { fill: currentcolor; opacity: 0.14; }
   .line { fill: none; stroke: currentcolor; stroke-width: 1.5; stroke-linecap: round; stroke-linejoin: round; }
   .line { vector-effect: non-scaling-stroke; }
-  span { position: absolute; top: -7px; right: 100%; padding-right: 5px; color: var(--faint); }
+  span { position: absolute; right: 100%; padding-right: 5px; color: var(--faint); }
   span { font-size: 11px; line-height: 1.2; white-space: nowrap; }
+  .top { top: -5px; }
+  .zero { bottom: -5px; }
+  i, small { position: absolute; }
+  .gap { bottom: -4px; border-top: 2px dotted var(--warn); }
+  .clipped { top: -10px; border: 4px solid transparent; border-bottom: 6px solid var(--faint); translate: -50%; }
+  small { top: -16px; padding: 0 12px; color: var(--faint); font-size: 10px; line-height: 12px; white-space: nowrap; }
+  .before { translate: -100%; }
 </style>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { page } from "../page.svelte";
   import { ringHistory } from "../ringHistory.svelte";
+  import { groupName } from "../trace/words";
   import { startReplay } from "./Player.svelte";
 
   /** How long a failover is offered, in microseconds. The Raft view lists the older ones. */
@@ -25,7 +26,6 @@
   const hasRingFailover = $derived(
     episode?.steps.some(({ kind, ring }) => kind === "failover" && ring.at * 1000 > dismissedAt && isRecent(ring.at)),
   );
-  const isReplaying = $derived(page.view === "cache" ? page.param("ring") : page.view === "raft" && page.param("scene") + page.param("replay"));
 
   function isRecent(atMs: number): boolean {
     return performance.timeOrigin + page.now - atMs < OFFER_MICROS / 1000;
@@ -38,11 +38,11 @@
   $effect(() => ringHistory.follow());
 </script>
 
-{#if (offered || hasRingFailover) && !isReplaying}
-  <aside class="wide callout row" aria-label="Failover">
+{#if (offered || hasRingFailover) && !page.isReplaying}
+  <aside class="callout row" aria-label="Failover">
     <p>
       {#if offered}
-        <strong>{offered.node} has taken over as the leader of {offered.group}.</strong>
+        <strong>{groupName(offered.group)}: {offered.node} was elected for term {offered.term}.</strong>
       {:else}
         <strong>The cache has failed over.</strong>
       {/if}
@@ -58,8 +58,7 @@
 {/if}
 
 <style>
-  /* The offer is at the end of the page, so that its arrival moves no control from under the pointer. */
-  aside { --tone: var(--link); --tone-soft: var(--link-soft); position: sticky; bottom: 12px; margin: 0; }
+  aside { --tone: var(--link); --tone-soft: var(--link-soft); margin: 0; pointer-events: auto; }
   aside { box-shadow: 0 2px 14px #0004; }
   p { margin: 0 8px 0 0; }
 </style>

@@ -1,23 +1,23 @@
-<!-- Draws the virtual nodes, with primaries on the outer circle and replicas on the inner circle, around the nodes. -->
+<!-- Draws the shards, with primaries on the outer circle and replicas on the inner circle, around the nodes. -->
 <script lang="ts">
   import { page } from "../page.svelte";
   import { between } from "../trace/drawing";
-  import type { RingState, VNode } from "../api/ring";
+  import type { RingState, Shard } from "../api/ring";
 
   interface Props {
     ring: RingState;
-    /** The virtual node to point at. */
+    /** The shard to point at. */
     marked?: number;
-    /** The virtual nodes to emphasize; all others are dimmed. */
+    /** The shards to emphasize; all others are dimmed. */
     changed?: number[];
     flows?: [from: string, to: string][];
   }
 
   const { ring, marked, changed = [], flows = [] }: Props = $props();
-  const { vnodes, nodes } = $derived(ring);
+  const { shards, nodes } = $derived(ring);
 
-  /** The part of a virtual node that is drawn; a gap separates it from the next one, if there is one. */
-  const filled = $derived(vnodes.length > 1 ? 0.9 : 1);
+  /** The part of a shard that is drawn; a gap separates it from the next one, if there is one. */
+  const filled = $derived(shards.length > 1 ? 0.9 : 1);
   const emphasized = $derived(new Set(changed));
   const radius = $derived(nodes.length <= 4 ? 24 : 20);
   const places = $derived(
@@ -30,26 +30,26 @@
   );
 
   function point(place: number, distance: number): string {
-    const angle = (2 * Math.PI * place) / vnodes.length;
+    const angle = (2 * Math.PI * place) / shards.length;
     return `${(distance * Math.sin(angle)).toFixed(2)} ${(-distance * Math.cos(angle)).toFixed(2)}`;
   }
 
-  /** Builds one path for the selected virtual nodes. Each takes two SVG arcs, because one arc cannot close a circle. */
-  function arcs(distance: number, wanted: (vnode: VNode, index: number) => boolean): string {
+  /** Builds one path for the selected shards. Each takes two SVG arcs, because one arc cannot close a circle. */
+  function arcs(distance: number, wanted: (shard: Shard, index: number) => boolean): string {
     const to = (place: number) => `A${distance} ${distance} 0 0 1 ${point(place, distance)}`;
-    return vnodes.map((v, i) => (wanted(v, i) ? `M${point(i, distance)}${to(i + 0.5)}${to(i + filled)}` : "")).join("");
+    return shards.map((v, i) => (wanted(v, i) ? `M${point(i, distance)}${to(i + 0.5)}${to(i + filled)}` : "")).join("");
   }
 </script>
 
 <svg class="ring" viewBox="-170 -170 340 340" role="img" aria-label="The ring">
   {#each nodes as { name } (name)}
     <g class={page.hue(name)}>
-      <path class="primary" d={arcs(132, (vnode) => vnode.primary === name)} />
-      <path class="replica" d={arcs(104, (vnode) => vnode.primary !== name && vnode.inSync.includes(name))} />
+      <path class="primary" d={arcs(132, (shard) => shard.primary === name)} />
+      <path class="replica" d={arcs(104, (shard) => shard.primary !== name && shard.inSync.includes(name))} />
     </g>
   {/each}
-  <path class="moving" d={arcs(157, (vnode) => vnode.isMoving)} />
-  <path class="unavailable" d={arcs(132, (vnode) => vnode.isUnavailable)} />
+  <path class="moving" d={arcs(157, (shard) => shard.isMoving)} />
+  <path class="unavailable" d={arcs(132, (shard) => shard.isUnavailable)} />
   {#if changed.length}<path class="dimmed" d={arcs(130, (_, i) => !emphasized.has(i))} />{/if}
   {#if marked !== undefined}
     <path class="marked" d="M{point(marked + 0.45, 92)}L{point(marked + 0.45, 168)}" />

@@ -6,7 +6,7 @@
   import { millis } from "../trace/lines";
   import type { Progress } from "../trace/progress";
   import type { Flight } from "../trace/replay";
-  import type { Moment, NodeMoment } from "../trace/timeline";
+  import { isOutdated, type Moment, type NodeMoment } from "../trace/timeline";
 
   interface Props {
     moment: Moment;
@@ -34,9 +34,10 @@
 
   const remaining = (micros: number) => (micros < 10e6 ? millis(micros) : `${Math.round(micros / 1e6)} s`);
 
-  function detail({ state, ageMs }: NodeMoment): string {
+  function detail(node: NodeMoment): string {
+    const { state, ageMs } = node;
     if (ageMs !== undefined && page.isLive && !hasLabels) return Number.isFinite(ageMs) ? ago(ageMs) : "";
-    return state ? `term ${state.term}` : "";
+    return state && !isOutdated(node) ? `term ${state.term}` : "";
   }
 
   /** Heartbeats and acknowledgements in the background have no label, so that they do not hide the step's subject. */

@@ -9,6 +9,11 @@
     | number
     | undefined
     | { text: string | number; href?: string; act?: () => Promise<Outcome | void> | void; tone?: Tone; isNode?: boolean };
+
+  /** Marks a value that may have changed since it was reported. */
+  export function lastKnown(value: string | number | undefined, isOutdated: boolean): Cell {
+    return isOutdated && (value ?? "") !== "" ? `was ${value}` : value;
+  }
 </script>
 
 <script lang="ts">
@@ -26,15 +31,18 @@
 
   const { name, head, rows, empty = "none" }: Props = $props();
   const action = new Action();
-  /** A narrow screen hides the columns that have no content. */
+  /** The columns that have no content are hidden. */
   const isBlank = $derived(head.map((_, i) => Boolean(rows?.length) && rows!.every((row) => (row[i] ?? "") === "")));
   let visibleWidth = $state(0);
   let fullWidth = $state(0);
+  /** The width that the columns needed when they last overflowed. With less space, each row is a block of labeled values. */
+  let neededWidth = $state(0);
+  $effect(() => {
+    if (visibleWidth && fullWidth > visibleWidth + 1) neededWidth = fullWidth;
+  });
 </script>
 
-<!-- A table that scrolls must be focusable, so that the arrow keys can scroll it. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="table" tabindex={fullWidth > visibleWidth ? 0 : undefined} bind:clientWidth={visibleWidth}>
+<div class="table" class:stacked={visibleWidth < neededWidth} bind:clientWidth={visibleWidth}>
   <table aria-label={name} bind:clientWidth={fullWidth}>
     <thead>
       <tr>
@@ -45,7 +53,7 @@
       {#each rows ?? [] as row, i (i)}
         <tr>
           {#each row as cell, j (j)}
-            <td class:blank={isBlank[j]}>
+            <td class:blank={isBlank[j]} class:unset={(cell ?? "") === ""} data-label={head[j]}>
               {#if typeof cell !== "object"}
                 {cell}
               {:else if cell.act}
@@ -53,7 +61,7 @@
               {:else if cell.href}
                 <a href={cell.href}>{cell.text}</a>
               {:else if cell.isNode}
-                <span class="dot {page.hue(`${cell.text}`)}"></span>{cell.text}
+                <span class="node"><span class="dot {page.hue(`${cell.text}`)}"></span>{cell.text}</span>
               {:else}
                 <span class={cell.tone && ["badge", cell.tone]}>{cell.text}</span>
               {/if}
@@ -69,9 +77,13 @@
 <Message of={action} />
 
 <style>
-  .empty { padding: 14px 0; white-space: normal; }
-
-  @media (max-width: 600px) {
-    .blank { display: none; }
-  }
+  th, td { white-space: normal; overflow-wrap: break-word; }
+  td { max-width: 50em; }
+  .node { white-space: nowrap; }
+  .empty { padding: 14px 0; }
+  .blank, .stacked thead, .stacked .unset { display: none; }
+  .stacked :is(table, tbody) { display: block; }
+  .stacked tr { display: flex; flex-wrap: wrap; gap: 4px 16px; padding: 8px 0; border-top: 1px solid var(--line); }
+  .stacked td { padding: 0; border: 0; overflow-wrap: anywhere; }
+  .stacked td::before { content: attr(data-label); display: block; color: var(--faint); font-size: 11px; }
 </style>

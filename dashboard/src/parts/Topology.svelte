@@ -4,6 +4,7 @@
   import { countdown, describeFault, FAULT_WORDS, isProcessFault, target } from "../api/faults";
   import { health } from "../health.svelte";
   import { page } from "../page.svelte";
+  import { groupName } from "../trace/words";
   import FaultMenu, { type Selection } from "./FaultMenu.svelte";
   import Help from "./Help.svelte";
   import Legend from "./Legend.svelte";
@@ -11,15 +12,13 @@
 
   /** A larger cluster is drawn as a grid without links. */
   const MAX_NODES_WITH_LINKS = 5;
-  const LEADERSHIPS = { kv: "keys", events: "events", ring: "ring" };
+  const LEADERSHIPS = ["kv", "events", "ring"];
 
   const names = $derived(Object.keys(page.hello?.nodes ?? {}));
   const hasLinks = $derived(names.length <= MAX_NODES_WITH_LINKS);
   const canInject = $derived(page.hello?.chaos === true);
   const leaders = $derived(
-    Object.entries(LEADERSHIPS)
-      .filter(([group]) => page.groups.includes(group))
-      .map(([group, word]) => ({ word, node: page.present(group).leader?.node })),
+    LEADERSHIPS.map((group) => ({ word: groupName(group), node: page.present(group).leader?.node })),
   );
   const pairs = $derived(hasLinks ? names.flatMap((node, i) => names.slice(i + 1).map((to) => ({ node, to }))) : []);
 
@@ -30,7 +29,7 @@
   const LAYOUTS = [
     [[50, 50]],
     [[18, 50], [82, 50]],
-    [[50, 15], [82, 85], [18, 85]],
+    [[50, 17], [82, 83], [18, 83]],
     [[18, 12], [82, 12], [82, 88], [18, 88]],
     [[50, 10], [85, 42], [75, 90], [25, 90], [15, 42]],
   ];
@@ -126,7 +125,7 @@
       >
         <strong><span class="dot"></span>{node}</strong>
         <span class="badge {tone}">{text}</span>
-        <small>{leads.length ? `leads ${leads.join(", ")}` : ""}</small>
+        {#if leads.length}<small>leader of {#each leads as word (word)}<br />{word}{/each}</small>{/if}
       </button>
     {:else}
       <p class="empty loading">Waiting for the nodes to report …</p>
@@ -157,6 +156,7 @@
     <Legend
       items={[
         { text: "link", color: "var(--edge)", shape: "line" },
+        { text: "fault requested", color: "var(--warn)", shape: "line" },
         { text: "cut (partitioned)", color: "var(--alarm)", shape: "dotted" },
         { text: "slow or lossy", color: "var(--alarm)", shape: "dashed" },
       ]}
@@ -188,12 +188,12 @@
   section { flex: 1 1 360px; }
   .heading, .hint { margin: 0; }
   .hint { margin-top: 4px; font-size: 13px; }
-  .map { position: relative; max-width: 460px; height: 264px; margin: 14px auto; }
-  .map.crowded { height: 350px; }
+  .map { position: relative; max-width: 460px; height: 300px; margin: 14px auto; }
+  .map.crowded { height: 380px; margin-block: 24px; }
   svg { position: absolute; height: 100%; }
   .wire { stroke: var(--tone, var(--edge)); stroke-width: 2; }
   .wire.idle { stroke: var(--line); }
-  .wire.warn, .wire.slow, .wire.lossy { stroke-dasharray: 9 5; }
+  .wire.slow, .wire.lossy { stroke-dasharray: 9 5; }
   .wire.cut { stroke-width: 3; stroke-dasharray: 0 8; stroke-linecap: round; }
   .wire.chosen { stroke: var(--tone, var(--link)); stroke-width: 4; }
   .reach { stroke: transparent; stroke-width: 24; cursor: pointer; }

@@ -47,12 +47,12 @@
         {#if demoAgeMs > STALE_MS}
           <dd class="warning">as of {ago(demoAgeMs)}</dd>
         {:else}
-          <dd>{count(sum("failed"))} others failed</dd>
+          <dd>{sum("failed") ? `${count(sum("failed"))} more failed or timed out` : "no write has failed"}</dd>
         {/if}
       </div>
       <div>
         <dt>Lost</dt>
-        <dd class={["number", losses.length ? "error" : isChecked && "safe"]}>
+        <dd class={["number", losses.length ? "error" : isChecked && demoAgeMs <= STALE_MS && "safe"]}>
           {isChecked || losses.length ? count(sum("lost")) : "unknown"}
         </dd>
         {#if losses.length}<dd class="error">{losses.join(", ")}</dd>{/if}

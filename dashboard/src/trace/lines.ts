@@ -1,4 +1,5 @@
-// The lines of a trace, as specified in docs/reference/formats.md, and their descriptions for display.
+// The lines of a trace, as specified in raft/node/FORMATS.md, and their descriptions for display.
+import { entries } from "./words";
 
 interface Common {
   /** Microseconds. */
@@ -103,34 +104,42 @@ export function conflict(one: State, other: State): number | undefined {
   });
 }
 
-export function content(message: Message): string {
-  const vote = message.pre ? "pre-vote" : "vote";
-  switch (message.type) {
+function content({ type, pre, ok, index = 0, entries: count }: Message): string {
+  const vote = pre ? "pre-vote" : "vote";
+  switch (type) {
     case "VoteRequest":
-      return `${vote}?`;
+      return `a request for a ${vote}`;
     case "VoteResponse":
-      return `${vote} ${message.ok ? "granted" : "denied"}`;
+      return `a reply that ${ok ? "grants" : "denies"} the ${vote}`;
     case "AppendRequest":
-      return message.entries ? `append ${message.entries} after index ${message.index}` : "heartbeat";
+      return count ? entries(index + 1, index + count) : "a heartbeat";
     case "AppendResponse":
-      return message.ok ? `matched up to ${message.index}` : `no match at ${message.index}`;
+      if (!ok) return `a rejection of the entries after index ${index}`;
+      return index ? `a confirmation that their logs match up to entry ${index}` : "a reply that confirms no entries yet";
+    case "TimeoutNow":
+      return "a request to start an election at once";
     default:
-      return message.type;
+      return `a message of type ${type}`;
   }
+}
+
+function describeHealth(line: Health): string {
+  const links = [...linkFaults(line)].map(([peer, fault]) => `; its link to ${peer} is ${fault}`);
+  return `${line.node} ${line.health === "refuses" ? "rejects the dashboard's requests" : `is ${line.health}`}${links.join("")}`;
 }
 
 export function describe(line: Line): string {
   switch (line.kind) {
     case "state":
-      return `${line.node} is ${line.role} in term ${line.term} (last index ${line.last}, commit index ${line.commit})`;
+      return `${line.node} is ${line.role} in term ${line.term}; its log ends at index ${line.last}, and its commit index is ${line.commit}`;
     case "send":
-      return `${line.node} sends to ${line.peer}: ${content(line)} (term ${line.term})`;
+      return `${line.node} sends ${line.peer} ${content(line)} (term ${line.term})`;
     case "receive":
       // The course's scenarios represent an election timeout as a message from a node to itself.
       if (line.peer === line.node) return `${line.node} times out`;
-      return `${line.node} receives from ${line.peer}: ${content(line)} (term ${line.term})`;
+      return `${line.node} receives from ${line.peer} ${content(line)} (term ${line.term})`;
     case "health":
-      return `${line.node} is ${line.health}${line.links && `, with link faults ${line.links}`}`;
+      return describeHealth(line);
     case "timer":
       return `${line.node}'s election timer expires in ${millis(line.left)}`;
     case "client":

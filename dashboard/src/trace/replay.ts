@@ -3,6 +3,7 @@ import { isMessage, type Line, type Message, type State } from "./lines";
 import { narrate, type Step } from "./narration";
 import { progress, type Progress } from "./progress";
 import { isSame, Timeline, type Moment } from "./timeline";
+import { groupName } from "./words";
 
 /** How far before an election its cause is searched for, and how long its aftermath is followed, in microseconds. */
 const MAX_LEAD = 10_000_000;
@@ -211,5 +212,5 @@ export function failoverReplay(timeline: Timeline, victory: State): Replay {
     const text = `Before the failover, ${former.leader} is the leader of term ${former.term}, and the other nodes follow it as long as its messages arrive.`;
     steps.unshift({ index: start, text, nodes: [former.leader] });
   }
-  return new Replay(`${victory.group}: ${victory.node} becomes the leader of term ${victory.term}`, excerpt, steps);
+  return new Replay(`${groupName(victory.group)}: ${victory.node} becomes the leader of term ${victory.term}`, excerpt, steps);
 }

@@ -1,4 +1,4 @@
-import { conflict, isMessage, isSimulated, linkFaults } from "./lines";
+import { conflict, isMessage, isSimulated, linkFaults, termAt } from "./lines";
 import type { Health, Line, Message, Note, State } from "./lines";
 
 const MAX_LINES = 200_000;
@@ -33,6 +33,7 @@ export class Timeline {
   private fresh: Line[] = [];
   private names = new Set<string>();
   readonly notes: Note[] = [];
+  readonly healths: Health[] = [];
   private roles = new Map<string, string>();
   private victories: State[] = [];
   private firstLedTerm = Infinity;
@@ -41,6 +42,7 @@ export class Timeline {
     this.fresh.push(line);
     this.names.add(line.node);
     if (line.kind === "note") this.notes.push(line);
+    if (line.kind === "health") this.healths.push(line);
     if (line.kind !== "state") return;
     if (line.role === "leader" && this.roles.get(line.node) === "candidate") this.victories.push(line);
     if (line.leader) this.firstLedTerm = Math.min(this.firstLedTerm, line.term);
@@ -171,10 +173,15 @@ export function isSame(sent: Message, got: Message): boolean {
   return (["type", "term", "index", "entries", "pre", "ok"] as const).every((field) => sent[field] === got[field]);
 }
 
-/** A node counts as alive again if it has reported its state since it was last found unreachable. */
+/**
+ * A node counts as alive again if it has reported its state since it was last found unreachable. A real node repeats
+ * its state every second, so a node whose lines have stopped may have crashed while no dashboard was watching.
+ */
 function nodeOf(name: string, t: number, state?: State, health?: Health): NodeMoment {
   const isBack = state && health && state.t > health.t;
-  const word = !health || isBack ? "alive" : health.health;
+  const reported = !health || isBack ? "alive" : health.health;
+  const hasStopped = state && !isSimulated(t) && t - state.t > MAX_SAMPLE_SKEW;
+  const word = reported === "alive" && hasStopped ? "unknown" : reported;
   return {
     name,
     state,
@@ -184,7 +191,31 @@ function nodeOf(name: string, t: number, state?: State, health?: Health): NodeMo
   };
 }
 
+/** Whether a node may have changed since its last recorded state. A simulation records every state. */
+export function isOutdated({ state, ageMs }: NodeMoment): boolean {
+  return state !== undefined && ageMs !== undefined && !isSimulated(state.t);
+}
+
+/**
+ * The indexes that a node has reached according to the other nodes, whose samples can be newer than its own. A leader
+ * has every entry of its term and commits first, and a follower has every entry that it has confirmed.
+ */
+export function reached(state: State, { nodes }: Moment): { last: number; commit: number } {
+  let { last, commit } = state;
+  for (const { state: other } of isSimulated(state.t) ? [] : nodes) {
+    if (!other) continue;
+    if (state.role === "leader" && termAt(other, other.last) === state.term) {
+      last = Math.max(last, other.last);
+      if (termAt(other, other.commit) === state.term) commit = Math.max(commit, other.commit);
+    } else if (other.term >= state.term) {
+      last = Math.max(last, other.followers.find(({ node }) => node === state.node)?.match ?? 0);
+    }
+  }
+  return { last, commit };
+}
+
 /** The first index at which a log differs from the leader's: its entries from there on will be overwritten. */
-export function divergence(state?: State, leader?: State): number | undefined {
-  return state && leader && state.term <= leader.term ? conflict(state, leader) : undefined;
+export function divergence(node: NodeMoment, leader?: State): number | undefined {
+  const { state } = node;
+  return state && leader && !isOutdated(node) && state.term <= leader.term ? conflict(state, leader) : undefined;
 }

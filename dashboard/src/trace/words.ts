@@ -1,5 +1,15 @@
 // The phrases that the narrations of Raft and of the ring share.
 
+/** The names of the Raft groups, in the order of display. */
+export const GROUP_NAMES: Record<string, string> = {
+  kv: "Key-value store",
+  events: "Event store",
+  ring: "Cache ring",
+  subjects: "Encryption keys",
+};
+
+export const groupName = (group: string) => GROUP_NAMES[group] ?? group;
+
 /** Joins names as in "n1, n2 and n3". */
 export function list(names: string[]): string {
   const sorted = names.toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));

@@ -9,7 +9,8 @@
   import CacheRing from "../parts/CacheRing.svelte";
   import Chart from "../parts/Chart.svelte";
   import Help from "../parts/Help.svelte";
-  import Table, { type Cell } from "../parts/Table.svelte";
+  import Legend from "../parts/Legend.svelte";
+  import Table, { lastKnown, type Cell } from "../parts/Table.svelte";
 
   const TOP_KEYS = 8;
 
@@ -19,14 +20,14 @@
   const trouble = $derived(fresh.find((node) => node.cacheTrouble));
 
   const percent = (hits: number, misses: number) => (hits + misses ? (100 * hits) / (hits + misses) : null);
-  const rate = (counter: string) => page.rates.perSecond(counter);
 
   function nodeRow({ node, cache, isFresh, ageMs }: Report): Cell[] {
     const { keys, usedBytes, maxBytes, hits, misses, evicted, clients } = cache!;
     const memory = bytes(usedBytes) + (maxBytes ? ` of ${bytes(maxBytes)}` : "");
     const ratio = percent(hits, misses);
     const age: Cell = isFresh ? "" : { text: ago(ageMs), tone: "warn" };
-    return [{ text: node, isNode: true }, count(keys), memory, ratio === null ? "no reads" : `${ratio.toFixed(0)}%`, count(evicted), clients, age];
+    const values = [count(keys), memory, ratio === null ? "no reads" : `${ratio.toFixed(0)}%`, count(evicted), clients];
+    return [{ text: node, isNode: true }, ...values.map((value) => lastKnown(value, !isFresh)), age];
   }
 
   function top(kind: "hot" | "big", field: string, format: (amount: number) => string): Cell[][] | undefined {
@@ -55,9 +56,10 @@
   {/if}
   {#if trouble}<p class="callout warn">The hot and big keys of {trouble.node} are unavailable: {trouble.cacheTrouble}</p>{/if}
   <div class="charts">
-    <div><Chart name="Commands per second" value={() => rate("commands")} /></div>
-    <div><Chart name="Hit ratio (%)" value={() => percent(rate("hits") ?? 0, rate("misses") ?? 0)} /></div>
+    <div><Chart name="Commands per second" field="throughput" /></div>
+    <div><Chart name="Hit ratio" field="hitPercent" /></div>
   </div>
+  <Legend items={[{ text: "a node did not report", color: "var(--warn)", shape: "dotted" }]} />
   <Table
     name="Caches"
     head={["node", "keys", "memory", "hit ratio since start", "evicted", "clients", "as of"]}
@@ -74,6 +76,6 @@
 </section>
 
 <style>
-  .charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(320px, 100%), 1fr)); gap: 0 32px; margin-bottom: 12px; }
+  .charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(320px, 100%), 1fr)); gap: 0 32px; }
   .heading a { padding: 3px 0; font-size: 13px; }
 </style>

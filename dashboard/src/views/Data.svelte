@@ -1,5 +1,6 @@
 <!-- The data browser: a list of one store's items, and beside it the item that the URL opens. -->
 <script lang="ts">
+  import { SYSTEMS } from "../api/verdict";
   import Entries from "../data/Entries.svelte";
   import EventLog from "../data/EventLog.svelte";
   import Keys from "../data/Keys.svelte";
@@ -7,16 +8,14 @@
   import { page } from "../page.svelte";
   import Help from "../parts/Help.svelte";
 
-  const STORES = { kv: "Key-value store", cache: "Cache", events: "Event store" };
-
   const running = $derived([...page.groups, page.statistics.some((node) => node.cache) && "cache"]);
-  const store = $derived(page.param("store") || (Object.keys(STORES).find((name) => running.includes(name)) ?? "kv"));
+  const store = $derived(page.param("store") || (Object.keys(SYSTEMS).find((name) => running.includes(name)) ?? "kv"));
   const listsStreams = $derived(page.param("list") === "streams");
 </script>
 
 <div class="wide row">
   <nav class="tabs" aria-label="Stores">
-    {#each Object.entries(STORES) as [name, title] (name)}
+    {#each Object.entries(SYSTEMS) as [name, title] (name)}
       <a href={dataLink({ store: name })} aria-current={name === store ? "true" : undefined}>{title}</a>
     {/each}
   </nav>

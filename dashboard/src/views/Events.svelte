@@ -7,7 +7,7 @@
   import { count, page, polled } from "../page.svelte";
   import Help from "../parts/Help.svelte";
   import Status from "../parts/Status.svelte";
-  import Table, { type Cell, type Tone } from "../parts/Table.svelte";
+  import Table, { lastKnown, type Cell, type Tone } from "../parts/Table.svelte";
   import Totals from "../parts/Totals.svelte";
   import { majority } from "../api/present";
 
@@ -61,7 +61,7 @@
         const text = isKnown ? state : "unknown";
         const failures: Cell = quarantined ? { text: count(quarantined), tone: "alarm" } : 0;
         const age: Cell = isStale ? { text: ago(ageMs), tone: "warn" } : "";
-        return [name, { text, tone: TONES[text] ?? "warn" }, isStale ? "unknown" : lag(position), failures, age];
+        return [name, { text, tone: TONES[text] ?? "warn" }, isStale ? "unknown" : lag(position), isStale ? lastKnown(count(quarantined), true) : failures, age];
       });
   });
 

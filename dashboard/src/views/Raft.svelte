@@ -13,6 +13,7 @@
   import { progress } from "../trace/progress";
   import { failoverReplay, failoverSpan, flight, isNumbered, WAITING, wholeReplay, type Picture } from "../trace/replay";
   import { sceneReplay, SCENES } from "../trace/scenes";
+  import { groupName } from "../trace/words";
 
   const MAX_LISTED_FAILOVERS = 4;
 
@@ -91,7 +92,7 @@
     {#if page.groups.length > 1}
       <nav class="tabs" aria-label="Raft groups">
         {#each page.groups as group (group)}
-          <a href={page.link({ group, n: "" })} aria-current={group === page.group ? "true" : undefined}>{group}</a>
+          <a href={page.link({ group, n: "" })} aria-current={group === page.group ? "true" : undefined}>{groupName(group)}</a>
         {/each}
       </nav>
     {/if}
