@@ -110,7 +110,7 @@
   {/if}
   <div class="dock wide">
     <div class="notice">
-      <div role="status" class="gone">{#if page.gone}<p class="callout warn">{page.gone}</p>{/if}</div>
+      <div role="status" class="gone">{#if page.gone && !page.isReplaying}<p class="callout warn">{page.gone}</p>{/if}</div>
       <!-- The Cluster view shows this outcome next to its controls. -->
       {#if !isCluster && (page.faultAction.isPending || page.faultAction.ageMs < TOAST_MS)}
         <Message of={page.faultAction} />

@@ -48,14 +48,16 @@ class Health {
   }
 
   private judge(system: string): Verdict {
-    if (!page.isCurrent) return { status: "unknown", reason: "no current data" };
+    if (!page.isCurrent || page.awaited.length) return { status: "unknown", reason: "no current data" };
     const isDown = (node: string) =>
       ["dead", "starting"].includes(page.healthOf(node)) || this.stopped.some((fault) => fault.node === node);
+    const isCut = (one: string, other: string) =>
+      this.faults.some(({ fault, node, to }) => fault === "cut" && ((node === one && to === other) || (node === other && to === one)));
     const starting = page.missing.filter((node) => page.healthOf(node) === "starting");
     const verdict =
       system === "cache"
         ? cacheVerdict(page.statistics, isDown, starting, this.drawnRing)
-        : raftVerdict(page.present(system), isDown);
+        : raftVerdict(page.present(system), isDown, isCut);
     return withErrors(verdict, this.recent(system));
   }
 }

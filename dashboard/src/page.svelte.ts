@@ -66,6 +66,14 @@ class Page {
   /** The nodes that do not respond to the serving node. */
   readonly missing = $derived(Object.keys(this.hello?.nodes ?? {}).filter((node) => this.healthOf(node) !== "alive"));
 
+  /** The nodes whose pending responses decide whether the page sees a majority. */
+  readonly awaited = $derived.by(() => {
+    const all = Object.keys(this.hello?.nodes ?? {}).length;
+    const reached = all - this.missing.length;
+    const pending = this.missing.filter((node) => this.healthOf(node) === "unknown");
+    return 2 * reached <= all && 2 * (reached + pending.length) > all ? pending : [];
+  });
+
   /** A warning that applies to all data on the page, or the empty string. */
   readonly caveat = $derived.by(() => {
     const [own, all] = [this.hello?.node, Object.keys(this.hello?.nodes ?? {}).length];
@@ -75,8 +83,7 @@ class Page {
     if (!this.isCurrent) return `Not live: this page was last updated ${ago(this.feedAgeMs)}.`;
     const reached = all - this.missing.length;
     if (2 * reached > all) return "";
-    const pending = this.missing.filter((node) => this.healthOf(node) === "unknown");
-    if (2 * (reached + pending.length) > all) return `Waiting for current data from ${pending.join(", ")} …`;
+    if (this.awaited.length) return `Waiting for current data from ${this.awaited.join(", ")} …`;
     return `Only ${reached} of ${all} nodes respond to ${own}. This is a minority's view.`;
   });
 

@@ -25,6 +25,18 @@ async function verdicts(cluster, page) {
   const verdict = (pattern) => shows(page, "#verdict h2", pattern);
   await verdict(/^The cluster is serving$/);
 
+  // The nodes have not noticed these partitions yet.
+  n1.figures.links = "n2=cut";
+  await verdict(/^The cluster is serving, but is degraded$/);
+  n3.figures.links = "n1=cut";
+  await shows(page, "#system-kv", /Not serving\s+the leader n1 is partitioned from the majority/);
+  n1.figures.links = n3.figures.links = "";
+
+  n2.silenceMs = n3.silenceMs = 9_000;
+  await page.reload();
+  await shows(page, "#verdict", /not known whether the cluster is serving\s+Waiting for current data from n2, n3/);
+  n2.silenceMs = 0;
+
   Object.assign(n3, { health: "dead", silenceMs: 1_000 });
   await verdict(/^The cache is serving only some of its keys$/);
   n3.health = "starting";

@@ -61,7 +61,11 @@ function observed(timeline: Timeline, load: LoadHistory, withLinks: boolean): Ou
     const earlier = open.get(node);
     const isDown = !["alive", "removed"].includes(health);
     if (!isDown && !(withLinks && links)) {
-      if (earlier) earlier.endMs = earlier.hasCrashed ? returnMs(atMs, load.firstSampleMs(node, earlier.startMs + STOPPING_MS)) : atMs;
+      if (earlier) {
+        const stoppedMs = earlier.startMs + STOPPING_MS;
+        const sampledMs = load.firstSampleMs(node, stoppedMs);
+        earlier.endMs = earlier.hasCrashed && sampledMs > stoppedMs ? returnMs(atMs, sampledMs) : atMs;
+      }
       open.delete(node);
     } else if (!earlier) {
       const text = `${node} ${isDown ? health : "has a link fault"}`;

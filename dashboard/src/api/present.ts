@@ -45,7 +45,8 @@ export function majority({ nodes }: Moment): NodeMoment[] {
 export function leadership(moment: Moment): string {
   const led = majority(moment);
   const state = led[0]?.state;
-  if (!state) return "No reachable node has a leader.";
+  const isUnknown = moment.nodes.some(({ health }) => health === "unknown");
+  if (!state) return isUnknown ? "The leader is unknown." : "No reachable node has a leader.";
   const others = moment.nodes.filter((node) => node.health === "alive" && node.state && !led.includes(node));
   const apart = others.length ? ` Not following this leader: ${others.map((node) => node.name).join(", ")}.` : "";
   return `${state.leader} leads term ${state.term}.${apart}`;

@@ -1,6 +1,6 @@
 // Decides whether each system is serving. If the page cannot know, the verdict says so.
 import { majority } from "./present";
-import type { Moment } from "../trace/timeline";
+import type { Moment, NodeMoment } from "../trace/timeline";
 import type { Report } from "./freshness";
 import type { Point } from "./load";
 import type { RingState } from "./ring";
@@ -25,6 +25,9 @@ export interface Verdict {
 /** Whether a node is certainly not serving. A node that merely does not respond may still be serving. */
 type IsDown = (node: string) => boolean;
 
+/** Whether an injected fault drops the messages between two nodes, in either direction. */
+type IsCut = (one: string, other: string) => boolean;
+
 /** A system is degraded if a larger share of its recent requests has failed. */
 const MAX_ERROR_RATIO = 0.05;
 
@@ -42,9 +45,9 @@ function absences(nodes: string[], isDown: IsDown): string {
 
 /**
  * A Raft leader steps down within an election timeout when it loses contact with a majority, so a group that
- * has a current leader is serving.
+ * has a current leader is serving. An injected partition is known at once, before the nodes notice it.
  */
-export function raftVerdict(moment: Moment, isDown: IsDown): Verdict {
+export function raftVerdict(moment: Moment, isDown: IsDown, isCut: IsCut): Verdict {
   const led = majority(moment).filter(({ name, state }) => !isDown(name) && !isDown(state?.leader ?? ""));
   const leader = moment.nodes.find(({ name }) => name === led[0]?.state?.leader);
   const known = leader?.state?.followers.map(({ node }) => node) ?? [];
@@ -57,7 +60,12 @@ export function raftVerdict(moment: Moment, isDown: IsDown): Verdict {
   const isMajority = (count: number) => 2 * count > members.length;
   const hasSteppedDown = leader?.health === "alive" && leader.state?.role !== "leader";
   if (leader && !hasSteppedDown && !isMajority(absent.length - uncertain.length)) {
-    const apart = members.filter((node) => !led.includes(node) && !absent.includes(node.name)).map(({ name }) => name);
+    const cut = members.map(({ name }) => name).filter((name) => isCut(leader.name, name));
+    if (cut.length && !isMajority(members.filter(({ name }) => !cut.includes(name) && !isDown(name)).length)) {
+      return { status: "down", reason: `the leader ${leader.name} is partitioned from the majority` };
+    }
+    const follows = (node: NodeMoment) => led.includes(node) && !cut.includes(node.name);
+    const apart = members.filter((node) => !follows(node) && !absent.includes(node.name)).map(({ name }) => name);
     const flaws = [absences(absent, isDown), apart.length && `${names(apart, "does", "do")} not follow it`].filter(Boolean);
     return { status: flaws.length ? "degraded" : "serving", reason: [`${leader.name} leads`, ...flaws].join("; ") };
   }
@@ -120,6 +128,7 @@ export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string
     missing || (alive < nodes && `${alive} of ${nodes} nodes are in contact`),
     degraded && `${degraded} ${degraded === 1 ? "shard lacks" : "shards lack"} a replica`,
   ].filter(Boolean);
+  if (!flaws.length && current.some(({ links }) => links?.includes("=cut"))) flaws.push("a link between its nodes is cut");
   if (flaws.length) return { status: "degraded", reason: flaws.join("; ") };
   return { status: "serving", reason: "every shard has its replicas" };
 }

@@ -23,7 +23,8 @@
 
   function row({ name, state, address, reachable, waitsFor }: Member): Cell[] {
     const badge: Cell = { text: state, tone: state === "voter" ? "neutral" : "warn" };
-    return [{ text: name, isNode: true }, badge, address, reachable ? "yes" : { text: "no", tone: "alarm" }, waitsFor];
+    const contact: Cell = reachable ? "yes" : { text: "no", tone: "alarm" };
+    return [{ text: name, isNode: true }, badge, address, members.isStale ? "unknown" : contact, waitsFor];
   }
 </script>
 

@@ -26,3 +26,10 @@
   <h2>State of each node</h2>
   <Table name="Nodes" head={HEAD} rows={moment.nodes.length ? moment.nodes.map(row) : undefined} />
 </section>
+
+<style>
+  /* The values change ten times per second, which must not move the columns. */
+  @media (min-width: 1100px) {
+    section :global(table) { table-layout: fixed; }
+  }
+</style>

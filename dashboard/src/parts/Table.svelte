@@ -77,8 +77,7 @@
 <Message of={action} />
 
 <style>
-  th, td { white-space: normal; overflow-wrap: break-word; }
-  td { max-width: 50em; }
+  td { max-width: 50em; white-space: normal; overflow-wrap: break-word; }
   .node { white-space: nowrap; }
   .empty { padding: 14px 0; }
   .blank, .stacked thead, .stacked .unset { display: none; }

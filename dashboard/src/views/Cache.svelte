@@ -44,10 +44,11 @@
   }
 </script>
 
+{#if !page.isLive}<p class="callout warn wide">This view shows the present, not the selected moment.</p>{/if}
 <CacheRing {shown} marked={page.param("vnode") ? Number(page.param("vnode")) : undefined} />
 <section class="wide">
   <div class="heading">
-    <h2>Load</h2>
+    <h2>{page.isReplaying ? "Current load" : "Load"}</h2>
     <a href={dataLink({ store: "cache" })}>Browse entries</a>
     <Help topic="cache" />
   </div>

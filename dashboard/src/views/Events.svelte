@@ -38,6 +38,12 @@
     return reported.length ? Math.max(...reported) : undefined;
   }
 
+  /** The list of the latest events can be newer than the nodes' statistics. */
+  const stored = $derived.by(() => {
+    const reported = total("events");
+    return reported === undefined ? undefined : Math.max(reported, events.value?.[0]?.position ?? 0);
+  });
+
   /** A projection that fails before it has read its checkpoint has no position. */
   function lag(position: number): string {
     const end = total("events");
@@ -94,6 +100,7 @@
   }
 </script>
 
+{#if !page.isLive}<p class="callout warn wide">This view shows the present, not the selected moment.</p>{/if}
 <section class="wide">
   <div class="heading">
     <h2>Event store</h2>
@@ -102,7 +109,7 @@
   </div>
   <Totals
     of={{
-      "Events in the store": count(total("events")),
+      "Events in the store": count(stored),
       Streams: count(total("streams")),
       "Subscription lag": sum("lag"),
       "Parked messages": sum("parked"),

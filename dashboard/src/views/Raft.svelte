@@ -120,4 +120,5 @@
   .recorded { flex-grow: 1; }
   button[aria-current="true"] { border-color: var(--link); background: var(--link-soft); }
   .leadership { flex-basis: 100%; margin: 0; }
+  h2 { white-space: nowrap; }
 </style>
