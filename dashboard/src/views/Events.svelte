@@ -41,7 +41,7 @@
   /** The list of the latest events can be newer than the nodes' statistics. */
   const stored = $derived.by(() => {
     const reported = total("events");
-    return reported === undefined ? undefined : Math.max(reported, events.value?.[0]?.position ?? 0);
+    return reported === undefined ? undefined : Math.max(reported, (events.value?.[0]?.position ?? -1) + 1);
   });
 
   /** A projection that fails before it has read its checkpoint has no position. */
