@@ -101,12 +101,18 @@ class ServerRecoveryTest {
         .doesNotContain("Event store", "Cache", "Warning");
     assertThat(files(1)).isEqualTo(before);
 
-    recover(1, true);
-    join(cluster.start(1).ready());
+    // The data directory supplies the node's name and the members, so no flag has to.
+    List<String> flags = List.of("--data-dir=" + root.resolve("n1"));
+    ServerConfig onlyDirectory =
+        ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, flags, Map.of()));
+    ClusterRecovery.run(onlyDirectory, true, 2_000, line -> {});
+    join(cluster.start(1, "--initial-cluster=").ready());
     join(cluster.start(2).anyStopped());
     assertThat(cluster.node(2).isRemoved()).isTrue();
-    NodeId added = join(members(1).add(NewMember.of("n4", cluster.address(4, Port.PEER)))).id();
-    cluster.start(4, "--join=" + cluster.address(1, Port.PEER));
+    cluster.stop(2);
+    var reusedAddress = cluster.address(2, Port.PEER);
+    NodeId added = join(members(1).add(NewMember.of("n4", reusedAddress))).id();
+    cluster.start(4, "--listen-peer=" + reusedAddress, "--join=" + cluster.address(1, Port.PEER));
     join(members(1).await(list -> list.voters().contains(added) && list.isSettled()));
   }
 
