@@ -63,6 +63,7 @@ class DashboardLoadTest {
 
       Map<String, Long> sums = new HashMap<>();
       JsonNode local = null;
+      long previousSecond = 0;
       var url = URI.create("http://127.0.0.1:" + port + "/api/feed").toURL();
       try (var in = new BufferedReader(new InputStreamReader(url.openStream(), UTF_8))) {
         while (sums.getOrDefault("kv/requests", 0L) < 3
@@ -78,6 +79,10 @@ class DashboardLoadTest {
               .as("older pages ignore load")
               .isFalse();
           for (JsonNode sample : event.path("load")) {
+            long second = sample.path("second").asLong();
+            assertThat(sample.path("seconds").asLong(-1))
+                .isEqualTo(previousSecond == 0 ? 0 : second - previousSecond);
+            previousSecond = second;
             sums.merge("misses", sample.at("/lookups/misses").asLong(), Long::sum);
             for (String field : List.of("kv/latency", "cache/latency")) {
               sample

@@ -21,8 +21,14 @@ final class LoadHistory {
    * @param second the time of the sample, in seconds since the Unix epoch
    * @param systems the counts by system: {@code kv}, {@code cache} or {@code events}
    * @param lookups null if the node runs no cache, or its release does not report lookups
+   * @param seconds the time since the previous sample, which exceeds 1 if the node was paused or
+   *     busy; 0 for a node's first sample, and null if its release does not report the time
    */
-  record Sample(long second, Map<String, RequestCounts> systems, @Nullable Lookups lookups) {}
+  record Sample(
+      long second,
+      Map<String, RequestCounts> systems,
+      @Nullable Lookups lookups,
+      @Nullable Long seconds) {}
 
   /** The cache's lookups that found a key, and those that did not. */
   record Lookups(long hits, long misses) {

@@ -33,6 +33,7 @@ final class LoadSampler implements AutoCloseable {
 
   private void run() {
     Map<String, RequestCounts> previous = Map.of();
+    long previousSecond = Long.MAX_VALUE;
     try {
       while (true) {
         long second = Instruments.micros() / MICROS_PER_SECOND;
@@ -40,7 +41,9 @@ final class LoadSampler implements AutoCloseable {
         Map<String, RequestCounts> increases = new HashMap<>(totals);
         previous.forEach(
             (name, earlier) -> increases.computeIfPresent(name, (key, now) -> now.since(earlier)));
-        history.add(new LoadHistory.Sample(second, increases, newLookups()));
+        long seconds = Math.max(0, second - previousSecond);
+        history.add(new LoadHistory.Sample(second, increases, newLookups(), seconds));
+        previousSecond = second;
         previous = totals;
         // Wake up in the middle of the next second, so that jitter cannot repeat a second.
         long wakeMicros = (second + 1) * MICROS_PER_SECOND + MICROS_PER_SECOND / 2;

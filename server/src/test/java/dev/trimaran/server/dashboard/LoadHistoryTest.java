@@ -15,7 +15,7 @@ class LoadHistoryTest {
   private final LoadHistory history = new LoadHistory();
 
   private void add(LongStream seconds) {
-    seconds.forEach(second -> history.add(new Sample(second, Map.of(), null)));
+    seconds.forEach(second -> history.add(new Sample(second, Map.of(), null, 1L)));
   }
 
   @Test
@@ -51,6 +51,6 @@ class LoadHistoryTest {
         """;
     var counts = new RequestCounts(2, 0, 2, 9, LatencyCounts.NONE);
     assertThat(Request.JSON.readValue(json, Sample.class))
-        .isEqualTo(new Sample(7, Map.of("kv", counts), null));
+        .isEqualTo(new Sample(7, Map.of("kv", counts), null, null));
   }
 }

@@ -259,7 +259,7 @@ public final class WritableDirectory extends ClusterDirectory {
     // A late report must not recreate the directory of a destroyed cluster.
     if (Files.isDirectory(file.resolveSibling("."))) {
       // A report is only for display, so it does not wait for an fsync.
-      Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+      Path temporary = file.resolveSibling(file.getFileName() + DurableFiles.TEMPORARY_SUFFIX);
       try (var out = Channels.newOutputStream(DurableFiles.create(temporary))) {
         out.write(json.getBytes(UTF_8));
       }
