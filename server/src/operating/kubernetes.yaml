@@ -102,6 +102,8 @@ spec:
             - { name: TRIMARAN_LISTEN_CLIENT, value: "0.0.0.0:2379" }
             - { name: TRIMARAN_ADVERTISE_CLIENT, value: "$(POD_HOST):2379" }
             - { name: TRIMARAN_LISTEN_METRICS, value: "0.0.0.0:9090" }
+            # Without compaction, the key-value history grows until the quota stops writes.
+            - { name: TRIMARAN_AUTO_COMPACTION_RETENTION, value: 1h }
             - { name: TRIMARAN_EVENTS_LISTEN, value: "0.0.0.0:2113" }
             - { name: TRIMARAN_EVENTS_ADVERTISE, value: "$(POD_HOST):2113" }
             - { name: TRIMARAN_CACHE_LISTEN, value: "0.0.0.0:6379" }
