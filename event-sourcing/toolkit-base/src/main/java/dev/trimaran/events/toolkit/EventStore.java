@@ -89,7 +89,8 @@ public final class EventStore implements AutoCloseable {
   /**
    * Returns a store that uses the same log and keeps snapshots of the given state types. A snapshot
    * is a saved copy of a stream's state, so a command only has to read the events that follow the
-   * snapshot.
+   * snapshot. The argument replaces this store's snapshot settings; combine several state types
+   * with {@link Snapshots#and}.
    */
   public EventStore keeping(Snapshots snapshotConfig) {
     return new EventStore(log, events, retries, snapshotConfig, extensions);

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.Append;
@@ -118,6 +119,29 @@ class SnapshotsTest {
     assertThat(log.eventsReadBy(() -> store.handle("account-1", ACCOUNT, 1))).isLessThan(12);
     assertThat(log.eventsReadBy(() -> plain.state("account-1", ACCOUNT))).isEqualTo(101);
     stateIs(new Account.Used(101, 101));
+  }
+
+  @Test
+  void laterSettingsForAStateTypeReplaceEarlierSettings() {
+    deposit(25);
+    int saved = snapshots().size();
+    Snapshots first = Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10));
+    EventStore changed = plain.keeping(first.and(Account.class, SnapshotPolicy.EXPLICIT, 2));
+
+    assertThat(log.eventsReadBy(() -> changed.state("account-1", ACCOUNT))).isEqualTo(25);
+    assertThat(snapshots()).hasSize(saved);
+
+    EventStore both = plain.keeping(first.and(Other.Account.class, SnapshotPolicy.EXPLICIT, 2));
+    assertThat(log.eventsReadBy(() -> both.state("account-1", ACCOUNT))).isLessThan(12);
+  }
+
+  @Test
+  void rejectsSettingsThatAnEarlierSupertypeWouldHide() {
+    Snapshots first = Snapshots.of(Account.class, SnapshotPolicy.EXPLICIT);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> first.and(Account.Used.class, SnapshotPolicy.EXPLICIT, 2))
+        .withMessageContainingAll("Used", "supertype " + Account.class.getName());
   }
 
   @Test

@@ -10,6 +10,8 @@ import java.util.List;
  *
  * <p>A read sees every event that this instance has previously acknowledged or returned, regardless
  * of which cluster node serves the read.
+ *
+ * <p>To wait indefinitely, pass {@code ChronoUnit.FOREVER.getDuration()} as a timeout.
  */
 public interface EventLog extends AutoCloseable {
 
@@ -30,7 +32,8 @@ public interface EventLog extends AutoCloseable {
    * Soft-deletes a stream, which then appears empty. The stream can be written to again, and its
    * revisions continue from where they left off. Queries may still return the deleted events until
    * a scavenge (the store's disk cleanup) removes them. If an append succeeded before the deletion
-   * and is retried afterward, the retry is still detected as a duplicate.
+   * and is retried afterward, the retry is still detected as a duplicate, within the limits of
+   * {@link #append}.
    *
    * @return {@link AppendResult.Written} with the stream's last revision, or {@link
    *     AppendResult.Refused} if the expected revision did not match

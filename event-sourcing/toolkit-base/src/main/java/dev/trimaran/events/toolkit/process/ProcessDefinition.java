@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,8 @@ public final class ProcessDefinition<S, E> {
   }
 
   /**
-   * Subscribes the process manager to events of the given class.
+   * Subscribes the process manager to events of the given class. If an event matches several
+   * classes, the most specific class applies.
    *
    * @param process a function that returns the id of the process that an event belongs to, or null
    *     to ignore the event. The first event for an id starts a new process
@@ -88,7 +90,10 @@ public final class ProcessDefinition<S, E> {
     return copy;
   }
 
-  /** Sets the decider that handles commands of the given class. */
+  /**
+   * Sets the decider that handles commands of the given class. If a command matches several
+   * classes, the most specific class applies.
+   */
   public <C> ProcessDefinition<S, E> commands(Class<C> commands, Decider<C, ?, ?> commandDecider) {
     var copy = new ProcessDefinition<>(this);
     copy.deciders.put(commands, commandDecider);
@@ -105,9 +110,13 @@ public final class ProcessDefinition<S, E> {
     return copy;
   }
 
-  /** Declares that a deadline was renamed. Deadlines set under the old name remain pending. */
+  /**
+   * Declares that a deadline was renamed. Deadlines set under the old name remain pending. Declare
+   * successive renames in the order in which they happened.
+   */
   public ProcessDefinition<S, E> renamedDeadline(String oldName, String newName) {
     var copy = new ProcessDefinition<>(this);
+    copy.deadlines.replaceAll((original, current) -> current.equals(oldName) ? newName : current);
     copy.deadlines.put(oldName, newName);
     return copy;
   }
@@ -167,20 +176,16 @@ public final class ProcessDefinition<S, E> {
    * Returns the id of the process that the event belongs to, or null if the event is to be ignored.
    */
   @Nullable String processOf(Object event) {
-    for (var entry : followed.entrySet()) {
-      if (entry.getKey().isInstance(event)) {
-        return entry.getValue().apply(event);
-      }
-    }
-    return null;
+    Function<Object, @Nullable String> process =
+        followed.get(mostSpecific(followed.keySet(), event));
+    return process == null ? null : process.apply(event);
   }
 
   /** Returns the decider that handles the command. */
   Decider<?, ?, ?> deciderOf(Object command) {
-    for (var entry : deciders.entrySet()) {
-      if (entry.getKey().isInstance(command)) {
-        return entry.getValue();
-      }
+    Decider<?, ?, ?> found = deciders.get(mostSpecific(deciders.keySet(), command));
+    if (found != null) {
+      return found;
     }
     throw new IllegalStateException(
         """
@@ -188,6 +193,20 @@ public final class ProcessDefinition<S, E> {
         ProcessDefinition.commands\
         """
             .formatted(command.getClass().getName(), name));
+  }
+
+  /**
+   * Returns the most specific class that matches the value, or {@code Object} if none matches. Of
+   * two unrelated classes, the first applies.
+   */
+  private static Class<?> mostSpecific(Set<Class<?>> classes, Object value) {
+    Class<?> best = Object.class;
+    for (Class<?> type : classes) {
+      if (type.isInstance(value) && best.isAssignableFrom(type)) {
+        best = type;
+      }
+    }
+    return best;
   }
 
   /** Returns the serializer for commands and facts. */

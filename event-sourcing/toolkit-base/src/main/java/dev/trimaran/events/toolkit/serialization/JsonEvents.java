@@ -84,7 +84,7 @@ public final class JsonEvents implements EventSerializer {
 
   /**
    * Sets the function that computes the tags for events of a class. Queries select events by these
-   * tags.
+   * tags. The function replaces any earlier function for the same events.
    */
   public <E> JsonEvents tagged(Class<E> event, Function<E, List<String>> tagger) {
     var updatedTags = new HashMap<>(tags);

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.snapshot;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,19 +47,37 @@ public final class Snapshots {
   }
 
   /**
-   * Returns a copy that also enables snapshots for another state type.
+   * Returns a copy that also enables snapshots for a state type. If the type already has settings,
+   * the new policy and version replace them.
    *
    * @param version a number to increment whenever the decider's {@code evolve} function changes, so
    *     that old snapshots are ignored. A change to the state's components invalidates old
    *     snapshots automatically
+   * @throws IllegalArgumentException if an earlier entry for a supertype covers the state type
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
     List<TypeSettings> updated = new ArrayList<>(kinds);
     String key = state.getSimpleName() + "." + StateSchema.hash(state, version);
-    updated.add(
+    TypeSettings settings =
         PlainJson.wasExact(state)
             ? new TypeSettings(state, key, null, policy)
-            : new TypeSettings(state, key + "." + PlainJson.VERSION, key, policy));
+            : new TypeSettings(state, key + "." + PlainJson.VERSION, key, policy);
+    // The first matching entry applies to a state, so a replacement keeps its position.
+    for (int i = 0; i < updated.size(); i++) {
+      Class<?> earlier = updated.get(i).type();
+      if (earlier.equals(state)) {
+        updated.set(i, settings);
+        return new Snapshots(updated);
+      }
+      Checks.argument(
+          !earlier.isAssignableFrom(state),
+          """
+          the snapshot settings for %s would have no effect, because its supertype %s already has \
+          settings: set the policy and version on the supertype\
+          """
+              .formatted(state.getName(), earlier.getName()));
+    }
+    updated.add(settings);
     return new Snapshots(updated);
   }
 
