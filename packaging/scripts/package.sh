@@ -10,8 +10,9 @@ Usage: trimaran package [--runtime | --image] [--no-aot] [DIRECTORY]
 Creates a distribution archive, which needs only Java 25, and its SHA-256 checksum.
       [DIRECTORY]   Output directory (default: target).
       --runtime     Include a Java runtime for this machine's operating system and architecture.
+                    That runtime is used unless TRIMARAN_JAVA_HOME is set.
       --image       Create an OCI image for Docker, Podman or containerd instead. Requires Linux.
-      --no-aot      Omit the AOT caches. The result is smaller and reproducible, but starts more slowly.
+      --no-aot      Omit the AOT caches (about 160 MB). The result is reproducible, but starts more slowly.
 
 Example:
   trimaran package --runtime dist

@@ -1,60 +1,78 @@
 package dev.trimaran.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.chaos.process.TimedScenario;
 import dev.trimaran.cli.output.Console;
+import dev.trimaran.server.config.Dialect;
+import dev.trimaran.server.config.Usage;
+import dev.trimaran.server.dashboard.TraceViewer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code docs/reference/cli.md} has every verb and every option. */
+/** Generates {@code docs/reference/cli.md} from the help of every program of the launcher. */
 class CliPageTest {
 
   private static final Path PAGE = Path.of("../docs/reference/cli.md");
+  private static final String REGENERATE = ".ci/tests cli CliPageTest -Dpages.rewrite=true";
 
-  /** Those of every verb, which the page has once. */
-  private static final Set<String> COMMON = Set.of("--help", "--version", "--output");
+  private final CliPage page = new CliPage();
+  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  private final PrintStream out = new PrintStream(printed, true, UTF_8);
 
   @Test
-  void thePageIsComplete() throws IOException {
-    String page = Files.readString(PAGE);
-    List<String> missing = new ArrayList<>();
-    PrintStream nowhere =
-        new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
-    var cli = new Cli(new Console(InputStream.nullInputStream(), nowhere, nowhere, false));
-    collect(cli.withAllSubcommands(), page, missing);
-    assertThat(missing).isEmpty();
+  void thePageMatchesTheHelp() throws IOException {
+    var cli = new Cli(new Console(InputStream.nullInputStream(), out, out, false));
+    cli.withAllSubcommands().getSubcommands().values().forEach(page::add);
+    for (String name : Subcommands.LAUNCHER_COMMANDS) {
+      addProgram(name);
+    }
+    String text = page.render(REGENERATE);
+    if (Boolean.getBoolean("pages.rewrite")) {
+      Files.writeString(PAGE, text);
+    }
+    assertThat(PAGE)
+        .as("the page is stale; run %s", REGENERATE)
+        .usingCharset(UTF_8)
+        .hasContent(text);
   }
 
-  private static void collect(CommandLine command, String page, List<String> missing) {
-    CommandSpec spec = command.getCommandSpec();
-    String verb = spec.qualifiedName().replaceFirst("^trimaran ?", "");
-    if (command.getSubcommands().isEmpty() && !has(page, "`" + verb)) {
-      missing.add(verb);
-    }
-    for (OptionSpec option : spec.options()) {
-      if (!COMMON.contains(option.longestName())
-          && List.of(option.names()).stream().noneMatch(name -> has(page, name))) {
-        missing.add(verb + " " + option.longestName());
+  private void addProgram(String name) throws IOException {
+    switch (name) {
+      case "server" -> addServer(name, Dialect.TRIMARAN, "");
+      case "etcd" -> addServer(name, Dialect.ETCD, "#running-in-place-of-etcd");
+      case "trace" -> {
+        assertThat(TraceViewer.run(List.of("--help"), out, out)).isZero();
+        page.addPlain(name, printed.toString(UTF_8));
+      }
+      case "learn" -> page.add(new CommandLine(dev.trimaran.learn.Main.class));
+      case "bench" -> page.add(new CommandLine(dev.trimaran.benchmarks.Main.class));
+      case "chaos" -> {
+        var chaos = new CommandLine(dev.trimaran.chaos.process.Main.class);
+        ServiceLoader.load(TimedScenario.class).forEach(chaos::addSubcommand);
+        page.add(chaos);
+      }
+      default -> {
+        String script = Files.readString(Path.of("../packaging/scripts", name + ".sh"));
+        int start = script.indexOf("Usage: trimaran " + name);
+        page.addPlain(name, script.substring(start, script.indexOf("\nEND\n", start)));
       }
     }
-    command.getSubcommands().values().forEach(each -> collect(each, page, missing));
   }
 
-  /** As a whole word: {@code --max} is not in {@code --max-events}. */
-  private static boolean has(String page, String word) {
-    return Pattern.compile("(?<![\\w-])" + Pattern.quote(word) + "(?![\\w-])").matcher(page).find();
+  /** Adds the help up to the settings, which have their own page. */
+  private void addServer(String name, Dialect dialect, String anchor) {
+    String help = Usage.of(dialect);
+    page.addPlain(name, help.substring(0, help.indexOf("\nNode:\n")));
+    page.paragraph("[Server configuration](configuration.md" + anchor + ") lists the other flags.");
   }
 }

@@ -20,8 +20,9 @@ import picocli.CommandLine.Parameters;
     name = "export",
     description = {
       "Writes all databases and function libraries to an RDB file for Redis or Valkey.",
-      "The cache keeps serving clients, so different keys may be from different moments. Stop the"
-          + " writers first if you need a consistent file."
+      "The cache keeps serving clients, so different keys may be from different"
+          + " moments. Stop the writers first if you need a consistent file. This subcommand"
+          + " does not accept --database."
     },
     footer = {
       "",

@@ -59,7 +59,10 @@ abstract sealed class TopKeysCommand extends ConsoleCommand {
   /** {@code trimaran cache hotkeys}. */
   @Command(
       name = "hotkeys",
-      description = "Lists the keys that were requested most often in the last one to two minutes.",
+      description = {
+        "Lists the keys that were requested most often in the last one to two minutes.",
+        "Each request rate is an estimate that may be too high by up to the value of" + " 'error'."
+      },
       footer = {"", "Example:", "  trimaran cache hotkeys --count 5"})
   static final class Hot extends TopKeysCommand {
 

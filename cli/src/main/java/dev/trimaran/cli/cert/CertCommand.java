@@ -9,8 +9,15 @@ import picocli.CommandLine.Command;
     name = "cert",
     description = {
       "Issues, renews and revokes TLS certificates for nodes and clients.",
-      "The files are kept in one directory. Running nodes reload a changed certificate, CA or"
-          + " revocation list within five seconds."
+      "The files are kept in one directory. Running nodes reload a changed certificate,"
+          + " CA or revocation list within five seconds.",
+      "The server's --tls-ca, --tls-crl, --tls-cert and --tls-key take ca.crt, ca.crl,"
+          + " NAME.crt and NAME.key. The corresponding flags for peers take peer-ca.crt,"
+          + " peer-ca.crl, NAME-peer.crt and NAME-peer.key. Do not copy the keys of the CAs"
+          + " (ca.key, peer-ca.key and previous/) to nodes or clients. Keep issued/, which"
+          + " revoke reads.",
+      "Keys are unencrypted P-256 keys in files of mode 0600. A validity period can be"
+          + " 1 to 36,500 days."
     },
     synopsisSubcommandLabel = "COMMAND",
     footer = {

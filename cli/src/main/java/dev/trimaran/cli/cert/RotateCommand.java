@@ -33,7 +33,11 @@ final class RotateCommand extends DirectoryCommand {
 
   private static final int DEFAULT_DAYS = 3650;
 
-  @Option(names = "--finish", description = "Remove the old CAs and delete their keys.")
+  @Option(
+      names = "--finish",
+      description =
+          "Remove the old CAs and delete their keys. Every certificate must have been"
+              + " renewed or revoked.")
   boolean finish;
 
   @Option(

@@ -19,8 +19,10 @@ import picocli.CommandLine.Spec;
     name = "fault",
     description = {
       "Injects a fault into a local cluster.",
-      "Each fault ends automatically after the time given by --for. The network faults (cut, oneway,"
-          + " slow and lossy) need a cluster that was started with trimaran up --chaos.",
+      "Each fault ends automatically after the time given by --for. The network faults"
+          + " (cut, oneway, slow and lossy) need a cluster that was started with trimaran up"
+          + " --chaos. While resume and heal only undo injected faults, restart also starts a"
+          + " node that is down for another reason.",
       "",
       "Faults:",
       "  kill      Kills the node with SIGKILL, and restarts it when the fault ends.",

@@ -28,9 +28,14 @@ import picocli.CommandLine.Parameters;
     name = "up",
     description = {
       "Starts a local cluster and waits until all nodes are ready.",
-      "Each node runs as a background process. If the directory already contains a cluster, only"
-          + " the nodes that are not running are started. If --nodes differs from the size of that"
-          + " cluster, nodes are added or removed while the cluster keeps serving requests."
+      "Each node runs as a background process. If the directory already contains a"
+          + " cluster, only the nodes that are not running are started. If --nodes differs"
+          + " from the size of that cluster, nodes are added or removed while the cluster"
+          + " keeps serving requests.",
+      "Each node serves the dashboard on 127.0.0.1, at its key-value port + 4691"
+          + " (normally 7070), if that port is free. In the cluster directory, n1/data and"
+          + " n1/server.log are the data and the log of node 1. If a new cluster fails to"
+          + " start, its files are deleted, except for the logs."
     },
     footer = {
       "",
@@ -55,9 +60,10 @@ public final class UpCommand extends ConsoleCommand {
       names = "--nodes",
       paramLabel = "N",
       description =
-          "Number of nodes, from 1 to 9 (default: 3, or the size of the existing cluster). A"
-              + " smaller number removes the newest nodes and deletes their data directories, after"
-              + " a confirmation.")
+          "Number of nodes, from 1 to 9 (default: 3, or the size of the existing cluster)."
+              + " A smaller number removes the newest nodes and deletes their data directories,"
+              + " after a confirmation. To grow a single node, up restarts it once, which turns"
+              + " its standalone cache into a cache cluster.")
   @Nullable Integer nodes;
 
   @Option(
@@ -100,7 +106,9 @@ public final class UpCommand extends ConsoleCommand {
   @Option(
       names = "--host",
       paramLabel = "ADDRESS",
-      description = "Address that all nodes listen on (default: 127.0.0.1).")
+      description =
+          "Address that all nodes listen on (default: 127.0.0.1). An address that other"
+              + " machines can reach needs --secure or --insecure.")
   @Nullable String host;
 
   @Option(
@@ -113,8 +121,8 @@ public final class UpCommand extends ConsoleCommand {
   @Option(
       names = "--chaos",
       description =
-          "Allow 'trimaran fault' and the dashboard to inject faults, until the cluster is"
-              + " stopped with 'trimaran down'.")
+          "Allow 'trimaran fault' to inject network faults and the dashboard to inject any"
+              + " fault, until the cluster is stopped with 'trimaran down'.")
   boolean chaos;
 
   @Option(
@@ -129,9 +137,10 @@ public final class UpCommand extends ConsoleCommand {
       names = {"--cache-shards", "--cache-vnodes"},
       paramLabel = "N",
       description =
-          "Number of shards of the cache: 1 or 256. With 1, one node serves all"
-              + " keys and another node holds a replica. With 256, the keys are sharded across all"
-              + " nodes. The default is 1, except that --nodes 1 runs a standalone cache.")
+          "Number of shards of the cache: 1 or 256. With 1, one node serves all keys and"
+              + " another node holds a replica. With 256, the keys are sharded across all nodes."
+              + " The default is 1, except that --nodes 1 runs a standalone cache. The number"
+              + " cannot be changed later.")
   @Nullable Integer vnodes;
 
   @Option(
@@ -139,16 +148,17 @@ public final class UpCommand extends ConsoleCommand {
       paramLabel = "P",
       description =
           "Port of node 1 for Redis Cluster clients (default: 7001, shifted by as much as"
-              + " --port-base differs from 2379). Port P+1 is used between the cache nodes.")
+              + " --port-base differs from 2379). Port P+1 is used between the cache nodes. You"
+              + " can change the port while all nodes are stopped.")
   @Nullable Integer clusterPort;
 
   @Option(
       names = "--secure",
       description =
-          "Require TLS, a client certificate and a login on every port. The certificates and random"
-              + " passwords are created in the cluster directory, where the other subcommands find"
-              + " them. An existing cluster must be stopped first, and keeps its data. The cluster"
-              + " stays secure on later starts.")
+          "Require TLS, a client certificate and authentication on every port. The"
+              + " certificates and random passwords are created in the cluster directory, where"
+              + " the other subcommands find them. An existing cluster must be stopped first, and"
+              + " keeps its data. The cluster stays secure on later starts.")
   boolean secure;
 
   @Option(
@@ -161,8 +171,11 @@ public final class UpCommand extends ConsoleCommand {
       paramLabel = "SERVER_FLAG",
       arity = "0..*",
       description =
-          "Flags to pass to each node that is started. Put them after --. They are saved for later"
-              + " starts, and replace saved flags of the same name. See trimaran server --help.")
+          "Flags to pass to each node that is started. Put them after --. They are saved"
+              + " for later starts, and replace saved flags of the same name. To change a flag on"
+              + " all nodes, run down first. New nodes inherit the flags that all nodes were"
+              + " given. Flags that permit a loss of data, such as --force-new-cluster, apply to"
+              + " one start only. See trimaran server --help.")
   List<String> serverFlags = List.of();
 
   @Override

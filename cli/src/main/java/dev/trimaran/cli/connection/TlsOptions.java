@@ -22,8 +22,8 @@ public final class TlsOptions {
       names = "--credentials",
       paramLabel = "FILE",
       description =
-          "File with the TLS settings and the logins of all systems, one 'name = value' per line."
-              + " Other options override it.")
+          "File with the TLS settings and the users and passwords of all systems, one 'name"
+              + " = value' per line. Other options override it.")
   @Nullable Path credentialsFile;
 
   @Option(

@@ -97,8 +97,9 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--secure",
       description =
-          "Require TLS, a client certificate and a login on every port, as trimaran up --secure"
-              + " does. The browser then needs the client certificate to open the dashboard.")
+          "Require TLS, a client certificate and authentication on every port, as trimaran"
+              + " up --secure does. The browser then needs the client certificate to open the"
+              + " dashboard.")
   boolean isSecure;
 
   /**

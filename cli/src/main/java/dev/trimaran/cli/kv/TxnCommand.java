@@ -18,8 +18,10 @@ import picocli.CommandLine.Option;
     name = "txn",
     description = {
       "Runs an atomic if-then-else transaction.",
-      "If all comparisons are true, the --then operations run. Otherwise, the --else operations"
-          + " run.",
+      "If all comparisons are true, the --then operations run. Otherwise, the --else"
+          + " operations run. A comparison tests mod, create, version, value or lease with =,"
+          + " !=, < or >. Double-quoted words support backslash escapes. Single-quoted words"
+          + " and JSON are taken literally.",
       "Without --if, --then and --else, the transaction is read from standard input in etcdctl's"
           + " format: the comparisons, the success operations and the failure operations, with an"
           + " empty line after each section."

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
     name = "watch",
     description = {
       "Prints changes to keys as they happen.",
-      "Runs until you press Ctrl-C. With -o json, each change is printed as a separate document."
+      "Runs until you press Ctrl-C. With -o json, each change is printed as a separate"
+          + " document. If a node fails, the watch resumes on another node."
     },
     footer = {"", "Example:", "  trimaran kv watch config/ --prefix"})
 public final class WatchCommand extends ConsoleCommand {

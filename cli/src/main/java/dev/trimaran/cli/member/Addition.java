@@ -26,8 +26,9 @@ abstract class Addition extends ChangeCommand {
 
   private static final String NAME_HELP = "Name of the new member, as given to its --name.";
   private static final String ADDRESS_HELP =
-      "Address at which the other members reach the new member's peer port. Omit NAME and"
-          + " ADDRESS to start the next node of the local cluster.";
+      "Address at which the other members reach the new member's peer port. Omit NAME"
+          + " and ADDRESS to start the next node of the local cluster, up to n16. A node that"
+          + " you start yourself is not managed by up, ps and down.";
   private static final String WAITING_HELP =
       "If the new node is not running yet, this command prints the command that starts it and"
           + " returns. Otherwise it shows the progress until the change is complete.";
@@ -41,7 +42,11 @@ abstract class Addition extends ChangeCommand {
 
   @Mixin private final WaitOptions wait = new WaitOptions();
 
-  @Option(names = "--wait", description = "Wait even if the new node is not running yet.")
+  @Option(
+      names = "--wait",
+      description =
+          "Wait even if the new node is not running yet. By default, the command returns if"
+              + " the node does not connect within 3 seconds.")
   boolean alwaysWait;
 
   /** {@code trimaran member add}. */
@@ -49,8 +54,9 @@ abstract class Addition extends ChangeCommand {
       name = "add",
       description = {
         "Adds a member to the cluster.",
-        "The new member copies the data first, and becomes a voter once it has caught up. Until"
-            + " then it counts in no quorum, so a mistyped address does no harm.",
+        "The new member copies the data first, and becomes a voter once it has caught up."
+            + " Until then it does not count toward a quorum, so a mistyped address does no"
+            + " harm.",
         WAITING_HELP
       },
       footer = {

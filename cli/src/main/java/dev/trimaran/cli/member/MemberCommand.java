@@ -9,8 +9,13 @@ import picocli.CommandLine.Command;
     name = "member",
     description = {
       "Lists, adds, replaces and removes the members of a cluster.",
-      "A change applies to the key-value store, the event store and the cache together. The cluster"
-          + " carries it out automatically, so interrupting a command does no harm."
+      "A change applies to the key-value store, the event store and the cache together."
+          + " The cluster carries it out automatically, so interrupting a command does no"
+          + " harm.",
+      "A malformed name or address gives exit code 2, and any other rejected change"
+          + " gives exit code 4. In JSON, a change prints 'member', 'complete' and the"
+          + " remaining steps in 'next'. If the new node is not running, 'start_command' holds"
+          + " the command that starts it."
     },
     footer = {
       "",

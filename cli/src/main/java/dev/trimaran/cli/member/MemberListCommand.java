@@ -25,7 +25,8 @@ import picocli.CommandLine.Mixin;
     name = "list",
     description = {
       "Lists the members of the cluster, with their states and addresses.",
-      "Also shows what each change in progress is waiting for, and how many voters may fail."
+      "Also shows what each change in progress is waiting for, and how many voters may"
+          + " fail. This subcommand also works with etcd."
     },
     footer = {"", "Example:", "  trimaran member list -o json"})
 final class MemberListCommand extends ConsoleCommand {

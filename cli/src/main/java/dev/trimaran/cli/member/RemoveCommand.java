@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
 final class RemoveCommand extends ChangeCommand {
 
   static final String LOST_HELP =
-      "Give up the cache data that only the departing member holds. Use this option for a member"
-          + " that will never run again.";
+      "Discard the cache data that only the departing member holds. Use this option for"
+          + " a member that will never run again.";
 
   @Mixin private final WaitOptions wait = new WaitOptions();
 

@@ -19,8 +19,9 @@ final class WaitOptions {
       converter = Converters.Timeout.class,
       paramLabel = "SECONDS",
       description =
-          "Maximum time to wait for the change to complete, in seconds (default: no limit). The"
-              + " cluster continues with the change after the timeout.")
+          "Maximum time to wait for the change to complete, in seconds (default: no limit)."
+              + " After the timeout, the command exits with code 5, and the cluster continues with"
+              + " the change.")
   @Nullable Duration limit;
 
   /** Returns the time to wait, or zero for no limit. */

@@ -28,9 +28,13 @@ import picocli.CommandLine.Option;
     name = "import",
     description = {
       "Copies a running Redis, Valkey, etcd, KurrentDB or PostgreSQL event log into a cluster.",
-      "The import never writes to the source, and ends by comparing both sides. To resume an"
-          + " interrupted import, run the same command again. The options without 'source' in their"
-          + " names apply to the target."
+      "The import never writes to the source, and ends by comparing both sides. To"
+          + " resume an interrupted import, run the same command again. The options without"
+          + " 'source' in their names apply to the target.",
+      "Once the import has started, it retries a failed request for up to a minute. If"
+          + " the comparison finds differences, the command lists the first ten and exits with"
+          + " code 1. An import from PostgreSQL stops at the first difference, and rejects"
+          + " --overwrite, --skip-unsupported, --state and --translate."
     },
     footer = {
       "",
@@ -45,8 +49,10 @@ public final class ImportCommand extends ConsoleCommand {
   @Option(
       names = "--follow",
       description =
-          "Keep copying changes after the initial copy. To cut over, stop the source's writers and"
-              + " press Enter; for PostgreSQL, execute the SQL statement that the import prints.")
+          "Keep copying changes after the initial copy. To cut over, stop the source's"
+              + " writers and press Enter; for PostgreSQL, execute the SQL statement that the"
+              + " import prints. Instead of pressing Enter, you can interrupt the command and run"
+              + " it again without --follow. The end of standard input does not cut over.")
   boolean follow;
 
   @Option(
@@ -66,15 +72,19 @@ public final class ImportCommand extends ConsoleCommand {
       paramLabel = "FILE",
       description =
           "File from which an interrupted import resumes (default:"
-              + " ./trimaran-import-HOST-PORT.state, named after the source).")
+              + " ./trimaran-import-HOST-PORT.state, named after the source). FILE.owned records"
+              + " what the import has written. The two files contain no passwords, and are deleted"
+              + " when both sides are equal. An import from KurrentDB stores its progress in the"
+              + " target instead, and rejects this option.")
   @Nullable Path state;
 
   @Option(
       names = "--translate",
       paramLabel = "POSITION",
       description =
-          "Translate a position in KurrentDB's log, such as a stored checkpoint, to the target's"
-              + " position.")
+          "Translate a position in KurrentDB's log, such as a stored checkpoint, to the"
+              + " target's position. Also accepts a revision of a category stream, as"
+              + " REVISION@$ce-NAME.")
   @Nullable String translate;
 
   @Mixin final SourceOptions sourceOptions = new SourceOptions();

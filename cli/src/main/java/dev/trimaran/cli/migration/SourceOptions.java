@@ -33,9 +33,12 @@ final class SourceOptions {
   @Parameters(
       paramLabel = "URL",
       description =
-          "Address of the source. The scheme selects the system: redis://, rediss://, valkey:// or"
-              + " valkeys:// for the cache; etcd://, http:// or https:// for the key-value store;"
-              + " kurrentdb://, esdb:// or postgresql:// for the event store.")
+          "Address of the source. The scheme selects the system: redis://, rediss://,"
+              + " valkey:// or valkeys:// for the cache; etcd://, http:// or https:// for the"
+              + " key-value store; kurrentdb://, esdb:// or postgresql:// for the event store. A"
+              + " KurrentDB URL uses TLS unless it has ?tls=false; its only other parameters are"
+              + " tlsCaFile, userCertFile and userKeyFile. For PostgreSQL, a JDBC URL also works,"
+              + " and ?schema=NAME selects the schema (default: trimaran).")
   String url = "";
 
   @Option(

@@ -6,7 +6,7 @@ import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
 
-/** The exit codes, which are the same for all subcommands. See docs/reference/cli.md. */
+/** The exit codes, which are the same for all subcommands. See docs/reference/cli-usage.md. */
 public enum ExitCode {
   /** The operation succeeded. */
   OK(0),

@@ -21,8 +21,11 @@ import picocli.CommandLine.Parameters;
 /** {@code trimaran handler} and its subcommands. */
 @Command(
     name = "handler",
-    description =
-        "Shows the lag and failures of an application's event handlers, and retries failed events.",
+    description = {
+      "Shows the lag and failures of an application's event handlers, and retries"
+          + " failed events.",
+      "The CLI cannot open an embedded log; use HandlerAdmin in the application."
+    },
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",

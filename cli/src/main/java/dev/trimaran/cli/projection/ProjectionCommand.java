@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
     name = "proj",
     description = {
       "Manages projections, which build SQL tables (read models) from events.",
-      "The read models can be stored in SQLite, H2 or PostgreSQL."
+      "The read models can be stored in SQLite, H2 or PostgreSQL. These subcommands do"
+          + " not work with KurrentDB."
     },
     synopsisSubcommandLabel = "COMMAND",
     footer = {

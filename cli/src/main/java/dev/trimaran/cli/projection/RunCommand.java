@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
     name = "run",
     description = {
       "Runs a projection to keep its read model up to date.",
-      "Runs until you press Ctrl-C, unless --once is given."
+      "Runs until you press Ctrl-C, unless --once is given. Creates the database file"
+          + " if it does not exist."
     },
     footer = {"", "Example:", "  trimaran proj run balances.sql --db jdbc:sqlite:bank.db"})
 final class RunCommand extends ConsoleCommand {
@@ -36,7 +37,11 @@ final class RunCommand extends ConsoleCommand {
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final WorkersOption workers = new WorkersOption();
 
-  @Option(names = "--once", description = "Process the events that exist now, and then exit.")
+  @Option(
+      names = "--once",
+      description =
+          "Process the events that exist now, and then exit. The command fails if any"
+              + " stream is quarantined.")
   boolean once;
 
   @Override

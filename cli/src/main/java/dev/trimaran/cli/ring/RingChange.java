@@ -23,7 +23,10 @@ abstract sealed class RingChange extends ConsoleCommand {
 
   @Option(
       names = "--no-wait",
-      description = "Return immediately and let the data move in the background.")
+      description =
+          "Return immediately and let the data move in the background. By default, the"
+              + " command waits, and exits with code 5 after 60 seconds without progress. Ctrl-C"
+              + " does not stop the move.")
   boolean noWait;
 
   /**
@@ -39,8 +42,10 @@ abstract sealed class RingChange extends ConsoleCommand {
       name = "add",
       description = {
         "Adds a cache-only node to a local cluster.",
-        "Waits until the node has received its share of the data. To bring back a node that was"
-            + " removed earlier, specify its name as NODE."
+        "Waits until the node has received its share of the data. To bring back a node"
+            + " that was removed earlier, specify its name as NODE. A cache-only node (up to"
+            + " n16) serves health checks and metrics on the port that its key-value store would"
+            + " have."
       },
       footer = {"", "Examples:", "  trimaran ring add", "  trimaran ring add n4 --no-wait"})
   static final class Add extends RingChange {

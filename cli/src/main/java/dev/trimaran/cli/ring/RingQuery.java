@@ -22,14 +22,19 @@ abstract sealed class RingQuery extends ConsoleCommand {
   /** {@code trimaran ring show}. */
   @Command(
       name = "show",
-      description =
-          "Shows the cache nodes and the hash slots (groups of keys) that each node stores.",
+      description = {
+        "Shows the cache nodes and the hash slots (groups of keys) that each node stores.",
+        "Key counts and memory usage may be a few seconds old. The state 'cannot write'"
+            + " marks a node whose disk is full or whose snapshots fail."
+      },
       footer = {"", "Example:", "  trimaran ring show --ranges"})
   static final class Show extends RingQuery {
 
     @Option(
         names = "--ranges",
-        description = "List every slot range instead of drawing a compact map.")
+        description =
+            "List every slot range. By default, more than 16 ranges are drawn as a compact"
+                + " map.")
     boolean ranges;
 
     @Override

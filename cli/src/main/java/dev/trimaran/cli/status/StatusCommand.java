@@ -29,9 +29,15 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Shows the status of each node.",
-      "Prints the leader, term, log index and size of the key-value store."
-          + " For a cluster started with 'trimaran up',"
-          + " also prints the status of the cache and the event store."
+      "Prints the leader, term, log index and size of the key-value store. For a"
+          + " cluster started with 'trimaran up', also prints the status of the cache and the"
+          + " event store.",
+      "With --endpoints, only the given nodes are queried, and the other members are"
+          + " listed. The exit code is 0 if at least one node responds.",
+      "A cache node's key count includes its replicas. HOLDS counts the shards that the"
+          + " node stores, and PRIMARY OF counts the shards for which it is the primary. In"
+          + " JSON, 'caches' lists all cache nodes, 'cache' is the first node that responded,"
+          + " and 'ring' is the health of the cache cluster."
     },
     footer = {
       "",

@@ -13,8 +13,10 @@ import picocli.CommandLine.Parameters;
     name = "forget",
     description = {
       "Permanently erases the personal data of one person (a data subject).",
-      "Deletes the key with which that person's data is encrypted (crypto-shredding). The data can"
-          + " never be read again, either in this cluster or in any backup."
+      "Deletes the key with which that person's data is encrypted (crypto-shredding)."
+          + " The data can no longer be read in this cluster or in any backup, except with an"
+          + " earlier key export or copy of a data directory. Data that was copied to read"
+          + " models or caches is not erased."
     },
     footer = {"", "Example:", "  trimaran stream forget customer-42"})
 final class ForgetCommand extends ConsoleCommand {

@@ -15,7 +15,8 @@ import picocli.CommandLine.Parameters;
     name = "read",
     description = {
       "Prints the events of a stream.",
-      "With -o json, each event is printed as a separate document."
+      "With -o json, each event is printed as a separate document. If a node fails,"
+          + " reading continues after the last printed event."
     },
     footer = {
       "",

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
     name = "tail",
     description = {
       "Prints new events as they are appended.",
-      "Runs until you press Ctrl-C. With -o json, each event is printed as a separate document."
+      "Runs until you press Ctrl-C. With -o json, each event is printed as a separate"
+          + " document. If a node fails, reading continues after the last printed event."
     },
     footer = {
       "",

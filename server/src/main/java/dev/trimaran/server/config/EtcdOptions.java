@@ -90,9 +90,11 @@ final class EtcdOptions {
         new FlagKind.Translated(
             Setting.AUTH_TOKEN_TTL,
             false,
-            "'simple', or 'jwt' with options, as in jwt,priv-key=FILE,sign-method=RS256,ttl=5m. Both"
-                + " kinds give the same tokens, signed with a key that the cluster creates; of"
-                + " the options, only ttl has an effect. Default: simple."));
+            "'simple', or 'jwt' with options, as in"
+                + " jwt,priv-key=FILE,sign-method=RS256,ttl=5m. Both kinds give the same tokens,"
+                + " signed with a key that the cluster creates; of the options, only ttl has an"
+                + " effect. The tokens are not JWTs, and tokens issued elsewhere are unsupported, so"
+                + " a pub-key without a priv-key is rejected. Default: simple."));
     flags.put(
         HTTP_URLS,
         new FlagKind.Translated(

@@ -32,7 +32,21 @@ public final class Usage {
       Runs one node of the key-value store in the foreground, with etcd's flags and
       defaults. Other flags of etcd 3.4 to 3.6 are ignored with a warning if they only
       tune etcd, and are rejected if they enable an unsupported feature such as
-      discovery.
+      discovery. Flags may have one or two dashes, and empty variables are ignored.
+
+      As in etcd, only an https:// URL enables TLS, and the node listens on any
+      address, with only a warning if the traffic is unencrypted. It also logs etcd's
+      lines 'published ...' and 'ready to serve client requests'.
+
+      Differences from etcd:
+      - The system's CAs never identify a client or a peer, so --client-cert-auth
+        needs --trusted-ca-file, and --peer-cert-file needs --peer-trusted-ca-file.
+      - A peer's source address is not compared with its certificate.
+      - A mix of http:// and https:// peers needs --peer-tls-mode optional and a
+        certificate on every member.
+      - The node listens on one peer URL. A longer list must contain the first
+        advertised URL, and the others are ignored with a warning.
+      - URLs of Unix sockets are rejected.
 
       Example:
         trimaran etcd --data-dir data --listen-client-urls http://127.0.0.1:2379
@@ -55,7 +69,7 @@ public final class Usage {
             case FlagKind.SettingFlag(Setting setting) ->
                 sections
                     .computeIfAbsent(heading(setting), unused -> new StringBuilder())
-                    .append(entry(flag, describe(dialect, setting)));
+                    .append(entry(flag, describe(dialect, flag, setting)));
             case FlagKind.Translated translated ->
                 sections
                     .computeIfAbsent(heading(translated.topic()), unused -> new StringBuilder())
@@ -120,7 +134,10 @@ public final class Usage {
     };
   }
 
-  private static String describe(Dialect dialect, Setting setting) {
+  private static String describe(Dialect dialect, String flag, Setting setting) {
+    if (!flag.equals(dialect.flagOf(setting))) {
+      return "Alias of --" + dialect.flagOf(setting) + ".";
+    }
     String description = setting.description();
     if (setting.isSecret()) {
       return "%s Set it with %s or in the configuration file; it is rejected on the command line."

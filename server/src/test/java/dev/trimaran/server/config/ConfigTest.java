@@ -129,12 +129,16 @@ class ConfigTest {
   /** A shell that has them for the command may start a server too. */
   @Test
   void variablesOfTheCommandAreKnown() throws IOException {
-    String page = Files.readString(Path.of("../docs/reference/cli.md"));
+    String page =
+        Files.readString(Path.of("../docs/reference/cli.md"))
+            + Files.readString(Path.of("../docs/reference/cli-usage.md"))
+            + Files.readString(Path.of("../docs/reference/server.md"));
     List<String> variables =
         Pattern.compile("TRIMARAN_[A-Z_]+")
             .matcher(page)
             .results()
             .map(MatchResult::group)
+            .filter(variable -> !variable.equals("TRIMARAN_CONFIG"))
             .toList();
     assertThat(variables).contains("TRIMARAN_EVENTS_ENDPOINTS", "TRIMARAN_JAVA_OPTS");
     for (String variable : variables) {

@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 @Command(
     name = "trimaran bench",
     mixinStandardHelpOptions = true,
-    description = "Runs benchmarks that compare Trimaran with other systems on this machine.",
+    description = {
+      "Runs benchmarks that compare Trimaran with other systems on this machine.",
+      "The exit code is 1 if a benchmark fails, and 2 for an invalid command line."
+    },
     footer = {"", "Examples:", "  trimaran bench all --quick", "  trimaran bench kv"},
     subcommands = {
       AllCommand.class,

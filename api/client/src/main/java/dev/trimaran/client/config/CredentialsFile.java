@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The TLS files and the logins for all systems of a cluster, from a file of {@code name = value}
- * lines. The format is described in docs/reference/cli.md. An error never quotes a malformed line,
- * because the line may contain a password.
+ * lines. The format is described in docs/reference/cli-usage.md. An error never quotes a malformed
+ * line, because the line may contain a password.
  */
 public final class CredentialsFile {
 

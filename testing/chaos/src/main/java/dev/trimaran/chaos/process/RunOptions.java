@@ -16,7 +16,9 @@ class RunOptions {
         paramLabel = "SECONDS",
         defaultValue = "60",
         description =
-            "Duration of the fault injection phase, in seconds (default: ${DEFAULT-VALUE}).")
+            "Duration of the fault injection phase, in seconds (default: ${DEFAULT-VALUE})."
+                + " If recoveries are slow, the test continues until it has injected five faults, or"
+                + " half as many as --every allows.")
     private Duration length = Duration.ZERO;
 
     Duration length() {
@@ -30,7 +32,9 @@ class RunOptions {
       paramLabel = "SECONDS",
       defaultValue = "5",
       description =
-          "Minimum time between the starts of two faults, in seconds (default: ${DEFAULT-VALUE}).")
+          "Minimum time between the starts of two faults, in seconds (default:"
+              + " ${DEFAULT-VALUE}). In the scenarios all, members and cache, this is also the"
+              + " minimum duration of a fault.")
   private Duration every = Duration.ZERO;
 
   @Option(
