@@ -1,7 +1,6 @@
 package dev.trimaran.events.toolkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.Append;
@@ -133,15 +132,6 @@ class SnapshotsTest {
 
     EventStore both = plain.keeping(first.and(Other.Account.class, SnapshotPolicy.EXPLICIT, 2));
     assertThat(log.eventsReadBy(() -> both.state("account-1", ACCOUNT))).isLessThan(12);
-  }
-
-  @Test
-  void rejectsSettingsThatAnEarlierSupertypeWouldHide() {
-    Snapshots first = Snapshots.of(Account.class, SnapshotPolicy.EXPLICIT);
-
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> first.and(Account.Used.class, SnapshotPolicy.EXPLICIT, 2))
-        .withMessageContainingAll("Used", "supertype " + Account.class.getName());
   }
 
   @Test

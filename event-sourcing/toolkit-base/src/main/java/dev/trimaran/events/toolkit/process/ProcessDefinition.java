@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.limits.HiddenTypes;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -77,8 +77,8 @@ public final class ProcessDefinition<S, E> {
   }
 
   /**
-   * Subscribes the process manager to events of the given class. If an event matches several
-   * classes, the most specific class applies.
+   * Subscribes the process manager to events of the given class. The first matching class applies,
+   * so declare a subtype before its supertype.
    *
    * @param process a function that returns the id of the process that an event belongs to, or null
    *     to ignore the event. The first event for an id starts a new process
@@ -86,16 +86,17 @@ public final class ProcessDefinition<S, E> {
   public <T extends E> ProcessDefinition<S, E> follows(
       Class<T> event, Function<T, @Nullable String> process) {
     var copy = new ProcessDefinition<>(this);
+    HiddenTypes.warnIfHidden("follows", event, followed.keySet());
     copy.followed.put(event, value -> process.apply(event.cast(value)));
     return copy;
   }
 
   /**
-   * Sets the decider that handles commands of the given class. If a command matches several
-   * classes, the most specific class applies.
+   * Sets the decider that handles commands of the given class. The first matching class applies.
    */
   public <C> ProcessDefinition<S, E> commands(Class<C> commands, Decider<C, ?, ?> commandDecider) {
     var copy = new ProcessDefinition<>(this);
+    HiddenTypes.warnIfHidden("commands", commands, deciders.keySet());
     copy.deciders.put(commands, commandDecider);
     return copy;
   }
@@ -176,16 +177,20 @@ public final class ProcessDefinition<S, E> {
    * Returns the id of the process that the event belongs to, or null if the event is to be ignored.
    */
   @Nullable String processOf(Object event) {
-    Function<Object, @Nullable String> process =
-        followed.get(mostSpecific(followed.keySet(), event));
-    return process == null ? null : process.apply(event);
+    for (var entry : followed.entrySet()) {
+      if (entry.getKey().isInstance(event)) {
+        return entry.getValue().apply(event);
+      }
+    }
+    return null;
   }
 
   /** Returns the decider that handles the command. */
   Decider<?, ?, ?> deciderOf(Object command) {
-    Decider<?, ?, ?> found = deciders.get(mostSpecific(deciders.keySet(), command));
-    if (found != null) {
-      return found;
+    for (var entry : deciders.entrySet()) {
+      if (entry.getKey().isInstance(command)) {
+        return entry.getValue();
+      }
     }
     throw new IllegalStateException(
         """
@@ -193,20 +198,6 @@ public final class ProcessDefinition<S, E> {
         ProcessDefinition.commands\
         """
             .formatted(command.getClass().getName(), name));
-  }
-
-  /**
-   * Returns the most specific class that matches the value, or {@code Object} if none matches. Of
-   * two unrelated classes, the first applies.
-   */
-  private static Class<?> mostSpecific(Set<Class<?>> classes, Object value) {
-    Class<?> best = Object.class;
-    for (Class<?> type : classes) {
-      if (type.isInstance(value) && best.isAssignableFrom(type)) {
-        best = type;
-      }
-    }
-    return best;
   }
 
   /** Returns the serializer for commands and facts. */

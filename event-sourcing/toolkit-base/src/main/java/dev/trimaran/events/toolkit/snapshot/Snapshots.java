@@ -1,6 +1,6 @@
 package dev.trimaran.events.toolkit.snapshot;
 
-import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.limits.HiddenTypes;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,6 @@ public final class Snapshots {
    * @param version a number to increment whenever the decider's {@code evolve} function changes, so
    *     that old snapshots are ignored. A change to the state's components invalidates old
    *     snapshots automatically
-   * @throws IllegalArgumentException if an earlier entry for a supertype covers the state type
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
     List<TypeSettings> updated = new ArrayList<>(kinds);
@@ -62,22 +61,14 @@ public final class Snapshots {
         PlainJson.wasExact(state)
             ? new TypeSettings(state, key, null, policy)
             : new TypeSettings(state, key + "." + PlainJson.VERSION, key, policy);
+    List<Class<?>> earlier = kinds.stream().<Class<?>>map(TypeSettings::type).toList();
+    HiddenTypes.warnIfHidden("Snapshots.and", state, earlier);
     // The first matching entry applies to a state, so a replacement keeps its position.
-    for (int i = 0; i < updated.size(); i++) {
-      Class<?> earlier = updated.get(i).type();
-      if (earlier.equals(state)) {
-        updated.set(i, settings);
-        return new Snapshots(updated);
-      }
-      Checks.argument(
-          !earlier.isAssignableFrom(state),
-          """
-          the snapshot settings for %s would have no effect, because its supertype %s already has \
-          settings: set the policy and version on the supertype\
-          """
-              .formatted(state.getName(), earlier.getName()));
+    if (earlier.contains(state)) {
+      updated.set(earlier.indexOf(state), settings);
+    } else {
+      updated.add(settings);
     }
-    updated.add(settings);
     return new Snapshots(updated);
   }
 

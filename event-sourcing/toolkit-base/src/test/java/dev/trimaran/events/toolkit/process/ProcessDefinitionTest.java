@@ -3,10 +3,15 @@ package dev.trimaran.events.toolkit.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.limits.HiddenTypes;
+import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
+import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
-/** An earlier call of a configuration method does not hide a later call. */
+/** An earlier call of a configuration method does not silently hide a later call. */
 class ProcessDefinitionTest {
 
   sealed interface Message {}
@@ -25,22 +30,30 @@ class ProcessDefinitionTest {
   }
 
   @Test
-  void routesAnEventByItsMostSpecificClassInEitherOrder() {
-    for (var definition :
-        List.of(
-            empty.follows(Message.class, e -> "any").follows(Payment.class, e -> "payment"),
-            empty.follows(Payment.class, e -> "payment").follows(Message.class, e -> "any"))) {
-      assertThat(definition.processOf(new Paid())).isEqualTo("payment");
-      assertThat(definition.processOf(new Placed())).isEqualTo("any");
+  void appliesTheFirstMatchingClassAndWarnsOfAHiddenSubtype() {
+    List<String> warnings = new ArrayList<>();
+    Logger logger = Logger.getLogger(HiddenTypes.class.getName());
+    logger.setFilter(entry -> !warnings.add(entry.getMessage()));
+    try {
+      var ordered = empty.follows(Payment.class, e -> "payment").follows(Message.class, e -> "any");
+      assertThat(ordered.processOf(new Paid())).isEqualTo("payment");
+      assertThat(ordered.processOf(new Placed())).isEqualTo("any");
+      assertThat(warnings).isEmpty();
+
+      var hidden =
+          empty
+              .follows(Message.class, e -> "any")
+              .follows(Payment.class, e -> "payment")
+              .commands(Message.class, decider(1))
+              .commands(Paid.class, decider(2));
+      Snapshots.of(Message.class, SnapshotPolicy.EXPLICIT)
+          .and(Paid.class, SnapshotPolicy.EXPLICIT, 2);
+      assertThat(hidden.processOf(new Paid())).isEqualTo("any");
+      assertThat(hidden.deciderOf(new Paid()).initial()).isEqualTo(1);
+      assertThat(warnings).hasSize(3).allMatch(text -> text.contains(Message.class.getName()));
+    } finally {
+      logger.setFilter(null);
     }
-  }
-
-  @Test
-  void sendsACommandToTheDeciderOfItsMostSpecificClass() {
-    var definition = empty.commands(Message.class, decider(1)).commands(Paid.class, decider(2));
-
-    assertThat(definition.deciderOf(new Placed()).initial()).isEqualTo(1);
-    assertThat(definition.deciderOf(new Paid()).initial()).isEqualTo(2);
   }
 
   @Test
