@@ -20,7 +20,7 @@ export const TOPICS: Topic[] = [
         "or that the node which serves this page cannot reach enough of the others to tell.",
       "A node is dead if its dashboard port rejects connections, and starting while it loads its data. A node that is " +
         "silent or unreachable may still be running. The page is not live if its data is more than three seconds old.",
-      "In the demo, the clients record every write that the cluster has acknowledged. They read all those writes " +
+      "In the demo, the clients record the payments, quotes and orders that were acknowledged. They read all those writes " +
         "back every minute and after each crash, and count a missing write as lost. A write that failed or timed out " +
         "was never promised, so it is not checked.",
       "Green means healthy, committed or acknowledged. Amber means in progress or doubtful. Red means failed, or an " +

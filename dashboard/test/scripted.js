@@ -44,7 +44,7 @@ function* batch(cluster, isFirst) {
     yield { ...common, kind: "figures", ageMs: 0, cache, ...node.figures };
     const latest = Math.floor(answered / 1000);
     const seconds = Array.from({ length: isFirst ? 150 : 1 }, (_, i) => latest - i).reverse();
-    const sample = (second) => ({ second, systems: node.load(second), lookups: node.lookups });
+    const sample = (second) => ({ second, seconds: node.sampleSeconds, systems: node.load(second), lookups: node.lookups });
     if (node.load) yield { node: name, load: seconds.map(sample) };
   }
   if (isFirst) yield* cluster.history ?? [];

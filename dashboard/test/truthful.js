@@ -102,7 +102,8 @@ async function aFollowerSampledAfterItsLeader(cluster, visit) {
 
 async function aRateSurvivesANodeThatJoins(cluster, visit) {
   const { n1, n2, n3 } = cluster.nodes;
-  n1.load = n2.load = () => ({ cache: { requests: 10, errors: 0, timed: 0 } });
+  n1.load = () => ({ cache: { requests: 10, errors: 0, timed: 0 } });
+  Object.assign(n2, { sampleSeconds: 4, load: () => ({ cache: { requests: 40, errors: 0, timed: 0 } }) });
   n1.lookups = { hits: 7, misses: 0 };
   const page = await visit("cache");
   const seen = [];

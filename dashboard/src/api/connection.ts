@@ -4,7 +4,7 @@ import { savedTrace } from "./saved";
 /** A node that sends nothing for this long is considered unresponsive. */
 const SILENCE_TIMEOUT_MS = 2_000;
 
-/** A node starts a JVM to inject a fault, which can take long on a busy machine. */
+/** The first fault may have to wait for a JVM to start, which can take long on a busy machine. */
 const FAULT_TIMEOUT_MS = 60_000;
 
 export interface Listener {

@@ -16,7 +16,8 @@ type Lookups = { hits: number; misses: number } | null;
 export interface Samples {
   kind?: undefined;
   node: string;
-  load: { second: number; systems: Record<string, Counts>; lookups?: Lookups }[];
+  /** `seconds` is the time that a sample covers: more than 1 if the node was stalled, and 0 for its first sample. */
+  load: { second: number; seconds?: number | null; systems: Record<string, Counts>; lookups?: Lookups }[];
 }
 
 /** The load on one system during an interval, summed over the nodes. */
@@ -63,8 +64,10 @@ export class LoadHistory {
   private counts = new Map<string, Map<string, Map<number, Counts>>>();
 
   add({ node, load }: Samples) {
-    for (const { second, systems, lookups } of load) {
-      for (const [system, counts] of Object.entries(systems)) {
+    for (const { second, seconds: covered, systems, lookups } of load) {
+      if (covered === 0) continue;
+      for (const [system, sample] of Object.entries(systems)) {
+        const counts = { ...sample, requests: sample.requests / (covered ?? 1), errors: sample.errors / (covered ?? 1) };
         const nodes = this.counts.get(system) ?? new Map<string, Map<number, Counts>>();
         const seconds = nodes.get(node) ?? new Map<number, Counts>();
         this.counts.set(system, nodes.set(node, seconds.set(second, system === "cache" ? { ...counts, lookups } : counts)));
