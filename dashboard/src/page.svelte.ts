@@ -1,6 +1,7 @@
 // The state of the dashboard: the parameters in the URL, and the data received from the feed.
 import { untrack } from "svelte";
 import { Connection } from "./api/connection";
+import { stopsNode } from "./api/faults";
 import type { Hello, LocalReports, Statistics } from "./api/feed";
 import { ago, Freshness, STALE_MS, type Report } from "./api/freshness";
 import { LoadHistory } from "./api/load";
@@ -243,15 +244,18 @@ class Page {
     );
   }
 
-  /** Injects a fault. The request goes to a node other than the target, which may have stopped responding. */
+  /** Injects a fault. A node is not asked to stop itself, because it could not respond. */
   async fault(fault: string, node = "", { to = "", seconds = "" } = {}) {
     const others = Object.keys(this.hello?.nodes ?? {}).filter((each) => each !== node);
+    // A node that has just restarted is slow to inject its first fault.
+    const lastFault = (name: string) => this.local?.faults?.findLastIndex((each) => each.node === name && stopsNode(each.fault)) ?? -1;
+    others.sort((a, b) => lastFault(a) - lastFault(b));
     // Right after the page has loaded, the health of the other nodes is still unknown.
     const withHealth = (health: string) => others.find((each) => this.healthOf(each) === health);
     const other = withHealth("alive") ?? withHealth("unknown");
     const pending = { fault, node, to };
     this.pendingFaults = [...this.pendingFaults, pending];
-    const request = this.act("fault", { ...pending, seconds }, node === this.hello?.node ? other : "");
+    const request = this.act("fault", { ...pending, seconds }, node === this.hello?.node && stopsNode(fault) ? other : "");
     const outcome = await this.faultAction.track(request);
     const forget = () => (this.pendingFaults = this.pendingFaults.filter((each) => each !== pending));
     setTimeout(forget, outcome?.isError ? 0 : FAULT_REPORT_MS);

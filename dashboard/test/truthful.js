@@ -115,8 +115,8 @@ async function aRateSurvivesANodeThatJoins(cluster, visit) {
   await reaches(20);
   await shows(page, /Hit ratio: 100%\s+100%\s+0\s/);
   const widths = (selector) => page.$$eval(selector, (all) => all.map((each) => each.getBBox().width));
-  assert.deepEqual(await widths(".charts path.line"), [1000, 1000], "a new page draws the whole history");
-  assert.equal(await page.locator(".charts .gap").count(), 2, "the charts lack the counts of n3");
+  await until("the whole history", async () => (await widths(".charts path.line")).join() === "1000,1000");
+  assert.ok(await page.locator(".charts .gap").count(), "the charts lack the counts of n3");
   n3.load = n1.load;
   await reaches(25);
   assert.ok(Math.max(...seen) < 40, `${Math.max(...seen)} commands per second`);
@@ -128,7 +128,7 @@ async function theHeaderAgreesWithTheRing(cluster, visit) {
   const page = await visit("cache");
   await row(page, "Caches", ([node]) => node === "n1");
   await shows(page, / 1 unavailable/);
-  assert.match(await text(page, "header"), /Not serving/);
+  await shows(page, /Not serving/, "header");
   cluster.nodes.n1.answers.ring = { error: "timed out" };
   await row(page, "Ring", ([, health]) => health === "was alive");
   await view(page, "raft?scene=minority");

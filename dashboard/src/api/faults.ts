@@ -25,6 +25,7 @@ export const FAULT_WORDS: Record<string, string> = {
 };
 
 export const isProcessFault = (fault: string) => fault === "kill" || fault === "pause";
+export const stopsNode = (fault: string) => isProcessFault(fault) || fault === "restart";
 
 export function target({ node, to }: { node: string; to?: string }): string {
   return to ? `${node}–${to}` : node;

@@ -1,7 +1,7 @@
 // The faults, outages and elections that the charts mark on their time axis.
 import { isSimulated } from "../trace/lines";
 import type { Timeline } from "../trace/timeline";
-import { FAULT_WORDS, isProcessFault, periods, target } from "./faults";
+import { FAULT_WORDS, periods, stopsNode, target } from "./faults";
 import type { LoggedFault } from "./feed";
 import type { LoadHistory } from "./load";
 
@@ -82,14 +82,13 @@ function observed(timeline: Timeline, load: LoadHistory, withLinks: boolean): Ou
  * again, which can be long after the fault has ended.
  */
 export function outages(log: LoggedFault[] | undefined, timeline: Timeline, load: LoadHistory, sinceMs: number): Outage[] {
-  const stops = (fault: string) => isProcessFault(fault) || fault === "restart";
   const seen = observed(timeline, load, !log);
   const unexplained = new Set(seen);
   const injected = periods(log ?? []).map((period, i, all) => {
     const { fault, node, atMs, endMs } = period;
     const outage = { node, text: `${target(period)} ${FAULT_WORDS[fault]}`, startMs: atMs, endMs };
-    if (!stops(fault)) return outage;
-    const nextMs = all.slice(i + 1).find((later) => later.node === node && stops(later.fault))?.atMs ?? Infinity;
+    if (!stopsNode(fault)) return outage;
+    const nextMs = all.slice(i + 1).find((later) => later.node === node && stopsNode(later.fault))?.atMs ?? Infinity;
     const effects = seen.filter((each) => each.node === node && each.endMs > atMs && each.startMs < endMs + ATTRIBUTION_MS);
     effects.filter((each) => each.startMs > atMs - ATTRIBUTION_MS).forEach((each) => unexplained.delete(each));
     const sampledMs = load.firstSampleMs(node, Math.max(endMs, atMs + STOPPING_MS));

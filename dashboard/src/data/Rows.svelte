@@ -113,4 +113,9 @@
   nav { padding-top: 10px; border-top: 1px solid var(--line); }
   nav span { flex: 1; font-size: 12px; text-align: center; }
   nav a { padding: 4px 12px; border: 1px solid var(--line); border-radius: 6px; text-decoration: none; }
+
+  /* Keys often differ only at their ends. */
+  @media (max-width: 600px) {
+    .data > a { white-space: pre-wrap; overflow-wrap: anywhere; }
+  }
 </style>

@@ -102,7 +102,7 @@
     <div class="lanes">
       <div class="labels" aria-hidden="true" bind:clientWidth={labelsWidth}>
         {#each labels as { text, left, width, row }, i (i)}
-          <span style:left="{left}px" style:width="{width}px" style:bottom="{14 * row}px">{text}</span>
+          <span class:latest={left + width >= labelsWidth} style:left="{left}px" style:width="{width}px" style:bottom="{14 * row}px">{text}</span>
         {/each}
       </div>
       {#each drawn.lanes as { system, points, elections } (system)}
@@ -190,6 +190,7 @@
   .labels { position: relative; height: 30px; }
   .labels span { position: absolute; overflow: hidden; color: var(--alarm); font-size: 11px; font-weight: 600; }
   .labels span { line-height: 14px; text-overflow: ellipsis; white-space: nowrap; }
+  .latest { text-align: right; }
   .facts { padding-top: 10px; }
   h3 { display: flex; gap: 8px; justify-content: space-between; align-items: center; margin: 0; }
   .reason { margin: 0; color: var(--faint); font-size: 12px; line-height: 1.3; }

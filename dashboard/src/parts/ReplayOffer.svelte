@@ -61,4 +61,9 @@
   aside { --tone: var(--link); --tone-soft: var(--link-soft); margin: 0; pointer-events: auto; }
   aside { box-shadow: 0 2px 14px #0004; }
   p { margin: 0 8px 0 0; }
+
+  @media (max-width: 600px) {
+    aside { gap: 6px; font-size: 12px; }
+    button { padding-inline: 6px; }
+  }
 </style>
