@@ -2,7 +2,10 @@ package dev.trimaran.client.api;
 
 /** One acquisition of a lock. It belongs to no thread, so any thread may use or close it. */
 public interface LockHandle extends AutoCloseable {
-  /** Returns the fencing token, which is greater than that of every earlier holder of the lock. */
+  /**
+   * Returns the fencing token, which is greater than that of every earlier holder of the lock,
+   * unless a restore or recovery has raised the store's revision too little.
+   */
   long token();
 
   /**

@@ -28,7 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     Enables TLS.
  * @param timeout Total timeout of a call to the cluster or to PostgreSQL, including all retries.
  * @param inMemory Whether to keep events in memory, in a store private to this application context.
- *     Overrides endpoints, directory and postgresql. Intended for tests.
+ *     Overrides endpoints, directory and postgresql. Intended for tests. A transaction's rollback
+ *     does not remove these events.
  * @param autoStart Whether to start projections, process managers and event handlers automatically.
  * @param postgresql The event log in PostgreSQL.
  */

@@ -2,7 +2,6 @@ package dev.trimaran.raft.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.raft.typed.Bank.Deposit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +11,11 @@ import org.junit.jupiter.api.Test;
 
 class ManualTest {
 
-  /** Only compiled, because its ports are fixed. {@link TypedNodeTest} runs the same calls. */
-  static void startANode(int id, Path directory) throws IOException {
-    var founders = List.of("127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003");
-    try (var node = TypedNode.start(Bank.class, NodeOptions.of(id, founders, directory))) {
-      Bank.Result result = node.execute(new Deposit("ann", 100));
+  /** Only compiled, because its port is fixed. {@link TypedNodeTest} runs the same calls. */
+  public static void main(String[] args) throws IOException {
+    var founders = List.of("127.0.0.1:7101");
+    try (var node = TypedNode.start(Bank.class, NodeOptions.of(1, founders, Path.of("bank-1")))) {
+      Bank.Result result = node.execute(new Bank.Deposit("ann", 100));
       long balance = node.query(bank -> bank.balance("ann"));
       System.out.println(result + ", " + balance);
     }
