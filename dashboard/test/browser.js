@@ -30,7 +30,9 @@ const shows = (page, selector, part) => until(part, async () => (await text(page
 async function picture(page) {
   await page.evaluate(() => new Promise(requestAnimationFrame));
   const drawn = await page.$$eval('svg, #moment, table:not([aria-label="History"])', (all) => all.map((each) => each.outerHTML));
-  return drawn.join("\n").replaceAll(/<!--.*?-->/g, "");
+  // The order of an element's classes depends on the order in which they were switched on.
+  const sorted = (classes) => classes.split(" ").sort().join(" ");
+  return drawn.join("\n").replaceAll(/<!--.*?-->/g, "").replaceAll(/(?<= class=")[^"]*/g, sorted);
 }
 
 /**
