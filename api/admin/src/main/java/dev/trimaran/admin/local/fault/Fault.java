@@ -116,8 +116,8 @@ public record Fault(
                 "NOT_RUNNING",
                 victim.name() + " is not running, and no injected fault has stopped it",
                 "trimaran fault restart " + victim.name() + " " + cluster.dirOption());
-        if (kind == Kind.heal && cluster.isChaosAllowed()) {
-          network.heal(victim, others);
+        if (kind == Kind.heal) {
+          healLinks(victim, others, network);
         }
         if (!node.isEmpty()) {
           throw down;
@@ -150,10 +150,19 @@ public record Fault(
       case lossy -> network.injectBothWays(victim, others, LinkFault.lossy(lossPercent), seconds);
       case heal -> {
         processes.resume(victim);
-        if (network.cluster().isChaosAllowed()) {
-          network.heal(victim, others);
-        }
+        healLinks(victim, others, network);
       }
+    }
+  }
+
+  private void healLinks(Member victim, List<Member> others, NetworkFaults network) {
+    if (!network.cluster().isChaosAllowed()) {
+      return;
+    }
+    if (node.isEmpty() && peerName.isEmpty()) {
+      network.healOutgoing(victim, others); // Every node is healed, so one direction is enough.
+    } else {
+      network.heal(victim, others);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Initializes what a fault needs, so that the first fault of a process is as quick as later ones:
@@ -20,8 +21,7 @@ public record FaultWarmUp(Path directory) implements Runnable {
       var cluster = new WritableDirectory(directory);
       for (Member member : cluster.requireLayout().members()) {
         if (cluster.isRunning(member)) {
-          new NetworkFaults(cluster, "").connection(member).get("/");
-          return;
+          new NetworkFaults(cluster, "").healOutgoing(member, List.of());
         }
       }
     } catch (IOException | UncheckedIOException | TrimaranException ignored) {

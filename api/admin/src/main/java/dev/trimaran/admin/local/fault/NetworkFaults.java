@@ -49,8 +49,12 @@ record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
   }
 
   void heal(Member victim, List<Member> others) {
-    configureLinks(victim, others, LinkFault.NONE, 0);
-    others.forEach(other -> configureLinks(other, List.of(victim), LinkFault.NONE, 0));
+    healOutgoing(victim, others);
+    others.forEach(other -> healOutgoing(other, List.of(victim)));
+  }
+
+  void healOutgoing(Member sender, List<Member> receivers) {
+    configureLinks(sender, receivers, LinkFault.NONE, 0);
   }
 
   /** Configures the sender's links, and returns false if the sender does not respond. */
@@ -80,7 +84,7 @@ record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
     }
   }
 
-  HttpConnection connection(Member member) {
+  private HttpConnection connection(Member member) {
     Credentials credentials = credentials();
     Duration usual = credentials.usesTls() ? TLS_TIMEOUT : TIMEOUT;
     boolean isKilledOrPaused = cluster.timer(member).state() == NodeProcess.State.RUNNING;
