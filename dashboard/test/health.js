@@ -115,6 +115,19 @@ async function outagesAndLayout(cluster, page) {
   assert.equal(await page.isVisible('th:text-is("diverges at")'), false, "an empty column is shown");
 }
 
+async function faultsBeforeARestart(cluster, page) {
+  const now = Date.now();
+  const load = cluster.nodes.n1.load();
+  for (const node of Object.values(cluster.nodes)) node.load = (second) => (1000 * second < now - 10_000 ? {} : load);
+  cluster.local.faults.push({ atMs: now - 40_000, fault: "pause", node: "n2", to: "", seconds: 5 });
+  cluster.local.faults.push({ atMs: now - 30_000, fault: "kill", node: "n3", to: "", seconds: 5 });
+  await page.reload();
+  await page.waitForSelector("#load path.line", { state: "attached" });
+  await row(page, "Faults and elections", ([, text]) => text?.startsWith("n3 killed"));
+  const listed = (await rows(page, "Faults and elections")).map(([, text]) => text);
+  assert.deepEqual(listed, ["n3 killed for 5 s", "n2 paused for 5 s"]);
+}
+
 async function lostWrites(cluster, page) {
   const kv = { acknowledged: 1_200, failed: 3 };
   cluster.local.demo = { atMs: Date.now() - 20_000, systems: { kv } };
@@ -176,6 +189,7 @@ export const healthStories = Object.entries({
   "the verdict follows the cluster, and admits what it cannot know": verdicts,
   "the charts have a history, faults and elections": charts,
   "an outage lasts until the node is back, and the views fit a phone": outagesAndLayout,
+  "a fault does not last until the next start of the cluster": faultsBeforeARestart,
   "a fault replaces the node's previous fault": replacedFault,
   "lost writes, the help panel, and faults of nodes and links": async (cluster, page) => {
     for (const story of [lostWrites, help, faults]) await story(cluster, page);

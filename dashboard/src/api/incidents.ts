@@ -94,8 +94,9 @@ export function outages(log: LoggedFault[] | undefined, timeline: Timeline, load
     const sampledMs = load.firstSampleMs(node, Math.max(endMs, atMs + STOPPING_MS));
     const noticedMs = effects.at(-1)?.endMs;
     if (noticedMs) return { ...outage, endMs: Math.min(nextMs, returnMs(noticedMs, sampledMs)) };
-    // A later kill discards the samples that showed when the node was back.
-    return sampledMs < nextMs ? { ...outage, endMs: Math.max(endMs, sampledMs) } : outage;
+    // A later kill, or a restart of the cluster, discards the samples that showed when the node was back.
+    const wasStarting = fault !== "pause" && sampledMs < nextMs && load.covers(endMs);
+    return wasStarting ? { ...outage, endMs: Math.max(endMs, sampledMs) } : outage;
   });
   return [...injected, ...unexplained].filter(({ endMs }) => endMs >= sinceMs).sort((a, b) => a.startMs - b.startMs);
 }

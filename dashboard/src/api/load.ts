@@ -86,6 +86,11 @@ export class LoadHistory {
     return 1000 * Math.min(...seconds.filter((second) => second >= Math.floor(fromMs / 1000)));
   }
 
+  /** Returns whether any node has a sample of the second that contains `atMs`. */
+  covers(atMs: number): boolean {
+    return [...this.counts.values()].some((nodes) => [...nodes.values()].some((seconds) => seconds.has(Math.floor(atMs / 1000))));
+  }
+
   /**
    * Returns the load during the `length` seconds up to and including `end`, or undefined if no node has
    * reported any of them. Rates are averages over the seconds that have been reported.
