@@ -68,7 +68,11 @@ class CacheClusterIT {
     assertThat(cluster.run("cache get key:7")).isEqualTo("key:7\n");
     assertThat(cluster.run("status")).contains("unreachable", "ring: 2 of 3 nodes alive");
 
+    // Only an accepted start cancels the node's pending restart.
+    assertThat(cluster.attempt("up --chaos").err()).contains("--chaos");
+    assertThat(cluster.directory.resolve("faults.json")).content().doesNotContain("resume");
     cluster.run("up");
+    assertThat(cluster.directory.resolve("faults.json")).content().contains("resume");
     assertThat(cluster.run("fault resume " + primary)).contains("nothing to resume");
     cluster.run("fault heal");
     assertServesAllKeys((next + 2) % 3);

@@ -56,7 +56,6 @@ final class ClusterStart {
     if (size > 1 && stored.hasLoneStandaloneCache() && cluster.isRunning(stored.member(1))) {
       stopToShareCache(stored);
     }
-    endKillFaults(stored);
     boolean isDown = isDown(stored);
     Layout layout = options.ring().applyTo(stored, isDown, size);
     Member first = layout.members().getFirst();
@@ -87,7 +86,9 @@ final class ClusterStart {
         layout.members().stream().filter(member -> !Files.exists(cluster.data(member))).toList();
     Optional<Path> savedAuthority = cluster.eventsAuthority();
     configure(layout, next, isDown);
-    spawn(layout, stopped, next);
+    // Only a start that is accepted ends the faults. One of them may have ended in the meantime.
+    endKillFaults(layout);
+    spawn(layout, stopped.stream().filter(member -> !cluster.isRunning(member)).toList(), next);
     var readiness = new Readiness(cluster, layout, started);
     try {
       return readiness.await(options.timeout());
