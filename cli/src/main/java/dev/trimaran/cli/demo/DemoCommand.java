@@ -10,6 +10,7 @@ import dev.trimaran.admin.local.PortChoice;
 import dev.trimaran.admin.local.RingRequest;
 import dev.trimaran.admin.local.SecurityRequest;
 import dev.trimaran.admin.local.UpOptions;
+import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
@@ -166,7 +167,7 @@ public final class DemoCommand implements Callable<Integer> {
                   NODES, null, ports.portBase(), ports.cachePort(), ports.eventsPort()),
               new RingRequest(256, ports.clusterPort()),
               isSecure ? SecurityRequest.SECURE : SecurityRequest.DEFAULT,
-              FlagChange.NONE,
+              new FlagChange(ServerFlags.parse(List.of("--auto-compaction-retention=15m")), false),
               true,
               Duration.ofHours(1));
       TrimaranException failure;
