@@ -205,10 +205,13 @@ public enum Setting {
         || this == EVENTS_ADMIN_PASSWORD;
   }
 
-  /** Stores a value from a source that has no order, so that neither a name nor its alias wins. */
+  /**
+   * Stores a value from a source that has no order, and rejects two different numbers of shards,
+   * which cannot be corrected after the first start. Older aliases have always allowed two values.
+   */
   void putOnce(Map<Setting, Value> values, Value value) {
     Value other = values.put(this, value);
-    if (other != null && !other.text().equals(value.text())) {
+    if (this == CACHE_VNODES && other != null && !other.text().equals(value.text())) {
       throw new ConfigException(
           "%s is set twice, with different values (%s); remove one of them"
               .formatted(key, value.origin()));
