@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,7 +87,13 @@ class MemberCommandsIT {
     assertRejected("member remove n3", 4, "would cost the quorum");
     assertRejected("member remove n3 --lost", 4, "n3 is running");
     assertThat(cluster.run("member list")).contains("n2 unreachable; no more may fail");
-    assertThat(cluster.run("member promote n5")).contains("n5 is a voter");
+    // If n2 led a group, the learner cannot catch up until that group has elected a new leader.
+    var promotion =
+        Await.that("n5 has caught up")
+            .until(
+                () -> cluster.attempt("member promote n5"),
+                result -> !result.err().contains("has not caught up"));
+    assertThat(promotion.out()).as(promotion.err()).contains("n5 is a voter");
     assertThat(cluster.run("member remove n2 --lost -o json"))
         .contains("\"state\":\"removed\"", "\"complete\":true");
     assertServes("n3", "n4", "n5");

@@ -134,8 +134,11 @@ class EmbeddedClusterTest {
               .header("Content-Type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofString("{\"fault\":\"failing\"}"))
               .build();
-      assertThat(http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().statusCode())
-          .isEqualTo(200);
+      // The fault can stop the member before it replies. The caller checks that it has stopped.
+      var reply = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+      if (reply.handle((response, failure) -> failure == null).join()) {
+        assertThat(reply.join().statusCode()).isEqualTo(200);
+      }
     }
   }
 }
