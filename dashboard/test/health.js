@@ -79,7 +79,7 @@ async function charts(cluster, page) {
   await page.goto(page.url().split("#")[0]);
   await shows(page, "#system-kv", /Degraded[^]*50% of recent requests failed/);
   assert.match(await page.innerText("#system-kv"), /p99 latency\s+–/, "these nodes send no histograms");
-  const drawn = await page.$eval("#load path.line", (path) => path.getBBox().width);
+  const drawn = await page.locator("#load path.line").first().evaluate((path) => path.getBBox().width);
   assert.ok(drawn > 990, `a new page draws only ${drawn / 10}% of the history`);
   await page.hover("#load .plots", { position: { x: 40, y: 60 } });
   await shows(page, "#load h2", /at \d\d:\d\d:\d\d/);
@@ -225,7 +225,7 @@ export async function demoHealth(page) {
 /** A link in the help panel opens the manual from the real node. */
 export async function realManual(page) {
   await page.press("#faults a[aria-haspopup]", "Enter");
-  const manual = await open(await page.$eval('dialog a:text("Injecting faults")', (link) => link.href));
+  const manual = await open(await page.locator('dialog a:text("Injecting faults")').first().evaluate((link) => link.href));
   await shows(manual, ":target", /^Injecting faults$/);
   await inspect(manual, "manual");
   await manual.close();

@@ -33,7 +33,7 @@ async function servedByAnIsolatedNode(cluster, visit) {
   }
   const page = await visit("cache");
   await shows(page, /As seen by n2[^]* 0 unavailable/);
-  const drawn = await page.$eval(".ring .hue1 .primary", (path) => path.getTotalLength() / (2 * Math.PI * 132));
+  const drawn = await page.locator(".ring .hue1 .primary").first().evaluate((path) => path.getTotalLength() / (2 * Math.PI * 132));
   assert.ok(drawn > 0.99, `one shard fills ${drawn} of the ring`);
   await view(page, "cluster");
   await shows(page, /n2 leads term 3\. Not following this leader: n1\./);
