@@ -41,6 +41,12 @@ final class Collector {
   /** The number of batches sent to a browser for each batch that includes metrics. */
   private static final int BATCHES_PER_METRICS_UPDATE = 3;
 
+  /** A single request can time out on a busy machine, so it takes this many to report an outage. */
+  private static final int TIMEOUTS_UNTIL_SILENT = 3;
+
+  /** The first requests take seconds on a busy machine, because both nodes are loading classes. */
+  private static final int INITIAL_TIMEOUTS_UNTIL_SILENT = 10;
+
   /** Reads the local node's {@code /api/node} without a request, which could need a certificate. */
   @FunctionalInterface
   interface LocalNode {
@@ -221,6 +227,7 @@ final class Collector {
     private long second;
     private long lastResponseMicros;
     private String condition = "";
+    private int timeoutsUntilSilent = INITIAL_TIMEOUTS_UNTIL_SILENT;
 
     Source(String name, HostPort address) {
       this.name = name;
@@ -269,16 +276,23 @@ final class Collector {
                 address, "/api/node?run=" + incarnation + "&after=" + offset + "&since=" + second);
         if (response.statusCode() == 200) {
           processResponse(response.body().lines().toList());
+          timeoutsUntilSilent = TIMEOUTS_UNTIL_SILENT;
           contact = new Contact("alive", asked, asked);
           return;
         }
         failure = response.statusCode() == 503 ? "starting" : "refuses";
       } catch (TimeoutException e) {
         failure = "silent";
+        timeoutsUntilSilent = 0; // The much longer timeout of the response's body has expired.
       } catch (ExecutionException e) {
         failure = healthAfter(e);
       }
-      recordHealth(failure, "");
+      if (failure.equals("silent") && timeoutsUntilSilent > 1) {
+        timeoutsUntilSilent--;
+        failure = "unknown";
+      } else {
+        recordHealth(failure, "");
+      }
       contact = new Contact(failure, asked, contact.answered());
     }
 
