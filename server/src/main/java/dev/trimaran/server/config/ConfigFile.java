@@ -3,9 +3,7 @@ package dev.trimaran.server.config;
 import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -80,11 +78,7 @@ final class ConfigFile {
         .orElseThrow(() ->
             new ConfigException(
                 "unknown key %s in %s; did you mean %s?"
-                    .formatted(key, path, NearestWord.find(key, keys()))));
-  }
-
-  private static List<String> keys() {
-    return Arrays.stream(Setting.values()).map(Setting::key).toList();
+                    .formatted(key, path, Setting.nearestKey(key))));
   }
 
   private static String text(String path, String key, JsonNode value) {

@@ -92,14 +92,13 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
    */
   public static ResolvedSettings ofKeys(Map<String, String> given) {
     Map<Setting, Value> values = new EnumMap<>(Setting.class);
-    List<String> keys = Stream.of(Setting.values()).map(Setting::key).toList();
     given.forEach((key, text) -> {
       Setting setting =
           Setting.ofKey(key)
               .orElseThrow(() ->
                   new ConfigException(
                       "unknown setting '%s'; did you mean %s?"
-                          .formatted(key, NearestWord.find(key, keys))));
+                          .formatted(key, Setting.nearestKey(key))));
       setting.putOnce(values, new Value(text, new SettingSource.File("the member's settings")));
     });
     of(Dialect.TRIMARAN, List.of(), Map.of()).values().forEach(values::putIfAbsent);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All server settings, each with its configuration file key, flag and default. The help texts are
@@ -226,5 +227,14 @@ public enum Setting {
     return List.of(values()).stream()
         .filter(s -> s.key.equals(key) || s.originalKey().equals(key))
         .findFirst();
+  }
+
+  /** Returns the key to suggest for an unknown one, which is often a flag or lacks its section. */
+  static String nearestKey(String unknown) {
+    return Stream.of(values())
+        .filter(s -> s.flag.equals(unknown) || s.key.endsWith("." + unknown))
+        .map(Setting::key)
+        .reduce((one, other) -> one + " or " + other)
+        .orElseGet(() -> NearestWord.find(unknown, Stream.of(values()).map(Setting::key).toList()));
   }
 }

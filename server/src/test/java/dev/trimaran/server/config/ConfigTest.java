@@ -104,6 +104,9 @@ class ConfigTest {
     assertThatThrownBy(() -> read("--config", file.toString()))
         .hasMessageContaining("unknown key raft.election-timeout in")
         .hasMessageContaining("did you mean raft.election-timeout-ms?");
+    Files.writeString(file, "roles = \"kv\"\n");
+    assertThatThrownBy(() -> read("--config", file.toString()))
+        .hasMessageContaining("did you mean server.roles?");
     assertThat(resolve(Map.of("TRIMARAN_NMAE", "x")).warnings())
         .containsExactly(
             "ignoring unknown environment variable TRIMARAN_NMAE; did you mean TRIMARAN_NAME?");
