@@ -72,8 +72,8 @@ final class Upcasters {
 
   /** Returns a copy in which a type is renamed. */
   Upcasters renamed(String oldName, String newName) {
-    if (oldName.equals(currentName(newName))
-        || (steps.containsKey(oldName) && steps.containsKey(newName))) {
+    String current = currentName(newName);
+    if (oldName.equals(current) || (steps.containsKey(oldName) && steps.containsKey(current))) {
       throw new SerializationException(
           "cannot rename %s to %s, which already has its own version history"
               .formatted(oldName, newName));
@@ -83,7 +83,7 @@ final class Upcasters {
     var chains = new HashMap<>(steps);
     List<Step> chain = chains.remove(oldName);
     if (chain != null) {
-      chains.put(newName, chain);
+      chains.put(current, chain);
     }
     return new Upcasters(chains, names, removed, erasedReplacements);
   }

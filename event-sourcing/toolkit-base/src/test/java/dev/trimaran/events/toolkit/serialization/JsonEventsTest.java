@@ -178,6 +178,16 @@ class JsonEventsTest {
   }
 
   @Test
+  void keepsUpcastersIfRenamesAreDeclaredNewestFirst() {
+    JsonEvents events =
+        EVENTS.changed("Posted", 1, data -> data.put("carrier", "post")).renamed("Mailed", "Sent");
+    assertThat(events.renamed("Posted", "Mailed").read(recorded("Posted", 1, "{}")))
+        .containsExactly(new Order.Sent("post"));
+    assertThatThrownBy(() -> events.changed("Sent", 1, unused -> {}).renamed("Posted", "Mailed"))
+        .hasMessageContaining("already has its own version history");
+  }
+
+  @Test
   void stepsThatCannotBeAreRefused() {
     assertThatThrownBy(() -> TODAY.changed("Placed", 2, unused -> {}))
         .hasMessage(
