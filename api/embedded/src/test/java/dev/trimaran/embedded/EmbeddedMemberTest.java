@@ -9,6 +9,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.trimaran.client.Trimaran;
+import dev.trimaran.client.api.MapChange;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateAuthority;
@@ -93,6 +94,42 @@ class EmbeddedMemberTest {
     assertThat(member.state()).isEqualTo(new MemberState.Closed());
     assertThatThrownBy(() -> member.awaitReady(Duration.ZERO)).hasMessageContaining("closed");
     Await.asserted(() -> assertThat(Leftovers.serverThreads()).isEmpty());
+  }
+
+  @Test
+  void aWatchReportsTheEntriesThatARecoveryHasReverted() throws IOException {
+    MemberBuilder builder = builder().members("a=127.0.0.1:" + FreePorts.pickBase());
+    Path current = directory.resolve("current");
+    Path earlier = directory.resolve("earlier");
+    String uri;
+    try (EmbeddedMember member = builder.directory(current).start()) {
+      uri = member.uri();
+      var map = member.client().map("m", String.class, String.class);
+      List.of("changed", "removed", "same").forEach(key -> map.put(key, "old"));
+    }
+    try (var files = Files.walk(current)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, earlier.resolve(current.relativize(file)));
+      }
+    }
+    List<MapChange<String, String>> changes = new CopyOnWriteArrayList<>();
+    try (Trimaran client = Trimaran.builder().uri(uri).timeout(Await.TIMEOUT).build()) {
+      var map = client.map("m", String.class, String.class);
+      try (var unused = builder.start()) {
+        map.watch(changes::add);
+        map.put("changed", "new");
+        map.remove("removed");
+        map.put("added", "new");
+        Await.until("all changes are delivered", () -> changes.size() == 6);
+      }
+      try (var unused = builder.directory(earlier).setting("cluster.force-new", "true").start()) {
+        Await.until("the removal is delivered", () -> changes.getLast().value().isEmpty());
+      }
+    }
+    assertThat(changes.subList(6, changes.size()))
+        .map(change -> change.key() + "=" + change.value().orElse("-"))
+        .containsExactly("changed=old", "removed=old", "added=-");
+    assertThat(changes).map(MapChange::revision).isSorted();
   }
 
   @Test

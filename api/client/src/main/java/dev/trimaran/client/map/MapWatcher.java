@@ -13,8 +13,10 @@ import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -34,11 +36,14 @@ final class MapWatcher<K, V> implements Worker.Step {
   private final Consumer<MapChange<K, V>> listener;
   private final Queue<Event> pending = new ArrayDeque<>();
 
-  /** The keys that exist according to the delivered changes. */
-  private final Set<ByteString> keys = new HashSet<>();
+  /** The keys that exist according to the delivered changes, with their revisions. */
+  private final Map<ByteString, Long> keys = new HashMap<>();
 
   /** The delivered and the pending changes together yield the map at this revision. */
   private long revision;
+
+  /** The highest delivered revision. A restore can bring back entries with lower revisions. */
+  private long deliveredRevision;
 
   MapWatcher(Store store, MapLayout<K, V> layout, Consumer<MapChange<K, V>> listener) {
     this.store = store;
@@ -53,10 +58,10 @@ final class MapWatcher<K, V> implements Worker.Step {
   void list() {
     var listing = new Listing(store, layout.range());
     List<KeyValue> changed = new ArrayList<>();
-    Set<ByteString> removed = new HashSet<>(keys);
+    Set<ByteString> removed = new HashSet<>(keys.keySet());
     listing.forEachRemaining(entry -> {
       removed.remove(entry.getKey());
-      if (entry.getModRevision() > revision) {
+      if (entry.getModRevision() != keys.getOrDefault(entry.getKey(), 0L)) {
         changed.add(entry);
       }
     });
@@ -127,9 +132,10 @@ final class MapWatcher<K, V> implements Worker.Step {
     if (isRemoved) {
       keys.remove(entry.getKey());
     } else {
-      keys.add(entry.getKey());
+      keys.put(entry.getKey(), entry.getModRevision());
     }
+    deliveredRevision = Math.max(deliveredRevision, entry.getModRevision());
     Optional<V> value = isRemoved ? Optional.empty() : Optional.of(layout.decodeValue(entry));
-    listener.accept(new MapChange<>(layout.decodeKey(entry), value, entry.getModRevision()));
+    listener.accept(new MapChange<>(layout.decodeKey(entry), value, deliveredRevision));
   }
 }
