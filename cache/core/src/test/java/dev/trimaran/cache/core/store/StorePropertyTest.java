@@ -18,6 +18,8 @@ class StorePropertyTest {
 
   private static final int STEPS = Soak.size(40_000, 200_000);
   private static final int SEEDS = 4;
+  private static final int MIN_SCANS = 5;
+  private static final int MIN_EXPIRED = 1000;
 
   private static void live(StoreConfig config, int keys, int seeds) {
     Seeds.forEach(
@@ -25,9 +27,9 @@ class StorePropertyTest {
         seed -> {
           RandomStoreRun life = new RandomStoreRun(seed, config, keys);
 
-          // Some seeds need more steps to fill the store.
+          // Some seeds need more steps to fill the store, or to let enough keys expire.
           boolean mustEvict = config.maxBytes() > 0 && canEvict(config);
-          for (int i = 0; i < (mustEvict && life.model.evicted == 0 ? 20 * STEPS : STEPS); i++) {
+          for (int i = 0; i < (hasCoverage(life, mustEvict) ? STEPS : 20 * STEPS); i++) {
             life.step();
             if (i % 10_000 == 0) {
               life.checkAll();
@@ -35,10 +37,16 @@ class StorePropertyTest {
           }
           life.checkAll();
 
-          assertThat(life.scans).isGreaterThan(5);
-          assertThat(life.model.expired).isGreaterThan(1000);
+          assertThat(life.scans).isGreaterThan(MIN_SCANS);
+          assertThat(life.model.expired).isGreaterThan(MIN_EXPIRED);
           assertThat(life.model.evicted > 0).isEqualTo(mustEvict);
         });
+  }
+
+  private static boolean hasCoverage(RandomStoreRun run, boolean mustEvict) {
+    return run.scans > MIN_SCANS
+        && run.model.expired > MIN_EXPIRED
+        && (run.model.evicted > 0 || !mustEvict);
   }
 
   private static boolean canEvict(StoreConfig config) {
