@@ -36,6 +36,9 @@ public final class Dashboard implements AutoCloseable {
   public record Systems(
       @Nullable KvServer store, @Nullable CacheServer cache, @Nullable EventServer events) {}
 
+  /** The nodes share a machine, which would stall if they all started a JVM at the same time. */
+  private static final long FAULT_WORKER_STAGGER_MS = 3_000;
+
   private final ServerConfig config;
   private final String incarnation = Long.toHexString(Instruments.micros());
   private final @Nullable FlightRecorder recorder;
@@ -98,12 +101,15 @@ public final class Dashboard implements AutoCloseable {
             addCache(routes, systems.cache(), hasPassword),
             addEvents(routes, systems.events(), hasPassword));
     Collector.LocalNode local = (out, cursor) -> writeNode(out, cursor, report, load);
+    int position = List.copyOf(dashboardConfig.nodes().keySet()).indexOf(config.member().name());
     LocalReports reports = config.inspection().chaosCluster().map(LocalReports::new).orElse(null);
     var collector = new Collector(dialer, nodes, local, reports);
     routes.put("GET /api/members", request -> nodes.members());
     routes.put(
         "GET /api/node",
         request -> {
+          // Another node's dashboard is open, and may send a fault to this node.
+          prepareFaults(Math.max(0, position) * FAULT_WORKER_STAGGER_MS);
           var cursor =
               new Collector.Cursor(
                   request.text("run"),
@@ -115,6 +121,7 @@ public final class Dashboard implements AutoCloseable {
     routes.put(
         "GET /api/feed",
         request -> {
+          prepareFaults(0);
           collector.feed(request.stream("text/event-stream"), hello(), request.isEncrypted());
           return null;
         });
@@ -136,6 +143,12 @@ public final class Dashboard implements AutoCloseable {
     String launcher = System.getProperty("trimaran.launcher", "trimaran");
     faultWorker = new FaultWorker(List.of(launcher, "fault-worker", cluster.toString()));
     routes.put("POST /api/fault", new FaultRoute(faultWorker));
+  }
+
+  private void prepareFaults(long delayMs) {
+    if (faultWorker != null) {
+      faultWorker.prepare(delayMs);
+    }
   }
 
   private void addKeys(Map<String, Route> routes, @Nullable KvServer store, boolean hasPassword) {
@@ -232,9 +245,6 @@ public final class Dashboard implements AutoCloseable {
   private void writeNode(
       OutputStream out, Collector.Cursor cursor, NodeReport report, LoadHistory load)
       throws IOException {
-    if (faultWorker != null) {
-      faultWorker.prepare(); // A dashboard is open, and may send a fault to any node.
-    }
     long after = cursor.incarnation().equals(incarnation) ? cursor.offset() : 0;
     long next = recorder == null ? 0 : recorder.writeTo(out, after);
     StringJoiner links = new StringJoiner(",");

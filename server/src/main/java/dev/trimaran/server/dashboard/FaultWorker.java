@@ -1,11 +1,13 @@
 package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -23,8 +25,11 @@ final class FaultWorker implements AutoCloseable {
   /** Distinguishes replies from the messages of the launcher and the JVM. */
   private static final String REPLY_PREFIX = "reply ";
 
+  /** A value of {@link #shortestDelayMs} that cancels all starts in the background. */
+  private static final long CANCELED = -1;
+
   private final List<String> command;
-  private final AtomicBoolean isPrepared = new AtomicBoolean();
+  private final AtomicLong shortestDelayMs = new AtomicLong(Long.MAX_VALUE);
   private final ReentrantLock lock = new ReentrantLock();
   private volatile @Nullable Process process;
 
@@ -32,21 +37,25 @@ final class FaultWorker implements AutoCloseable {
     this.command = command;
   }
 
-  /** Starts the process in the background. Only the first call has an effect. */
-  void prepare() {
-    if (isPrepared.getAndSet(true)) {
-      return;
+  /** Starts the process in the background. A further call matters only with a shorter delay. */
+  void prepare(long delayMs) {
+    if (delayMs < shortestDelayMs.getAndAccumulate(delayMs, Math::min)) {
+      CompletableFuture.delayedExecutor(delayMs, MILLISECONDS, Thread::startVirtualThread)
+          .execute(this::startInAdvance);
     }
-    Thread.startVirtualThread(() -> {
-      lock.lock();
-      try {
+  }
+
+  private void startInAdvance() {
+    lock.lock();
+    try {
+      if (shortestDelayMs.get() != CANCELED) {
         ensureStarted();
-      } catch (IOException ignored) {
-        // The first command tries again, and reports the failure.
-      } finally {
-        lock.unlock();
       }
-    });
+    } catch (IOException ignored) {
+      // The first command tries again, and reports the failure.
+    } finally {
+      lock.unlock();
+    }
   }
 
   private Process ensureStarted() throws IOException {
@@ -99,7 +108,7 @@ final class FaultWorker implements AutoCloseable {
   /** Lets the process finish its current command and exit. */
   @Override
   public void close() {
-    isPrepared.set(true);
+    shortestDelayMs.set(CANCELED);
     Process current = process;
     process = null;
     try {

@@ -3,8 +3,11 @@ package dev.trimaran.server.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.testsupport.Await;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FaultRouteTest {
 
@@ -29,6 +32,16 @@ class FaultRouteTest {
       assertThat(worker.run(List.of("heal"))).isEqualTo("2 heal");
       assertThatThrownBy(() -> worker.run(List.of("kill"))).hasMessageContaining("out of memory");
       assertThat(worker.run(List.of("heal"))).isEqualTo("1 heal");
+    }
+  }
+
+  @Test
+  void aShorterDelayAdvancesTheStart(@TempDir Path directory) {
+    Path started = directory.resolve("started");
+    try (var worker = new FaultWorker(List.of("touch", started.toString()))) {
+      worker.prepare(3_600_000);
+      worker.prepare(0);
+      Await.asserted(() -> assertThat(started).exists());
     }
   }
 
