@@ -257,6 +257,7 @@ class Page {
     this.pendingFaults = [...this.pendingFaults, pending];
     const request = this.act("fault", { ...pending, seconds }, node === this.hello?.node && stopsNode(fault) ? other : "");
     const outcome = await this.faultAction.track(request);
+    if (fault === "pause" && !outcome?.isError) this.connection.abandon(node);
     const forget = () => (this.pendingFaults = this.pendingFaults.filter((each) => each !== pending));
     setTimeout(forget, outcome?.isError ? 0 : FAULT_REPORT_MS);
   }

@@ -91,6 +91,15 @@ async function otherFaults(page) {
   await hasLinks(leader, /^$/);
 }
 
+async function pauseServingNode(page) {
+  const [, node] = (await text(page, "header")).match(/served by (n\d)/);
+  await page.press(`button[data-node="${node}"]`, "Enter");
+  await page.press('button[data-fault="pause"]', "Enter");
+  await shows(page, "#faults .outcome", `pause ${node}`);
+  await page.keyboard.press("h");
+  await shows(page, "#faults .outcome", "heal n1, n2, n3");
+}
+
 async function sameAt(url, page) {
   const other = await open(url);
   other.expectsFailures = true;
@@ -210,6 +219,7 @@ async function furtherFaults(page, { cut, directory, urlOf }) {
   });
   await check("the buttons of the other faults", () => otherFaults(page));
   await check("one link is partitioned and healed", () => realLinkFault(page));
+  await check("the serving node can be paused and healed immediately", () => pauseServingNode(page));
   await page.close();
   await check("a restart", async () => {
     const pid = () => readFileSync(`${directory}/n1/process`, "utf8");

@@ -23,6 +23,7 @@ export function fields(reply: Reply): Record<string, Reply> {
 export class Connection {
   private hello?: Hello;
   private base = ".";
+  private feed?: AbortController;
 
   private headers(): HeadersInit {
     const password = sessionStorage.getItem("password");
@@ -49,9 +50,14 @@ export class Connection {
     }
   }
 
+  /** Fails over immediately if this node serves the feed, so that no further request is sent to it. */
+  abandon(node: string): void {
+    if (node === this.hello?.node) this.feed?.abort();
+  }
+
   /** Reads server-sent events by `fetch`, since an EventSource cannot send a password. */
   private async read(onLine: Listener["received"]): Promise<number> {
-    const stop = new AbortController();
+    const stop = (this.feed = new AbortController());
     let timer = 0;
     const watch = (ms: number) => {
       // A timer that fires late means that this page was busy, not that the node was silent.
