@@ -39,6 +39,11 @@ class MembershipChurnTest {
     }
   }
 
+  @Test
+  void aCommitSurvivesTheLossOfTheConfigurationThatAllowedIt() {
+    assertThat(run(108_311_476_420_281L, null).invariants().highestCommitted()).isGreaterThan(15);
+  }
+
   /**
    * Random runs rarely reach {@code REJOINING_COUNTS_AS_OUTGOING}; {@link ReconfigurationTest} has
    * a scenario.

@@ -9,6 +9,7 @@ import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.Input;
+import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
 import java.util.ArrayList;
@@ -29,6 +30,13 @@ public final class Invariants implements Observer {
   private final Map<Long, Long> digests = new HashMap<>();
   private final Map<Long, Long> readFloors = new HashMap<>();
   private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
+
+  /**
+   * The leader's configuration when it first sent each commit index. A node shows a commit only
+   * after its own write, and by then crashes may have erased that configuration from all logs.
+   */
+  private final TreeMap<Long, Configuration> announcedUnder = new TreeMap<>();
+
   private List<TestNode> nodes = List.of();
   private long readsServed;
 
@@ -81,6 +89,8 @@ public final class Invariants implements Observer {
           long floor = readFloors.getOrDefault(e.id(), 0L);
           assertThat(e.index()).as("a read sees what was committed").isGreaterThanOrEqualTo(floor);
         }
+        case Effect.Send e when e.message() instanceof Message.AppendRequest request ->
+            announcedUnder.putIfAbsent(request.leaderCommit(), after.configuration());
         default -> {}
       }
     }
@@ -194,9 +204,21 @@ public final class Invariants implements Observer {
    */
   private boolean isDurableOnQuorum(Entry entry) {
     Predicate<NodeId> backs = id -> nodes.get((int) id.value() - 1).backs(entry);
-    return isQuorum(configurations.lastEntry().getValue(), backs)
-        || (entry.kind() != EntryKind.CONFIGURATION
-            && configurationsFrom(entry.index()).stream().anyMatch(each -> isQuorum(each, backs)));
+    Configuration current = configurations.lastEntry().getValue();
+    if (isQuorum(current, backs)) {
+      return true;
+    }
+    if (entry.kind() == EntryKind.CONFIGURATION) {
+      return false;
+    }
+    if (configurationsFrom(entry.index()).stream().anyMatch(each -> isQuorum(each, backs))) {
+      return true;
+    }
+    // The others must be unable to elect a leader, now that the later configuration is gone.
+    var erased = announcedUnder.ceilingEntry(entry.index());
+    return erased != null
+        && isQuorum(erased.getValue(), backs)
+        && !isQuorum(current, backs.negate());
   }
 
   private static boolean isQuorum(Configuration configuration, Predicate<NodeId> nodes) {
