@@ -3,14 +3,20 @@ package dev.trimaran.raft.core.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.membership.ConfigurationCodec;
 import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.MemberChangeException;
+import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.core.quorum.Quorum;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Random membership changes and lost disks. A disk is lost only if every configuration that may
@@ -68,12 +74,28 @@ final class Churn {
   }
 
   private boolean canSpare(TestNode node) {
-    for (Configuration each : invariants.configurationsInPlay()) {
-      if (!Quorum.of(each)
-          .isReachedBy(id -> !id.equals(node.id()) && !cluster.node(id.value()).isRejoining())) {
-        return false;
-      }
-    }
-    return true;
+    Predicate<NodeId> remains =
+        id -> !id.equals(node.id()) && !cluster.node(id.value()).isRejoining();
+    return Stream.concat(invariants.configurationsInPlay().stream(), configurationsThatMayReturn())
+        .allMatch(each -> Quorum.of(each).isReachedBy(remains));
+  }
+
+  /**
+   * A configuration that is in no node's log can return: from a packet of a leader that crashed
+   * before its own write, or from the disk of a node that crashes before it writes a truncation.
+   */
+  private Stream<Configuration> configurationsThatMayReturn() {
+    Stream<Entry> inFlight =
+        cluster.network().packets().stream()
+            .flatMap(packet ->
+                packet.message() instanceof Message.AppendRequest request
+                    ? request.entries().stream()
+                    : Stream.empty());
+    Stream<Entry> onDisk =
+        cluster.nodes().stream().flatMap(node -> node.disk().log().values().stream());
+    return Stream.concat(inFlight, onDisk)
+        .filter(entry -> entry.kind() == EntryKind.CONFIGURATION)
+        .filter(entry -> entry.index() > invariants.highestCommitted())
+        .map(entry -> ConfigurationCodec.decode(entry.data()));
   }
 }
