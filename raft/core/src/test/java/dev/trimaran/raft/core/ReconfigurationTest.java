@@ -164,6 +164,26 @@ class ReconfigurationTest {
   }
 
   @Test
+  void rule7ALearnerThatBlocksAnElectionWinsItAndHandsOver() {
+    grow("123", "4");
+    cluster.isolate(first);
+    first.changeMembers(first.view(), members("1234", "")); // no other node gets the joint entry
+    stepUntil(() -> cluster.nodes().stream().anyMatch(node -> leads(node, 2)), message -> true);
+    TestNode second = leads(cluster.node(2), 2) ? cluster.node(2) : cluster.node(3);
+    cluster.network().packets().removeIf(packet -> packet.to().value() != 4);
+    cluster.network().heal();
+    cluster.isolate(second); // only the learner gets the entry of term 2
+    run(100);
+    assertThat(cluster.leader()).isNotNull().isNotIn(second, cluster.node(4));
+    assertThat(first.view().configuration()).isEqualTo(members("123", "4"));
+    assertThat(first.view().committed()).isEqualTo(cluster.node(4).view().lastIndex());
+  }
+
+  private static boolean leads(TestNode node, long term) {
+    return node.view().role() == Role.LEADER && node.view().term() == term;
+  }
+
+  @Test
   void aRemovedMemberLearnsOfItsRemovalAndIsThenDropped() {
     grow("123", "");
     change("12", "");

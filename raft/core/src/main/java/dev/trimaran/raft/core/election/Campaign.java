@@ -4,6 +4,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.quorum.VoteResult;
+import dev.trimaran.raft.core.role.Follower;
 import dev.trimaran.raft.core.role.PreCandidate;
 import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
@@ -26,6 +27,26 @@ public final class Campaign {
       Transitions.follow(state, null);
       return;
     }
+    requestPreVotes(state);
+  }
+
+  /**
+   * Starts a pre-vote on a node that is not a voter, after it has rejected a candidate whose log
+   * ends in an earlier term. An uncommitted promotion in that log can make the candidate depend on
+   * this node's vote, while its longer log keeps the other voters from winning. Only this node can
+   * then win and overwrite the promotion.
+   */
+  static void unblockElection(CoreState state, Message.VoteRequest rejected) {
+    if (rejected.term() > state.term()
+        && rejected.lastTerm() < state.log().lastTerm()
+        && state.role() instanceof Follower
+        && !mayCampaign(state)
+        && !state.incomingSnapshot().isInstalling()) {
+      requestPreVotes(state);
+    }
+  }
+
+  private static void requestPreVotes(CoreState state) {
     Transitions.toPreCandidate(state);
     var pre = (PreCandidate) state.role();
     if (pre.count(state.self(), true, state.quorum()) == VoteResult.WON) {

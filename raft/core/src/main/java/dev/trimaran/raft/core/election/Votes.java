@@ -45,6 +45,9 @@ public final class Votes {
       boolean granted = request.term() > state.term() && isUpToDate(state, request);
       long term = granted ? request.term() : state.term();
       state.out().send(from, new Message.VoteResponse(term, true, granted));
+      if (!granted) {
+        Campaign.unblockElection(state, request);
+      }
       return;
     }
     boolean canVote = state.vote() == null || from.equals(state.vote());

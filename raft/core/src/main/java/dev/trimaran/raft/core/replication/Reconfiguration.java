@@ -50,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  *       Campaign}.
  *   <li>A node answers vote and append requests even if its own configuration lacks the sender or
  *       the node itself, because that configuration may be outdated (dissertation, section 4.1).
+ *   <li>A learner stands for election if it rejects a candidate that counts it as a voter and whose
+ *       log ends in an earlier term, because otherwise no voter may be able to win. It hands over
+ *       once it has committed an entry. See {@code Campaign}.
  * </ol>
  */
 public final class Reconfiguration {
@@ -169,12 +172,15 @@ public final class Reconfiguration {
   }
 
   /**
-   * Steps down once this leader's own demotion is committed (rule 4). Called after the followers
-   * have been sent the commit index.
+   * Steps down if this leader is not a voter, once its configuration and an entry of its term are
+   * committed (rules 4 and 7). Called after the followers have been sent the commit index.
    */
   public static void stepDownIfDemoted(CoreState state) {
     Leader leader = state.leaderState();
-    if (leader == null || leader.isVoter() || !state.isConfigurationCommitted()) {
+    if (leader == null
+        || leader.isVoter()
+        || !state.isConfigurationCommitted()
+        || state.log().knownCommit() < leader.termStartIndex()) {
       return;
     }
     NodeId successor = successor(state, leader);
