@@ -110,14 +110,22 @@ class CacheServers extends ServerSet {
     }
   }
 
-  private boolean isSettled(Server server, boolean isWhole) {
+  private boolean isSettled(Server server, boolean isWhole) throws IOException {
     RingStatus ring = Objects.requireNonNull(server.roles().cache()).ring().orElseThrow();
     Map<String, Long> numbers = ring.numbers();
     boolean isReplicated =
         numbers.getOrDefault("ring_nodes_alive", 0L) == nodes.size()
             && numbers.getOrDefault("ring_vnodes_degraded", 1L) == 0
             && numbers.getOrDefault("ring_vnodes_moving", 1L) == 0;
-    return ring.obstacle().isEmpty() && (isReplicated || !isWhole);
+    return ring.obstacle().isEmpty() && (!isWhole || (isReplicated && isCurrent(server, ring)));
+  }
+
+  /** A node updates its status at its next tick, so the status can be older than a failover. */
+  private static boolean isCurrent(Server server, RingStatus ring) throws IOException {
+    List<String> words = call(server, "RING", "SHOW").words();
+    int field = words.indexOf("version");
+    return field >= 0
+        && words.get(field + 1).equals(String.valueOf(ring.numbers().get("ring_table_version")));
   }
 
   @Override
