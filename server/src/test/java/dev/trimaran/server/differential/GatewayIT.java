@@ -52,7 +52,7 @@ class GatewayIT {
   /** Metrics whose values follow from the requests alone. */
   private static final String EQUAL =
       "etcd_(server_(has_leader|is_leader|is_learner|leader_changes_seen_total)"
-          + "|mvcc_(put|delete)_total|debugging_(lease_(granted|revoked|renewed)_total"
+          + "|mvcc_(put|delete)_total|debugging_(lease_(granted|revoked)_total"
           + "|mvcc_(keys_total|current_revision|compact_revision))).*"
           + "|grpc_server_(started|handled|msg_received|msg_sent)_total.*\"(Put|Txn|LeaseGrant|Lock)\".*";
 
@@ -212,7 +212,10 @@ class GatewayIT {
     expected.samples().keySet().removeIf(series -> !series.matches(EQUAL));
     assertThat(expected.samples()).hasSizeGreaterThan(20);
     assertThat(served.samples()).containsAllEntriesOf(expected.samples());
+    // The script renews three times. etcd can count more, because its Lock service sometimes
+    // renews.
     assertThat(served.samples())
+        .containsEntry("etcd_debugging_lease_renewed_total", 3.0)
         .containsEntry("etcd_cluster_version{cluster_version=\"3.6\"}", 1.0)
         .containsEntry("etcd_server_version{server_version=\"3.6.14\"}", 1.0);
   }
