@@ -91,6 +91,39 @@ class HandlerRecoveryTest extends HandlerFixture {
   }
 
   @Test
+  void aStreamThatIsCatchingUpAfterAFailureCountsAsLag() throws Exception {
+    pay("a", 0, 1);
+    var down = new AtomicBoolean(true);
+    var proceed = new CountDownLatch(1);
+    var reportedLag = new AtomicLong();
+    var listener =
+        new HandlerListener() {
+          @Override
+          public void progressed(String handler, int count, long lag, int stuck) {
+            reportedLag.set(down.get() ? 0 : lag);
+          }
+        };
+    var worker =
+        mail(
+                store.reportingHandlersTo(listener),
+                (event, call) -> {
+                  failIf(down.get());
+                  if (event.number() == 1) {
+                    await(proceed);
+                  }
+                })
+            .start();
+    awaitStuck(1);
+    down.set(false);
+    awaitStuck(0);
+    assertThat(admin.status("mail").lag()).isPositive();
+    Await.until("the lag is reported", () -> reportedLag.get() > 0);
+    proceed.countDown();
+    catchUp(worker);
+    assertThat(admin.status("mail").lag()).isZero();
+  }
+
+  @Test
   void renewsTheLeaseAndReportsLagDuringASlowCall() throws Exception {
     var lag = new AtomicLong();
     var events = new AtomicInteger();

@@ -145,13 +145,13 @@ final class HandlerLog {
               !progress.owner().isEmpty(),
               event.created(),
               progress.position(),
-              lag(query(state.types()), progress.position()),
+              unread(query(state.types()), progress.position()) + state.resuming().size(),
               state.stuck());
         });
   }
 
-  /** Returns the lag as {@link HandlerStatus#lag} defines it. */
-  long lag(EventQuery query, long position) {
+  /** Returns the part of the {@linkplain HandlerStatus#lag lag} from a position on. */
+  long unread(EventQuery query, long position) {
     Page page = firstPage(Read.matching(query).from(position).atMost(MAX_COUNTED_LAG));
     return page.events().size() + (page.end() ? 0 : Math.max(0, page.last() + 1 - page.next()));
   }

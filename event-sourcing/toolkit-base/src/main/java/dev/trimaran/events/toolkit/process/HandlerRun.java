@@ -157,8 +157,8 @@ final class HandlerRun {
       nextRequest = streams.readRequests(nextRequest, cursor::request);
     }
     if (!definition.listeners().isEmpty()) {
-      report(
-          checkpoint, active.isCaughtUp() ? 0 : streams.lag(definition.query(), cursor.position()));
+      long unread = active.isCaughtUp() ? 0 : streams.unread(definition.query(), cursor.position());
+      report(checkpoint, unread + checkpoint.state().resuming().size());
     }
     savedBefore = checkpoint.state().handledBefore(checkpoint.position());
   }

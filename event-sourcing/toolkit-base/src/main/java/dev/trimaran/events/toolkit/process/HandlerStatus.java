@@ -14,7 +14,8 @@ import java.util.List;
  * @param position the log position of the next event to read
  * @param lag the number of events of the handler's types from that position on. If they exceed one
  *     page of at most 1,000 events, the rest of the log is counted regardless of type. Earlier
- *     events that wait in stuck streams are not included
+ *     events that wait in stuck streams are not included, and a stream that is catching up after a
+ *     successful retry counts as one event
  * @param stuck the streams that are set aside, each with its failed event
  */
 public record HandlerStatus(

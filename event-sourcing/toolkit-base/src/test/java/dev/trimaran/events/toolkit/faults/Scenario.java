@@ -162,7 +162,7 @@ final class Scenario implements AutoCloseable {
       Await.that("the handler has finished")
           .until(
               () -> HandlerAdmin.of(log).status(Application.HANDLER),
-              status -> status.position() > last && status.stuck().isEmpty());
+              status -> status.position() > last && status.lag() == 0 && status.stuck().isEmpty());
     }
     instances.executeOnAll(Command.CLOSE_HANDLER);
 
