@@ -9,7 +9,9 @@ import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.server.cluster.HttpExchange;
 import dev.trimaran.server.cluster.TestProgram;
 import dev.trimaran.testsupport.Seeds;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Our JSON gateway and metrics against etcd's. The tests share two servers, which have received the
- * same requests at any time; the last test stops them.
+ * same requests at any time; the last test stops ours.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
@@ -41,6 +43,7 @@ class GatewayIT {
   @TempDir static Path directory;
 
   private static final int OPERATIONS = Integer.getInteger("differential.operations", 300);
+  private static final int STOP_ATTEMPTS = 10;
 
   /** etcd's metrics that docs/reference/etcd-compatibility.md lists as absent. */
   private static final String ABSENT =
@@ -254,8 +257,21 @@ class GatewayIT {
    */
   @Test
   @Order(6)
-  void aStoppingServerEndsStreamsAndWaitingCallsAlike() throws IOException {
-    assertThat(stopDuringCalls(ours)).isEqualTo(stopDuringCalls(etcd));
+  void aStoppingServerEndsStreamsAndWaitingCallsAlike() throws Exception {
+    assertThat(stopDuringCalls(ours)).isEqualTo(stopEtcdDuringCalls());
+  }
+
+  /** etcd sometimes exits before it has sent its errors, and then has to be started again. */
+  private static Map<String, Object> stopEtcdDuringCalls() throws Exception {
+    for (int attempt = 1; ; attempt++) {
+      try (var started = TestProgram.startHealthy(Program.etcd(), 1, directory)) {
+        return stopDuringCalls(started);
+      } catch (EOFException | SocketException e) {
+        if (attempt == STOP_ATTEMPTS) {
+          throw new AssertionError("etcd never answered while it was stopping", e);
+        }
+      }
+    }
   }
 
   private static Map<String, Object> stopDuringCalls(ClusterUnderTest cluster) throws IOException {
