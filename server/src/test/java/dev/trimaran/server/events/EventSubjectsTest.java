@@ -1,6 +1,7 @@
 package dev.trimaran.server.events;
 
 import static dev.trimaran.server.InProcessCluster.launch;
+import static dev.trimaran.server.InProcessCluster.startReady;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -211,8 +212,8 @@ class EventSubjectsTest {
 
   @Test
   void aNodeThatHasKeysDoesNotStartWithoutTheMasterKey() throws Exception {
-    var cluster = new InProcessCluster(directory, 3, "--roles=events");
-    launch(cluster.config(1, "--events-master-key-file=" + masterKeys)).close();
+    var cluster = new InProcessCluster(directory, 1, "--roles=events");
+    startReady(cluster.config(1, "--events-master-key-file=" + masterKeys)).close();
     assertThatThrownBy(() -> launch(cluster.config(1)).close())
         .isInstanceOf(IOException.class)
         .hasMessageContaining("stores encryption keys for data subjects, but no master key");
