@@ -74,6 +74,9 @@ public final class Link {
   private boolean asks;
   private boolean owesStatus;
 
+  /** Whether a gap was answered since the last flush. Delayed reports of it can arrive together. */
+  private boolean hasRetransmitted;
+
   Link(Peer peer, FrameKind kind, Listener listener) {
     this.peer = peer;
     this.kind = kind;
@@ -130,6 +133,7 @@ public final class Link {
   void flush() {
     sendFrames();
     sendStatus();
+    hasRetransmitted = false;
   }
 
   private void sendFrames() {
@@ -215,7 +219,8 @@ public final class Link {
     while (!unacknowledged.isEmpty() && unacknowledged.getFirst().number() <= number) {
       acknowledgedBytes += unacknowledged.removeFirst().bytes();
     }
-    if (gap) {
+    if (gap && !hasRetransmitted) {
+      hasRetransmitted = true;
       unacknowledged.stream().limit(MAX_RETRANSMITTED).forEach(sent -> transmit(sent.frame()));
     }
   }

@@ -62,6 +62,28 @@ class LinkTest implements Link.Listener {
     Seeds.forEach(1, seed -> new LinkTest().exchange(new Random(seed)));
   }
 
+  @Test
+  void reportsOfAGapThatArriveTogetherCauseOneRetransmission() throws DecodeException {
+    Link link = Objects.requireNonNull(sender.of(2)).stream();
+    link.begin(7).bytes(new byte[1000]);
+    link.end();
+    link.ask();
+    sender.flush();
+    Frame lost = inFlight.removeFirst();
+    receiver.received("a", inFlight.removeFirst().bytes());
+    receiver.flush();
+    Frame report = inFlight.removeFirst();
+
+    for (int iteration = 0; iteration < 2; iteration++) {
+      inFlight.clear();
+      for (int i = 0; i < 5; i++) {
+        sender.received("b", report.bytes());
+      }
+      sender.flush();
+      assertThat(inFlight).containsExactly(lost);
+    }
+  }
+
   private void exchange(Random random) throws DecodeException {
     Link link = Objects.requireNonNull(sender.of(2)).stream();
     for (int round = 0; round < 300; round++) {
