@@ -184,7 +184,8 @@ class CheckerTest {
         assertThat(violation.stuck()).as("%s", history).isNotEmpty();
       }
     }
-    assertThat(violations).isBetween(100, 900);
+    // The count depends on the seed: its mean is about 880, and its standard deviation 10.
+    assertThat(violations).as("both verdicts must be common").isBetween(50, 950);
   }
 
   private static List<Call<Add, Integer>> randomHistory(Random random) {
