@@ -87,6 +87,18 @@ final class NameExpressionTest {
     }
   }
 
+  /**
+   * The JDK is wrong about both expressions: it ends a loop after an empty iteration even below the
+   * minimum count, and it misses matches of a look-behind with two unbounded quantifiers. The
+   * random comparison therefore has no minimum above one, and gives the JDK only bounded
+   * quantifiers.
+   */
+  @Test
+  void emptyIterationsAndUnboundedLookBehindsAreMatched() {
+    assertThat(NameExpression.of("(^.*){2}$").test("a")).isTrue();
+    assertThat(NameExpression.of("(?<!.*a+)$").test("a")).isFalse();
+  }
+
   static LongStream seeds() {
     return Seeds.range(1);
   }
@@ -99,7 +111,7 @@ final class NameExpressionTest {
     List<String> pieces =
         List.of(
             "^", "$", "(?!", "(?=", "(?<!", "(?<=", "(", "(?:", ")", ")", ")", "|", "*", "?", "+",
-            "a", "b", ".", "[ab]", "\\w", "{2}");
+            "a", "b", ".", "[ab]", "\\w", "{1,2}");
 
     var random = new Random(seed);
     int taken = 0;
@@ -109,6 +121,8 @@ final class NameExpressionTest {
         built.append(pieces.get(random.nextInt(pieces.size())));
       }
       String expression = built.toString();
+      // Equivalent, because no name has more than four characters.
+      String bounded = expression.replace("*", "{0,4}").replace("+", "{1,4}");
       NameExpression read;
       try {
         Pattern.compile(expression);
@@ -121,7 +135,7 @@ final class NameExpressionTest {
       for (String name : List.of("", "a", "b", "ab", "ba", "aab", "bba", "Ab", "abab")) {
         assertThat(read.test(name))
             .as("seed %d: %s in '%s'", seed, expression, name)
-            .isEqualTo(found(expression, name));
+            .isEqualTo(found(bounded, name));
       }
     }
     assertThat(taken).as("with look-around; seed %d", seed).isGreaterThan(50);
