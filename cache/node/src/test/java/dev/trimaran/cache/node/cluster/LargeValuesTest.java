@@ -172,7 +172,14 @@ final class LargeValuesTest {
   @Test
   @Tag("seeded")
   void writesToLargeKeysDuringTheResyncReachTheReplica() {
-    Seeds.forEach(2, seed -> assertThat(resyncsUnderWrites(cluster(false), WRITES, seed)).isTrue());
+    Seeds.forEach(
+        2,
+        seed -> {
+          Scenario story = cluster(false);
+          assertThat(resyncsUnderWrites(story, WRITES, seed)).isTrue();
+          // An open Lua state keeps the whole cluster reachable from native code.
+          List.copyOf(story.cluster.running.keySet()).forEach(story.cluster::kill);
+        });
   }
 
   @Test
