@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RaftPropertyTest {
 
   private static final int EVENTS = 3000;
-  private static final int SEEDS = Soak.size(15, 200);
+  private static final int SEEDS = Soak.size(40, 200);
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
@@ -39,8 +39,7 @@ class RaftPropertyTest {
       commits += run.invariants().highestCommitted();
       reads += run.invariants().readsServed();
     }
-    // With other seeds, the faults may prevent almost all reads.
-    if (Seeds.first() == 1 && Seeds.count(SEEDS) >= SEEDS) {
+    if (Seeds.count(SEEDS) >= SEEDS) {
       assertThat(commits).as("the runs did something").isGreaterThan(10);
       assertThat(reads).as("the runs read something").isGreaterThan(10);
     }

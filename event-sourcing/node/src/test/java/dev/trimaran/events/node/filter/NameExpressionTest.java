@@ -87,16 +87,30 @@ final class NameExpressionTest {
     }
   }
 
-  /**
-   * The JDK is wrong about both expressions: it ends a loop after an empty iteration even below the
-   * minimum count, and it misses matches of a look-behind with two unbounded quantifiers. The
-   * random comparison therefore has no minimum above one, and gives the JDK only bounded
-   * quantifiers.
-   */
   @Test
   void emptyIterationsAndUnboundedLookBehindsAreMatched() {
     assertThat(NameExpression.of("(^.*){2}$").test("a")).isTrue();
     assertThat(NameExpression.of("(?<!.*a+)$").test("a")).isFalse();
+  }
+
+  /**
+   * Returns an expression that is equivalent for names of up to four characters. The JDK matches
+   * {@code (?<!.*a+)$} and {@code (^.*){2}$} incorrectly, so the result has only bounded
+   * quantifiers and writes a group twice instead of repeating it with {@code {2}}.
+   */
+  private static String withoutJdkBugs(String expression) {
+    int end = expression.indexOf("){2}");
+    if (end < 0) {
+      return expression.replace("*", "{0,4}").replace("+", "{1,4}");
+    }
+    int start = end;
+    for (int depth = 1; depth > 0; ) {
+      char c = expression.charAt(--start);
+      depth += c == ')' ? 1 : c == '(' ? -1 : 0;
+    }
+    String group = expression.substring(start, end + 1);
+    String rest = expression.substring(end).replaceFirst("\\)\\{2}\\??", "");
+    return withoutJdkBugs(expression.substring(0, start) + group + group + rest);
   }
 
   static LongStream seeds() {
@@ -111,7 +125,7 @@ final class NameExpressionTest {
     List<String> pieces =
         List.of(
             "^", "$", "(?!", "(?=", "(?<!", "(?<=", "(", "(?:", ")", ")", ")", "|", "*", "?", "+",
-            "a", "b", ".", "[ab]", "\\w", "{1,2}");
+            "a", "b", ".", "[ab]", "\\w", "{2}");
 
     var random = new Random(seed);
     int taken = 0;
@@ -121,8 +135,6 @@ final class NameExpressionTest {
         built.append(pieces.get(random.nextInt(pieces.size())));
       }
       String expression = built.toString();
-      // Equivalent, because no name has more than four characters.
-      String bounded = expression.replace("*", "{0,4}").replace("+", "{1,4}");
       NameExpression read;
       try {
         Pattern.compile(expression);
@@ -131,11 +143,12 @@ final class NameExpressionTest {
         assertThat(e).hasMessageMatching("(?s).+");
         continue;
       }
+      String reference = withoutJdkBugs(expression);
       taken += read.hasConditions() ? 1 : 0;
       for (String name : List.of("", "a", "b", "ab", "ba", "aab", "bba", "Ab", "abab")) {
         assertThat(read.test(name))
             .as("seed %d: %s in '%s'", seed, expression, name)
-            .isEqualTo(found(bounded, name));
+            .isEqualTo(found(reference, name));
       }
     }
     assertThat(taken).as("with look-around; seed %d", seed).isGreaterThan(50);
