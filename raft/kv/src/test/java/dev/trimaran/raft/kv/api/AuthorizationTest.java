@@ -139,6 +139,8 @@ class AuthorizationTest {
       admin.call("Put", "key: 'k'");
       small.pass(Duration.ofMinutes(2));
       Await.until("the store is compacted", () -> small.machine.reader().compactedRevision() > 0);
+      // A rejected write raises no alarm while a compaction is still freeing memory.
+      Await.until("the history is freed", () -> small.machine.reader().isCompacted());
       assertThat(admin.outcome("Put", "key: 'k' value: '" + "v".repeat(8192) + "'"))
           .contains("database space exceeded");
       assertThat(text(admin.call("Alarm", ""))).contains("NOSPACE");
