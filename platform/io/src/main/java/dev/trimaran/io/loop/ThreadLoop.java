@@ -155,7 +155,8 @@ final class ThreadLoop implements Loops.Loop, Runnable {
   }
 
   private void park() {
-    while (state.get() == PARKED) {
+    // A poll that starts during stop() overwrites WOKEN, so the state alone can hide a stop.
+    while (running && state.get() == PARKED) {
       long until = nextPollNanos;
       if (until == Poller.IDLE) {
         LockSupport.park(this);
@@ -168,9 +169,7 @@ final class ThreadLoop implements Loops.Loop, Runnable {
       }
       // Clear the interrupt flag, because the thread cannot park while the flag is set. An
       // interrupt does not trigger a poll.
-      if (Thread.interrupted() && !running) {
-        return;
-      }
+      Thread.interrupted();
     }
   }
 
