@@ -786,7 +786,7 @@
                   <include>src/*/java*/**/*.java</include>
                   <include>src/main/module/*.java</include>
                   <include>examples/*/src/**/*.java</include>
-                  <include>.ci/testcluster/src/**/*.java</include>
+                  <include>testing/samples/testcluster/src/**/*.java</include>
                 </includes>
                 <googleJavaFormat>
                   <version>2.0.0</version>

@@ -33,8 +33,8 @@ final class TestConventions implements SourceRule {
   @Override
   public List<String> violations(SourceFile file) {
     List<String> found = new ArrayList<>();
-    // The projects in .ci stand for applications, which do not have the project's test support.
-    if (!file.isTest() || file.isIn(".ci")) {
+    // The samples stand for applications, which do not have the project's test support.
+    if (!file.isTest() || file.isIn("testing/samples")) {
       return found;
     }
     new TreeScanner<Void, Void>() {

@@ -6,7 +6,7 @@
     <groupId>dev.trimaran</groupId>
     <artifactId>trimaran</artifactId>
     <version>0.4.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>cluster-clients</artifactId>
 
