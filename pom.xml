@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.trimaran</groupId>
   <artifactId>trimaran</artifactId>
-  <version>0.4.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Trimaran</name>
   <description>A Raft key-value store, a distributed cache and an event store on a shared foundation</description>
@@ -584,6 +584,27 @@
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <!-- Replaces ${revision}, which .mvn/maven.config sets, with the version in the POMs that Maven installs. Later
+           versions of the plugin need Maven 3.9. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <flattenedPomFilename>${project.artifactId}.pom</flattenedPomFilename>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

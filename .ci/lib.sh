@@ -102,6 +102,11 @@ pom_value() {
   sed -n "/<$1>/{s#.*<$1>\(.*\)</$1>.*#\1#p;q;}" pom.xml
 }
 
+# Prints the version that this checkout builds.
+project_version() {
+  sed -n 's/^-Drevision=//p' .mvn/maven.config
+}
+
 # Prints JVM flags that make a short run cheaper. With the default sizes, loading and compiling classes triggers full
 # collections. Mapping the class archive at its preferred address saves rewriting every pointer in it.
 startup_flags() {

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.trimaran</groupId>
     <artifactId>trimaran</artifactId>
-    <version>0.4.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>trimaran-spring-boot-starter</artifactId>

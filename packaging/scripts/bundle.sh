@@ -39,7 +39,7 @@ bundle() {
   mkdir -p "$output"
   [ -n "${TRIMARAN_NO_BUILD:-}" ] || build_libraries -q package >&2
 
-  version=$(sed -n 's#^  <version>\(.*\)</version>#\1#p' pom.xml)
+  version=$(sed -n 's/^-Drevision=//p' .mvn/maven.config)
   stage=$(mktemp -d "$output/bundle.XXXXXX")
   trap 'rm -rf "$stage"' EXIT
   trap 'exit 130' INT TERM HUP
@@ -95,7 +95,7 @@ add_pom() {
   base=$stage/dev/trimaran/$artifact/$version/$artifact-$version
   mkdir -p "${base%/*}"
   {
-    sed '/^<\/project>/d' "$1"
+    sed "/^<\/project>/d; s/>\${revision}</>$version</" "$1"
     [ -z "$key" ] || publisher
     echo '</project>'
   } >"$base.pom"

@@ -6,7 +6,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.trimaran</groupId>
   <artifactId>benchmarks-competitors</artifactId>
-  <version>0.4.0</version>
+  <version>1</version>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>

@@ -16,7 +16,7 @@
       <dependency>
         <groupId>dev.trimaran</groupId>
         <artifactId>trimaran-bom</artifactId>
-        <version>0.4.0</version>
+        <version>${revision}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

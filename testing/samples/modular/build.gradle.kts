@@ -7,7 +7,7 @@ repositories {
 }
 
 dependencies {
-    implementation(platform("dev.trimaran:trimaran-bom:0.4.0"))
+    implementation(platform("dev.trimaran:trimaran-bom:${property("revision")}"))
     implementation(enforcedPlatform("io.netty:netty-bom:4.2.15.Final"))
     implementation("dev.trimaran:trimaran-cache-node")
     implementation("dev.trimaran:trimaran-embedded")

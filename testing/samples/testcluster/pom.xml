@@ -92,12 +92,12 @@
         <dependency>
           <groupId>dev.trimaran</groupId>
           <artifactId>trimaran-client</artifactId>
-          <version>0.4.0</version>
+          <version>${revision}</version>
         </dependency>
         <dependency>
           <groupId>dev.trimaran</groupId>
           <artifactId>trimaran-testcluster</artifactId>
-          <version>0.4.0</version>
+          <version>${revision}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>
