@@ -33,6 +33,7 @@ has() {
 fail_as() {
   [ "$1" = 124 ] || fail "${@:2}"
   echo "TIMED OUT: ${*:2}" >&2
+  [ -z "${STEP_STACKS:-}" ] || "$STEP_SAVE_STACKS" "${*:2}"
   exit 124
 }
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by .ci/run and .ci/long: the one build that all steps use, and the selection of modules and seeds.
+# Sourced by .ci/run, .ci/long and .ci/search: the one build that all steps use, and the selection of modules.
 
 # Makes Maven take Trimaran's artifacts from this build, without installing them in the user's repository.
 repository=$PWD/target/ci/repository
@@ -35,9 +35,4 @@ modules_with() {
   for module in $(modules); do
     ! grep -rqsE "$1" "$module/src/test/java" || echo "$module"
   done
-}
-
-# first_seed HASH: prints $FIRST_SEED, or a number below 2^48 that is derived from a Git hash.
-first_seed() {
-  echo "${FIRST_SEED:-$((16#${1:0:12}))}"
 }

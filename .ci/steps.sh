@@ -1,12 +1,15 @@
 # shellcheck shell=bash
-# Sourced by .ci/run and .ci/long: named steps that run two at a time, each with a timeout and a log file.
+# Sourced by .ci/run, .ci/long and .ci/search: named steps that run two at a time, each with a timeout and a log file.
 # .ci/check-steps tests this file.
 
 step_names=()
-declare -A step_minutes step_command step_in_background
+declare -A step_minutes step_command step_kind
 step_logs=target/ci
 # If set, the directory that records the passed steps, so that a later run can skip them.
 step_records=
+# Scripts and tests call this program when they time out, before they stop their servers.
+STEP_SAVE_STACKS=$(realpath "${BASH_SOURCE[0]%/*}/save-stacks")
+export STEP_SAVE_STACKS
 
 # step NAME MINUTES COMMAND: declares a step. COMMAND is a line of Bash, which exits with 124 if it failed by a timeout.
 # One worker starts at the first step and the other at the last. Two clusters slow each other down more than a cluster
@@ -21,7 +24,13 @@ step() {
 # a cluster waits for an election. Such a step can stall for minutes, so it must start no server and have no timeouts.
 background_step() {
   step "$@"
-  step_in_background[$1]=yes
+  step_kind[$1]=background
+}
+
+# exclusive_step NAME MINUTES COMMAND: declares a step that uses both cores, and therefore runs alone after the others.
+exclusive_step() {
+  step "$@"
+  step_kind[$1]=exclusive
 }
 
 # select_steps [--list | NAME...]: keeps only the named steps, or all if none is named.
@@ -64,12 +73,23 @@ kill_leftovers() {
 # run_step NAME TEXT: runs a step, and reports TEXT if it passes.
 run_step() {
   local name=$1 result=$2 own=$step_results/$1 began=$SECONDS status=0 running
-  # timeout signals the step's whole process group, and gives the step 30 s to stop its servers.
-  STEP_WRONG_RESULT=$own/wrong timeout -k 30 "${step_minutes[$name]}m" bash -euo pipefail -c "${step_command[$name]}" \
+  local -x STEP_STACKS
+  STEP_STACKS=$(realpath "$step_logs")/$name.stacks.log
+  rm -f "$STEP_STACKS"
+  # When timeout is signaled, it signals the step's whole process group, and gives the step 30 s to stop its servers.
+  STEP_WRONG_RESULT=$own/wrong timeout -k 30 0 bash -euo pipefail -c "${step_command[$name]}" \
     >"$step_logs/$name.log" 2>&1 </dev/null &
   running=$!
   trap 'kill $running 2>/dev/null; wait; kill_leftovers "$name"; exit 143' TERM
-  wait $running || status=$?
+  timeout "${step_minutes[$name]}m" tail --pid $running --sleep-interval 0.2 -f /dev/null &
+  if wait $!; then
+    wait $running || status=$?
+  else
+    STEP_WRONG_RESULT=$own/wrong "$STEP_SAVE_STACKS" "the step ran for ${step_minutes[$name]} minutes"
+    kill $running 2>/dev/null || true
+    wait $running || true
+    status=124
+  fi
   kill_leftovers "$name"
   if [ $status = 124 ] && [ ! -e "$own/wrong" ]; then
     result="TIMED OUT"
@@ -81,18 +101,18 @@ run_step() {
   [ $status != 0 ] || cp "$own/line" "$(record_of "$name")"
 }
 
-# steps_in_background yes|no: prints the unfinished steps of one kind.
-steps_in_background() {
+# steps_of_kind ordinary|background|exclusive: prints the unfinished steps of one kind.
+steps_of_kind() {
   local name
   for name in $(unfinished_steps "${step_names[@]}"); do
-    [ "${step_in_background[$name]:-no}" != "$1" ] || echo "$name"
+    [ "${step_kind[$name]:-ordinary}" != "$1" ] || echo "$name"
   done
 }
 
 # Runs one of the two workers, which executes each step that no other worker has claimed, and the background steps last.
 run_free_steps() {
   local name order=(cat tac)
-  for name in $(steps_in_background no | "${order[STEP_WORKER]}") $(steps_in_background yes); do
+  for name in $(steps_of_kind ordinary | "${order[STEP_WORKER]}") $(steps_of_kind background); do
     ! mkdir "$step_results/$name" 2>/dev/null || run_step "$name" passed
   done
 }
@@ -100,9 +120,17 @@ run_free_steps() {
 # Runs the third worker. Without the idle scheduling policy, it leaves its steps to the other two.
 run_background_steps() {
   local name worker=$BASHPID
-  for name in $(steps_in_background yes); do
+  for name in $(steps_of_kind background); do
     chrt --idle --pid 0 "$worker" || return 0
     ! mkdir "$step_results/$name" 2>/dev/null || run_step "$name" "passed in the background"
+  done
+}
+
+run_exclusive_steps() {
+  local name
+  for name in $(steps_of_kind exclusive); do
+    mkdir "$step_results/$name"
+    run_step "$name" passed
   done
 }
 
@@ -112,7 +140,8 @@ repeat_timed_out_steps() {
   for name in "${step_names[@]}"; do
     [ -e "$step_results/$name/timed-out" ] || continue
     mv "$step_logs/$name.log" "$step_logs/$name.timed-out.log"
-    run_step "$name" "FLAKY: timed out, then passed alone (see $name.timed-out.log)"
+    [ ! -e "$step_logs/$name.stacks.log" ] || mv "$step_logs/$name.stacks.log" "$step_logs/$name.timed-out.stacks.log"
+    run_step "$name" "FLAKY: timed out, then passed alone (see $name.timed-out.*)"
   done
 }
 
@@ -129,7 +158,7 @@ run_steps() {
   run_background_steps &
   workers+=($!)
   wait "${workers[@]}"
-  repeat_timed_out_steps &
+  { run_exclusive_steps; repeat_timed_out_steps; } &
   workers=($!)
   wait "${workers[@]}"
 
@@ -143,6 +172,7 @@ run_steps() {
     printf '\n--- the end of %s, and its first failures\n' "$step_logs/$name.log"
     tail -n 60 "$step_logs/$name.log"
     grep -aE -m 3 -A 12 '^(FAILED|TIMED OUT) ' "$step_logs/$name.log" || true
+    grep -as -m 1 -A 80 'Java-level deadlock' "$step_logs/$name.stacks.log" || true
   done
   rm -rf "$step_results"
   [ -z "$failed" ] || fail "$failed"

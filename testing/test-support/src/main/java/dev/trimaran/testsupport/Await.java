@@ -1,12 +1,16 @@
 package dev.trimaran.testsupport;
 
+import dev.trimaran.testsupport.runner.ThreadStacks;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionEvaluationListener;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.EvaluatedCondition;
 import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.TimeoutEvent;
 
 /**
  * Waits for the work of other threads and processes. Conditions run on the calling thread, and an
@@ -18,6 +22,17 @@ public final class Await {
   public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private static final long MAX_POLL_INTERVAL_MS = 200;
+
+  private static final ConditionEvaluationListener<Object> SAVE_STACKS =
+      new ConditionEvaluationListener<>() {
+        @Override
+        public void conditionEvaluated(EvaluatedCondition<Object> condition) {}
+
+        @Override
+        public void onTimeout(TimeoutEvent timeout) {
+          ThreadStacks.save(timeout.getDescription());
+        }
+      };
 
   private Await() {}
 
@@ -51,6 +66,7 @@ public final class Await {
     return Awaitility.await(description)
         .atMost(TIMEOUT)
         .pollInSameThread()
+        .conditionEvaluationListener(SAVE_STACKS)
         .dontCatchUncaughtExceptions()
         .pollDelay(Duration.ZERO)
         .pollInterval(

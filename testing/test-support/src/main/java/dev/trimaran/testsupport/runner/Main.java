@@ -19,6 +19,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 public final class Main {
 
   private static final int USAGE = 2;
+  private static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.";
 
   private Main() {}
 
@@ -52,6 +53,8 @@ public final class Main {
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(classes)
                 .filters(selection)
+                .configurationParameter(AUTODETECTION + "enabled", "true")
+                .configurationParameter(AUTODETECTION + "include", ThreadStacks.class.getName())
                 .build());
     if (selection instanceof Selection.Named named && !named.unmatched().isEmpty()) {
       throw new IllegalArgumentException("the module has no test " + named.unmatched());

@@ -87,7 +87,7 @@ final class Report implements TestExecutionListener {
     failure.printStackTrace(out);
   }
 
-  private static boolean isTimeout(Throwable failure) {
+  static boolean isTimeout(Throwable failure) {
     return failure instanceof TimeoutException
         || failure instanceof ConditionTimeoutException
         || failure instanceof SocketTimeoutException

@@ -10,7 +10,7 @@ enum Suite {
   SLOW,
   /** Mutation tests. */
   MUTANTS,
-  /** The tests that are repeated with new seeds. */
+  /** The tests that are repeated with other seeds. */
   SEEDED,
   /** The tests that are repeated at a larger size. */
   SOAK;
