@@ -162,7 +162,7 @@ class CacheOperationsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.3.0, 1", "0.3.0, 256", "0.2.0, 1", "0.2.0, 256"})
+  @CsvSource({"0.4.0, 1", "0.4.0, 256", "0.3.0, 1", "0.3.0, 256", "0.2.0, 1", "0.2.0, 256"})
   void aRollingUpgradeKeepsAllKeys(String release, int vnodes) throws Exception {
     int keys = 20_000;
     prepare(vnodes);

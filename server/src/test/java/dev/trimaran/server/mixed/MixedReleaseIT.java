@@ -46,6 +46,11 @@ class MixedReleaseIT {
 
   @Test
   void withThePreviousRelease() throws Exception {
+    run("0.4.0", Set.of(Role.values()));
+  }
+
+  @Test
+  void withTheThirdRelease() throws Exception {
     run("0.3.0", Set.of(Role.values()));
   }
 
