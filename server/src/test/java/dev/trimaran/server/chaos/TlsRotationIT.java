@@ -59,6 +59,9 @@ class TlsRotationIT {
   private static final Duration PACE = Duration.ofMillis(300);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+  /** Far above the expected pauses, so that only an outage fails the test on a busy machine. */
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
+
   private static final long SEED = Seeds.first();
   private static final Set<String> ALL_PORTS =
       Set.of("kv", "events", "cache", "cache cluster", "peer", "bus");
@@ -81,7 +84,7 @@ class TlsRotationIT {
             cluster,
             List.of(keyValue, cache, events),
             nemesis -> new Phases(cluster, nemesis, files).run(),
-            new RunSettings(SEED, Duration.ofSeconds(2), RunSettings.Keep.TRACES, TIMEOUT));
+            new RunSettings(SEED, Duration.ofSeconds(2), RunSettings.Keep.TRACES, MAX_PAUSE));
     System.out.printf(
         "acknowledged: %s kv operations, %s cache writes, %s events%n",
         keyValue.history().count(Outcome.OK), cache.writes().acknowledged(), events.acknowledged());
