@@ -111,6 +111,9 @@
   <div class="dock wide">
     <div class="notice">
       <div role="status" class="gone">{#if page.gone && !page.isReplaying}<p class="callout warn">{page.gone}</p>{/if}</div>
+      {#if page.lagging.length}
+        <p id="lagging" class="callout warn">This moment may still change. Waiting for the trace of {page.lagging.join(", ")} …</p>
+      {/if}
       <!-- The Cluster view shows this outcome next to its controls. -->
       {#if !isCluster && (page.faultAction.isPending || page.faultAction.ageMs < TOAST_MS)}
         <Message of={page.faultAction} />

@@ -31,6 +31,8 @@ class Page {
 
   /** Incremented when trace lines arrive. The recording itself is too large to be reactive state. */
   private version = $state(0);
+  /** The nodes that could still send trace lines about the past at the latest frame. A crash loses a node's unsent lines. */
+  private tracing = $state.raw<string[]>([]);
   private hash = $state(location.hash);
   hello = $state.raw<Hello>();
   statistics = $state.raw<Report[]>([]);
@@ -58,6 +60,13 @@ class Page {
 
   /** The index of the last trace line that the displayed state includes. */
   readonly index = $derived(this.indexIn(this.group));
+
+  /** The nodes whose trace lines for the displayed past moment have not all arrived, so that the moment may still change. */
+  readonly lagging = $derived.by(() => {
+    if (this.isLive || this.isReplaying || this.hello?.file || !["cluster", "raft"].includes(this.view)) return [];
+    const lagging = this.timeline().lagging(this.index);
+    return this.tracing.filter((node) => lagging.includes(node));
+  });
 
   /** Whether the serving node runs a release that does not report the age of its data. */
   readonly isUnmeasured = $derived(this.hello !== undefined && !this.hello.file && this.freshness.isUnmeasured);
@@ -153,6 +162,7 @@ class Page {
     this.presents.clear();
     this.version++;
     this.now = performance.now();
+    this.tracing = Object.keys(this.hello?.nodes ?? {}).filter((node) => !["dead", "starting"].includes(this.healthOf(node)));
     if (this.clockOffset !== undefined) this.clusterMs = this.now + this.clockOffset;
     this.statistics = Object.keys(this.hello?.nodes ?? {})
       .flatMap((node) => this.latest.get(node) ?? [])

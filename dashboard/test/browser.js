@@ -35,39 +35,24 @@ async function picture(page) {
   return drawn.join("\n").replaceAll(/<!--.*?-->/g, "").replaceAll(/(?<= class=")[^"]*/g, sorted);
 }
 
-/**
- * Steps back from a new leader to the first pre-vote, and forward again. Trace lines that arrive late, as after a switch
- * to another node, change past moments, so the walk is repeated until the election has arrived in full.
- */
+/** Steps back from a new leader to the first pre-vote, and forward again. */
 async function rewind(page, winner) {
   await page.keyboard.press("2");
-  await until("an election with the same pictures in both directions", async () => {
-    const problem = await walkElection(page, winner);
-    if (problem) console.log(" ", problem);
-    return !problem;
-  });
-}
-
-/** Returns what was wrong, or undefined. */
-async function walkElection(page, winner) {
-  await page.keyboard.press("l");
   await page.keyboard.press("[");
+  await shows(page, "#moment", `${winner} is leader`);
+  // The winner's lines can arrive before the voter's. Once this moment is complete, so is every earlier moment.
+  await until("the trace of every node", async () => (await page.locator("#lagging").count()) === 0);
   const pictures = [await picture(page)];
-  if (!pictures[0].includes(`${winner} is leader`)) return `the last election was not won by ${winner}`;
   while (!/sends n\d a request for a pre-vote/.test(await text(page, "#moment"))) {
-    if (pictures.length === 60) return "no pre-vote was recorded";
+    assert.ok(pictures.length < 60, "no pre-vote was recorded");
     await page.keyboard.press("ArrowLeft");
     pictures.push(await picture(page));
   }
-  if (!pictures.some((each) => each.includes("grants the vote"))) return "no vote was recorded";
-  if (new Set(pictures).size < pictures.length) return "two steps have the same picture";
+  assert.ok(pictures.some((each) => each.includes("grants the vote")), "no vote was recorded");
+  assert.equal(new Set(pictures).size, pictures.length, "two steps have the same picture");
   for (const before of pictures.toReversed().slice(1)) {
     await page.keyboard.press("ArrowRight");
-    const after = await picture(page);
-    if (after === before) continue;
-    const at = before.split("").findIndex((character, i) => character !== after[i]);
-    const [was, is] = [before, after].map((each) => each.slice(Math.max(0, at - 60), at + 60));
-    return `a picture changed from '${was}' to '${is}'`;
+    assert.equal(await picture(page), before);
   }
 }
 

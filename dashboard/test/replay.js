@@ -47,6 +47,22 @@ async function aFailoverIsOffered() {
   await page.close();
 }
 
+async function anIncompleteMomentIsMarked() {
+  const cluster = healthyCluster();
+  const { n2, n3 } = cluster.nodes;
+  for (const node of [n2, n3]) node.silenceMs = 60_000;
+  const page = await open(`${await serve(cluster)}#/raft`);
+  await row(page, "Nodes", ([, role]) => role === "leader");
+  assert.equal(await page.locator("#lagging").count(), 0);
+  await page.keyboard.press("ArrowLeft");
+  await shows(page, "#lagging", /may still change. Waiting for the trace of n2, n3 …/);
+  n2.silenceMs = 0;
+  await shows(page, "#lagging", /the trace of n3 …/);
+  n3.health = "dead";
+  await until("a complete moment", async () => (await page.locator("#lagging").count()) === 0);
+  await page.close();
+}
+
 async function aRealFailoverIsNarrated() {
   const page = await view(FAILOVER);
   await page.click("text=wins term");
@@ -224,6 +240,7 @@ async function theRingIsNarrated() {
 
 export const replays = Object.entries({
   "a failover is offered for replay": aFailoverIsOffered,
+  "a past moment is marked until every running node's trace has arrived": anIncompleteMomentIsMarked,
   "a real failover is narrated": aRealFailoverIsNarrated,
   "entries that were not recorded are drawn as unknown": unrecordedEntriesAreUnknown,
   "the guided scenes play, and respect reduced motion": theScenesPlay,

@@ -37,6 +37,8 @@ export class Timeline {
   private roles = new Map<string, string>();
   private victories: State[] = [];
   private firstLedTerm = Infinity;
+  /** The timestamp of each node's latest merged line. Health lines do not count, because another node writes them. */
+  private ends = new Map<string, number>();
 
   add(line: Line) {
     this.fresh.push(line);
@@ -76,9 +78,18 @@ export class Timeline {
     if (this.fresh.length === 0) return;
     const earliest = this.fresh.reduce((min, line) => Math.min(min, line.t), Infinity);
     const tail = this.lines.splice(this.firstFrom(earliest)).concat(this.fresh);
+    for (const line of this.fresh) if (line.kind !== "health") this.ends.set(line.node, line.t);
     this.fresh = [];
     for (const line of tail.sort((a, b) => a.t - b.t)) this.lines.push(line);
     if (this.lines.length > 1.2 * MAX_LINES) this.lines = this.lines.slice(-MAX_LINES);
+  }
+
+  /** Returns the members whose lines have not passed the line at `index`. Each node's lines arrive in order. */
+  lagging(index: number): string[] {
+    if (index < 0) return [];
+    const voters = this.moment(index, false).nodes.flatMap((node) => node.state?.voters ?? []);
+    const members = new Set([...this.ends.keys(), ...voters]);
+    return [...members].filter((node) => (this.ends.get(node) ?? -Infinity) <= this.lines[index].t);
   }
 
   /** Returns the index of the first line whose timestamp is at least `t`. */
