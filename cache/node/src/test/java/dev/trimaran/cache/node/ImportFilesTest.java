@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -180,8 +181,25 @@ final class ImportFilesTest {
 
   @Test
   void aNewerFormatIsNotCalledDamaged() throws IOException {
-    Files.writeString(directory.resolve(DUMP), "REDIS0042");
-    assertRejected("RDB version 42 is newer");
+    Files.writeString(directory.resolve(DUMP), "REDIS0042(");
+    assertRejected("unsupported type 40 of RDB version 42");
+    // Redis has a type with this code, but Valkey's would be another one.
+    Files.writeString(directory.resolve(DUMP), "VALKEY081\u0018");
+    assertRejected("unsupported type 24 of RDB version 81");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"REDIS0015", "VALKEY081"})
+  void aNewerFormatWithKnownTypesIsRead(String header) throws IOException {
+    Files.writeString(directory.resolve(DUMP), header);
+    // The string a = x, and no checksum.
+    byte[] keys = HexFormat.of().parseHex("0001610178ff0000000000000000");
+    Files.write(directory.resolve(DUMP), keys, StandardOpenOption.APPEND);
+    try (FileDisk disk = FileDisk.open(directory, "test");
+        RunningCache cache = RunningCache.start(disk, Optional.empty());
+        PlainClient client = new PlainClient(cache.address())) {
+      assertThat(client.text("GET a")).isEqualTo("x");
+    }
   }
 
   @Test

@@ -95,12 +95,6 @@ final class RedisSnapshot {
     if (version < 0) {
       throw in.damaged("the header is invalid");
     }
-    if (!RdbVersion.isReadable(version)) {
-      throw in.failure(
-          0,
-          "RDB version %s is newer than those of Redis 8.8 and Valkey 9, which the cache reads"
-              .formatted(version));
-    }
     for (int code = in.readByte(); code != END; code = in.readByte()) {
       readSection(code);
     }
@@ -151,7 +145,7 @@ final class RedisSnapshot {
   }
 
   private void skipSlotImportOrMetadata() throws IOException {
-    if (version == RdbVersion.VALKEY_9) {
+    if (RdbVersion.isValkey(version)) {
       in.skipStrings(1);
       in.skipLengths(2 * in.length());
       return;
@@ -164,6 +158,15 @@ final class RedisSnapshot {
   }
 
   private void readKey(int type, long offset) throws IOException {
+    String newType = RdbVersion.newType(type, version);
+    if (newType != null) {
+      throw in.failure(
+          offset,
+          "the file contains the unsupported "
+              + newType
+              + ", whose length is unknown; use 'trimaran import' on the running server, which can"
+              + " skip such keys");
+    }
     byte[] key = in.string();
     in.startPayload();
     String kind = RdbValues.skip(in, type, key);

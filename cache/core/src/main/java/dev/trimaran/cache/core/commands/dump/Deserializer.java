@@ -187,7 +187,7 @@ final class Deserializer {
 
   /** Reads triples of field, value and expiry time or -1. */
   private HashValue valkeyHash(RdbInput in) {
-    if (in.version() != RdbVersion.VALKEY_9) {
+    if (!RdbVersion.isValkey(in.version())) {
       throw new BadPayloadException("a type that only release candidates of Redis 7.4 wrote");
     }
     HashValue hash = new HashValue(seed);

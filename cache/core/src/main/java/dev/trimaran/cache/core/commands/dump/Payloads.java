@@ -37,10 +37,12 @@ public final class Payloads {
   /** Describes the contents of a payload that the cache cannot store, or returns null. */
   public static @Nullable String unsupported(byte[] payload) {
     RdbInput in = input(payload);
-    if (!RdbVersion.isReadable(in.version())) {
-      return "RDB version " + in.version();
+    int type = in.type();
+    String newType = RdbVersion.newType(type, in.version());
+    if (newType != null) {
+      return newType;
     }
-    return switch (in.type()) {
+    return switch (type) {
       case RdbType.MODULE -> "module type " + RdbType.moduleName(in.longLength());
       case RdbType.ARRAY -> "array";
       case RdbType.KEY_METADATA -> "module metadata";

@@ -91,6 +91,10 @@ final class Restore implements Handler {
     RdbInput in = new RdbInput(args.array(), args.offset(3), args.length(3));
     try {
       int type = in.type();
+      String newType = RdbVersion.newType(type, in.version());
+      if (newType != null) {
+        throw new CommandException("ERR Bad data format: unsupported " + newType);
+      }
       Object value =
           type == RdbType.STRING
               ? in.string()

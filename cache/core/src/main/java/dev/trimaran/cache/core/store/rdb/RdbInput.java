@@ -29,14 +29,13 @@ public final class RdbInput {
     end = offset + length - FOOTER_BYTES;
   }
 
-  /** Returns whether the footer has a supported version and the correct checksum. */
+  /** Returns whether the footer has the correct checksum. */
   public static boolean hasValidFooter(byte[] array, int offset, int length) {
     if (length < FOOTER_BYTES) {
       return false;
     }
     int footer = offset + length - FOOTER_BYTES;
-    return RdbVersion.isReadable((int) littleEndian(array, footer, 2))
-        && Crc64.of(array, offset, length - 8) == littleEndian(array, footer + 2, 8);
+    return Crc64.of(array, offset, length - 8) == littleEndian(array, footer + 2, 8);
   }
 
   /** Returns the {@link RdbVersion} in the footer. */

@@ -3,6 +3,7 @@ package dev.trimaran.cache.core.store.rdb;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of the RDB format. Redis and Valkey share the versions up to 11. Later Redis
@@ -30,13 +31,29 @@ public final class RdbVersion {
 
   private RdbVersion() {}
 
-  public static boolean isReadable(int version) {
-    return version <= REDIS_8_8 || version == VALKEY_9;
+  /**
+   * Returns whether a version is newer than all that were known when this class was written. A new
+   * version adds types and leaves the layout of the others unchanged, so its known types are read.
+   */
+  public static boolean isNewer(int version) {
+    return version > (isValkey(version) ? VALKEY_9 : REDIS_8_8);
+  }
+
+  public static boolean isValkey(int version) {
+    return version >= VALKEY_9;
+  }
+
+  /** Describes a type code that only a newer version can have defined, or returns null. */
+  public static @Nullable String newType(int type, int version) {
+    // Since their fork, Redis and Valkey assign type codes independently.
+    int lastKnown = isValkey(version) ? RdbType.VALKEY_HASH_WITH_TTLS : RdbType.ARRAY;
+    boolean isNew = isNewer(version) && type > lastKnown && type != RdbType.KEY_METADATA;
+    return isNew ? "type " + type + " of RDB version " + version : null;
   }
 
   /** Returns the first bytes of a file. */
   public static byte[] header(int version) {
-    return String.format(Locale.ROOT, version >= VALKEY_9 ? "VALKEY%03d" : "REDIS%04d", version)
+    return String.format(Locale.ROOT, isValkey(version) ? "VALKEY%03d" : "REDIS%04d", version)
         .getBytes(US_ASCII);
   }
 

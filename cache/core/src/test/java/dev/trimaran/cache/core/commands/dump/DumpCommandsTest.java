@@ -12,6 +12,8 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
+import dev.trimaran.cache.core.store.rdb.RdbOutput;
+import dev.trimaran.cache.core.store.rdb.RdbType;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,5 +173,18 @@ class DumpCommandsTest {
     for (int length = 0; length < whole.length; length++) {
       assertThat(restore("k", "0", java.util.Arrays.copyOf(whole, length))).startsWith("-ERR");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"15, 29", "81, 23"})
+  void aNewerVersionIsReadUnlessItsTypeIsNew(int version, int newType) {
+    byte[] known = new RdbOutput().type(RdbType.STRING).length(0).finish(version);
+    assertThat(Payloads.unsupported(known)).isNull();
+    assertThat(restore("known", "0", known)).isEqualTo("+OK");
+
+    byte[] unknown = new RdbOutput().type(newType).length(0).finish(version);
+    String name = "type " + newType + " of RDB version " + version;
+    assertThat(Payloads.unsupported(unknown)).isEqualTo(name);
+    assertThat(restore("new", "0", unknown)).isEqualTo("-ERR Bad data format: unsupported " + name);
   }
 }
