@@ -400,9 +400,9 @@ public final class CacheNode implements AutoCloseable {
 
   /**
    * Stops the node and blocks until it has stopped. In a cluster, the node first hands its shards
-   * over to other nodes. The node then closes all connections and makes all changes durable. If the
-   * append-only log is enabled, the log is synced to disk. Otherwise, if periodic snapshots are
-   * configured, a final snapshot is written.
+   * over to other nodes. The node then answers the requests that have arrived, closes all
+   * connections and makes all changes durable. If the append-only log is enabled, the log is synced
+   * to disk. Otherwise, if periodic snapshots are configured, a final snapshot is written.
    */
   @Override
   public void close() {
@@ -442,8 +442,10 @@ public final class CacheNode implements AutoCloseable {
     execution.ending();
     if (clean) {
       execution.role().leave().join();
+      listener.closeGracefully();
+    } else {
+      listener.close();
     }
-    listener.close();
     CountDownLatch persisted = new CountDownLatch(1);
     loop.execute(() -> execution.close(clean, persisted::countDown));
     try {

@@ -30,6 +30,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -50,6 +51,10 @@ public final class CacheListener {
   private static final WriteBufferWaterMark WRITE_BUFFER_WATER_MARK =
       new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
   private static final int SWEEP_SECONDS = 1;
+
+  /** How long a graceful stop waits for replies. A cluster answers within this time by default. */
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(6);
+
   private static final TlsAcceptor.Protocol RESP =
       new TlsAcceptor.Protocol(
           List.of(),
@@ -74,6 +79,10 @@ public final class CacheListener {
   private final InputPool inputs;
   private final UnsentReplies.Total unsent = new UnsentReplies.Total();
   private ClientLimits limits;
+
+  /** Not null while {@link #drainConnections} waits. */
+  private @Nullable Runnable onDrained;
+
   private long rejected;
   private long accepted;
 
@@ -190,17 +199,52 @@ public final class CacheListener {
    * called on the event loop.
    */
   public void close() {
+    closePorts();
+    loop.submit(this::closeConnections).syncUninterruptibly();
+  }
+
+  /** Like {@link #close}, but first {@linkplain #drainConnections drains} the connections. */
+  public void closeGracefully() {
+    closePorts();
+    var done = new CompletableFuture<Void>();
+    loop.execute(() -> drainConnections(() -> done.complete(null)));
+    loop.terminationFuture().addListener(unused -> done.complete(null));
+    done.join();
+  }
+
+  private void closePorts() {
     synchronized (serverChannels) {
       for (Channel serverChannel : serverChannels) {
         serverChannel.close().syncUninterruptibly();
       }
       serverChannels.clear();
     }
-    loop.submit(this::closeConnections).syncUninterruptibly();
   }
 
-  /** Closes all connections. Call this on the event loop. */
-  public void closeConnections() {
+  /**
+   * Answers the requests that have arrived, closes all connections, and then runs {@code done}.
+   * Waits for at most {@link #DRAIN_TIMEOUT}. Call this on the event loop.
+   */
+  public void drainConnections(Runnable done) {
+    onDrained = done;
+    loop.schedule(this::endDrain, DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    List.copyOf(connections).forEach(Connection::drain);
+    catchUpSoon();
+    if (connections.isEmpty()) {
+      endDrain();
+    }
+  }
+
+  private void endDrain() {
+    Runnable done = onDrained;
+    if (done != null) {
+      onDrained = null;
+      closeConnections();
+      done.run();
+    }
+  }
+
+  private void closeConnections() {
     for (Connection connection : List.copyOf(connections)) {
       connection.kill();
     }
@@ -351,6 +395,10 @@ public final class CacheListener {
     accepted++;
     connections.add(connection);
     commands.opened(connection);
+    if (onDrained != null) {
+      connection.drain();
+      catchUpSoon();
+    }
     return true;
   }
 
@@ -358,6 +406,9 @@ public final class CacheListener {
     if (connections.remove(connection)) {
       commands.closed(connection);
       catchUp();
+      if (connections.isEmpty()) {
+        endDrain();
+      }
     }
   }
 

@@ -64,6 +64,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private boolean inputFromTask;
 
   private boolean inputClosed;
+  private boolean discardsInput;
   private boolean closing;
   private boolean resumeScheduled;
   private boolean closeSent;
@@ -206,6 +207,20 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     wrote();
   }
 
+  /**
+   * Executes and answers the requests that have arrived, and then closes the connection, as after a
+   * half-close by the client. A request that waits for a key gets no reply.
+   */
+  void drain() {
+    if (frozen != null) {
+      kill();
+    } else {
+      discardsInput = true;
+      inputClosed = true;
+      scheduleResume();
+    }
+  }
+
   /** Closes the connection immediately. */
   public void kill() {
     closing = true;
@@ -241,7 +256,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
-    if (frozen != null) {
+    if (discardsInput) {
+      ((ByteBuf) message).release();
+    } else if (frozen != null) {
       frozen.add((ByteBuf) message);
     } else {
       bufferInput((ByteBuf) message);

@@ -162,6 +162,11 @@ final class SimulatedCache {
     return state == State.SERVING;
   }
 
+  /** Returns whether the process has found damaged files, and has not replaced them yet. */
+  boolean hasDiscardedFiles() {
+    return member.discardedFiles() != null;
+  }
+
   /** Runs a task on the event loop, unless the process has exited by then. */
   void run(Runnable task) {
     loop.execute(task);
@@ -217,8 +222,8 @@ final class SimulatedCache {
       } else if (state == State.SERVING) {
         state = State.CLOSING;
         execution.ending();
-        listener.closeConnections();
-        run(() -> execution.close(true, () -> run(() -> state = State.EXITED)));
+        listener.drainConnections(
+            () -> run(() -> execution.close(true, () -> run(() -> state = State.EXITED))));
       }
     });
   }
