@@ -9,6 +9,9 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
  */
 public interface ClusterHost extends Storage, DataFiles {
 
+  /** Returns whether anyone can derive the configured hash seed, for lack of a cluster secret. */
+  boolean isHashSeedPublic();
+
   /** Returns a new buffer for the replies to one client. */
   Reply newReply();
 }

@@ -194,13 +194,20 @@ public final class ClusterNode {
       case Input.Received(String address, byte[] frame) -> received(address, frame);
       case Input.Unreachable(String address) -> unreachable(address);
       case Input.TableChanged(OwnershipTable table) -> table(table);
-      case Input.LeadershipChanged(boolean isLeader) -> controller.leads(isLeader);
+      case Input.LeadershipChanged(boolean isLeader) -> leads(isLeader);
       case Input.ProposalRejected(byte[] command) -> lifecycle.relay(command);
       case Input.Tick ignored -> tick();
       case Input.Stopping ignored -> lifecycle.leave();
       case Input.Flush ignored -> flush();
     }
     return effects.drain();
+  }
+
+  private void leads(boolean isLeader) {
+    controller.leads(isLeader);
+    if (isLeader && !peers.hasJoined()) {
+      advanceMembership(true); // The other founders may be waiting for this node to join first.
+    }
   }
 
   private void loaded() {

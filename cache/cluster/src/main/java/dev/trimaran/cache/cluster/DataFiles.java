@@ -5,6 +5,17 @@ import org.jspecify.annotations.Nullable;
 /** The port to a node's data directory as a whole. It is used only after the files are loaded. */
 public interface DataFiles {
 
+  /** The kinds of append-only log. */
+  enum Log {
+    NONE,
+    UNSYNCED,
+    /** Every write is synced before it is acknowledged. */
+    SYNCED
+  }
+
+  /** Returns the kind of log from which the node has loaded its replicas. */
+  Log logAtStart();
+
   /** Returns whether the node has data files, or is currently configured to write some. */
   boolean mayHaveData();
 

@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.replication.ReplicaStore;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.FailoverRecords.Abandoned;
+import dev.trimaran.cache.cluster.table.FailoverRecords.Mark;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.store.VNodeStore;
@@ -22,8 +23,8 @@ import java.util.stream.Stream;
  * A node's own part in protecting the only copy of a virtual node.
  *
  * <ol>
- *   <li>The node records in the table whether it keeps anything on disk. Otherwise a failover would
- *       wait indefinitely for a node that cannot have data.
+ *   <li>The node records in the table what it keeps on disk. Otherwise a failover would wait
+ *       indefinitely for a node that cannot have data, or trust files that may lag.
  *   <li>If the cluster has continued without writes that this node has, the node sets its files
  *       aside. Otherwise the next resync would erase the only copy of those writes.
  *   <li>If a virtual node reopens from files that may have lagged behind, the node warns. No other
@@ -122,14 +123,24 @@ final class DataSafeguard {
 
   /** Proposes the updates that the table still lacks. Called periodically. */
   void updateTable() {
-    TableCommand update =
-        FailoverRecords.setDiskless(peers.table(), peers.self(), !files.mayHaveData());
+    TableCommand update = FailoverRecords.setMarks(peers.table(), peers.self(), marks());
     if (update == null && !processed.isEmpty()) {
       update = FailoverRecords.removeAbandoned(peers.table(), peers.self().node(), processed);
     }
     if (update != null) {
       proposals.accept(update);
     }
+  }
+
+  private Set<Mark> marks() {
+    if (!files.mayHaveData()) {
+      return Set.of(Mark.DISKLESS);
+    }
+    return switch (files.logAtStart()) {
+      case NONE -> Set.of();
+      case UNSYNCED -> Set.of(Mark.LOGGED);
+      case SYNCED -> Set.of(Mark.LOGGED, Mark.SYNCED);
+    };
   }
 
   private void setAsideAbandonedData() {

@@ -49,6 +49,7 @@ final class NodeLifecycle {
   private final Peers peers;
   private final DataAdmission data;
   private final DataSafeguard safeguard;
+  private final HashSeed hashSeed;
 
   /** A random number by which this process recognizes its own entry in the table. */
   private final long nonce;
@@ -62,13 +63,14 @@ final class NodeLifecycle {
   private long actedMs = Long.MIN_VALUE / 2;
   private int nextVoter;
 
-  NodeLifecycle(ClusterNode node, Effects effects, Peers peers, DataFiles files, long nonce) {
+  NodeLifecycle(ClusterNode node, Effects effects, Peers peers, ClusterHost host, long nonce) {
     settings = node.settings();
     this.effects = effects;
     this.peers = peers;
     this.nonce = nonce;
     data = new DataAdmission(node, effects, peers, node.replicaStore(), this::propose);
-    safeguard = new DataSafeguard(node, peers, files, effects, this::propose);
+    safeguard = new DataSafeguard(node, peers, host, effects, this::propose);
+    hashSeed = new HashSeed(node, host, peers);
   }
 
   /** Proposes a command. A voter uses its own Raft node, and other nodes try the voters in turn. */
@@ -216,10 +218,11 @@ final class NodeLifecycle {
 
   /** A former member joins while it is still loading, so that failovers wait for its replicas. */
   private void join() {
-    NodeFacts facts = settings.facts();
+    NodeFacts facts = hashSeed.choose(settings.facts());
     OwnershipTable table = peers.table();
     settings.seeds().forEach(seed -> peers.send(seed, new Message.Hello()));
-    if (facts.voter() || (table.id() != 0 && (loaded || data.clusterId() != 0))) {
+    boolean isReady = facts.voter() || (table.id() != 0 && (loaded || data.clusterId() != 0));
+    if (isReady && hashSeed.canChoose()) {
       propose(new TableCommand.Join(facts, nonce, table.previousRun(facts), settings.shape()));
     }
   }
@@ -228,7 +231,7 @@ final class NodeLifecycle {
     if (loaded) {
       safeguard.releaseDiscardedFiles();
     }
-    if (!loaded || isWithheld() || !data.admit()) {
+    if (!hashSeed.apply() || !loaded || isWithheld() || !data.admit()) {
       return;
     }
     state = State.ADMITTED;

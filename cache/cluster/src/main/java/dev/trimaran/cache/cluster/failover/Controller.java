@@ -5,6 +5,7 @@ import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
+import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.Row;
@@ -108,6 +109,7 @@ public final class Controller {
 
   /** Handles the answer to a fence. */
   public void fenced(Peer from, Message.Fenced answer) {
+    refusedMs.remove(from.facts().bus());
     for (Message.FencedReplica replica : answer.replicas()) {
       Failover failover = failovers.get(replica.vnode());
       if (failover == null || failover.row().version() != replica.rowVersion()) {
@@ -154,11 +156,18 @@ public final class Controller {
    */
   private boolean hasFailedPrimary(Row row) {
     Peer primary = peers.of(row.primary());
-    if (primary == null || !primary.isLost()) {
-      return primary == null;
+    if (primary == null) {
+      return true;
     }
-    long running = row.inSync().stream().filter(member -> peers.of(member) != null).count();
-    return running < Row.quorum(row.inSync()) || isDead.test(primary.run());
+    int running = 0;
+    for (Member member : row.inSync()) {
+      running += peers.of(member) == null ? 0 : 1;
+    }
+    boolean lacksWitnesses = running < Row.quorum(row.inSync());
+    if (lacksWitnesses) {
+      primary.need(); // No replica may be left that pings the primary, and gossip is slower.
+    }
+    return primary.isLost() && (lacksWitnesses || isDead.test(primary.run()));
   }
 
   private void advance() {

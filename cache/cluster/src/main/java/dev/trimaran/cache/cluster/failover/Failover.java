@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
+import dev.trimaran.cache.cluster.table.FailoverRecords.Mark;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.Row;
@@ -14,9 +15,11 @@ import dev.trimaran.cache.cluster.table.Version;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -45,13 +48,18 @@ import org.jspecify.annotations.Nullable;
  *       Otherwise two primaries could acknowledge writes on the two sides of a network partition.
  *   <li>Wait for a node that is loading a replica that may be needed. Otherwise the smallest files,
  *       which load first, would win.
- *   <li>If an up-to-date replica from the in-sync replica set is present, wait only briefly for
- *       absent nodes. Otherwise one dead machine would keep intact data unavailable.
- *   <li>Without such a replica, wait indefinitely for each absent node that may have data on disk,
- *       until an operator declares it lost. Otherwise a late node would find its only copy replaced
- *       by an empty or outdated replica.
- *   <li>Wait a limited time for an absent node that keeps nothing on disk. Its memory may have
- *       survived a pause or partition, but it cannot have survived the process.
+ *   <li>Wait indefinitely for each absent node that may have data on disk, unless half of the
+ *       in-sync replicas are present with their data. Only an operator can end this wait, by
+ *       declaring the node lost. Otherwise a late node would find its only copy replaced by an
+ *       empty or outdated replica. One survivor of three is not enough, even if it never failed,
+ *       because the other two acknowledge writes without it.
+ *   <li>Once rules 4 and 6 allow it, give the absent nodes a short time to return, and then
+ *       continue. Otherwise one dead machine would keep intact data unavailable. Time during which
+ *       the shard could not have reopened anyway does not count, or a node would get no time at
+ *       all.
+ *   <li>Wait much longer for a silent node, unless the present replicas are known to have every
+ *       acknowledged write. Its memory may have survived a pause or partition. Files that may lag
+ *       must not shorten this wait, or persistence would be less safe than none.
  *   <li>In a new cluster, wait for the founding nodes, because one of them may bring data.
  * </ol>
  */
@@ -60,7 +68,7 @@ final class Failover {
   /** How many failure timeouts to wait for a node that is not expected to have newer data. */
   static final int SHORT_WAIT_TIMEOUTS = 5;
 
-  /** How many failure timeouts to wait for a founding node, or a silent node without files. */
+  /** How many failure timeouts to wait for a founding node, or for a silent node (rule 8). */
   static final int LONG_WAIT_TIMEOUTS = 60;
 
   /** For how many failure timeouts a node counts as loading after it has said so. */
@@ -73,6 +81,16 @@ final class Failover {
     FENCING,
     RECOVERING,
     DECIDED
+  }
+
+  /** What the present in-sync replicas show about the acknowledged writes. */
+  private enum Evidence {
+    /** Fewer than half of them are present with their data. */
+    INSUFFICIENT,
+    /** Half of them are present with their data, but a restart may have lost the latest writes. */
+    LIKELY,
+    /** Every quorum contains a present replica that has lost nothing. */
+    CERTAIN
   }
 
   /** The effect of a decision on the data. */
@@ -112,10 +130,14 @@ final class Failover {
 
   private State state = State.FENCING;
 
-  /**
-   * When the state became {@code RECOVERING}. Nodes outside the set are fenced only from then on.
-   */
-  private long recoveringSinceMs;
+  /** The last time at which rule 4 or 6 applied. The limited waits count from here. */
+  private long blockedMs;
+
+  /** The last time at which an absent node was silent, was loading, or had just started. */
+  private long expectedMs;
+
+  /** The incarnations that have been absent while the state was {@code RECOVERING}. */
+  private final Set<Member> awaited = new HashSet<>();
 
   /** Not null if and only if the state is {@code DECIDED}. */
   private @Nullable Decision decision;
@@ -129,6 +151,7 @@ final class Failover {
     this.refusesConnections = refusesConnections;
     row = peers.table().row(vnode);
     startedMs = peers.now();
+    blockedMs = startedMs;
   }
 
   int vnode() {
@@ -168,7 +191,11 @@ final class Failover {
   }
 
   boolean hasWaited(double timeouts) {
-    return peers.now() - startedMs >= timeouts * peers.rules().timeoutMs();
+    return hasPassed(timeouts, startedMs);
+  }
+
+  private boolean hasPassed(double timeouts, long sinceMs) {
+    return peers.now() - sinceMs >= timeouts * peers.rules().timeoutMs();
   }
 
   /** Applies the rules to the answers so far. Returns whether this call reached the decision. */
@@ -184,10 +211,7 @@ final class Failover {
         && !(peers.rules().has(ClusterBug.OPENED_WHILE_SILENT) && hasWaited(2))) {
       waiting = waitIndefinitely(unfenced);
     } else {
-      if (state == State.FENCING) {
-        state = State.RECOVERING;
-        recoveringSinceMs = peers.now();
-      }
+      state = State.RECOVERING;
       waiting = obstacleToRecovery();
       if (waiting == null) {
         recover();
@@ -213,27 +237,28 @@ final class Failover {
     OwnershipTable table = peers.table();
     List<Member> absent =
         peers.all().stream().map(Peer::member).filter(this::isUnanswered).toList();
-    boolean isUpToDate = hasUpToDateReplica(absent);
+    Evidence evidence = evidence(absent);
+    boolean hasNewcomer = awaited.addAll(absent);
+    if (hasNewcomer || absent.stream().anyMatch(member -> isLoading(member) || isSilent(member))) {
+      expectedMs = peers.now();
+    }
+    List<Member> mayHaveData =
+        absent.stream().filter(member -> !Mark.DISKLESS.isOn(table, member)).toList();
+    Wait forOnlyCopy =
+        evidence == Evidence.INSUFFICIENT && !mayHaveData.isEmpty() && !skipsOnlyCopyRule()
+            ? waitIndefinitely(mayHaveData)
+            : null;
     List<Member> loading =
         absent.stream()
-            .filter(member -> isLoading(member) && (!isUpToDate || wasInSync(member)))
+            .filter(each -> isLoading(each) && (evidence != Evidence.CERTAIN || wasInSync(each)))
             .toList();
     if (!loading.isEmpty()) { // Rule 5
       return Wait.of(Wait.Reason.LOADING, loading);
     }
-    List<Member> mayHaveData =
-        absent.stream().filter(member -> !FailoverRecords.isDiskless(table, member)).toList();
-    if (!isUpToDate && !mayHaveData.isEmpty() && !skipsOnlyCopyRule()) { // Rule 7
-      return waitIndefinitely(mayHaveData);
+    if (forOnlyCopy != null) { // Rule 6
+      return forOnlyCopy;
     }
-    boolean mayHaveMemory =
-        !isUpToDate
-            && absent.stream()
-                .anyMatch(member -> !refusesConnections.test(requireNonNull(peers.of(member))));
-    int timeouts = mayHaveMemory ? LONG_WAIT_TIMEOUTS : SHORT_WAIT_TIMEOUTS;
-    // Fencing may have used up the wait before a restarted node was asked for its replica.
-    boolean hadTimeToAnswer = peers.now() - recoveringSinceMs >= peers.rules().timeoutMs();
-    if (!absent.isEmpty() && !(hasWaited(timeouts) && hadTimeToAnswer)) { // Rules 6 and 8
+    if (!absent.isEmpty() && !hasWaitedForAbsentNodes(evidence)) {
       return Wait.of(Wait.Reason.BRIEFLY, absent);
     }
     if (awaitsFounders(table)) { // Rule 9
@@ -243,11 +268,21 @@ final class Failover {
     return hasCandidate ? null : Wait.of(Wait.Reason.PLACEMENT, List.of());
   }
 
+  /** Rules 7 and 8. The long wait also limits the wait for a node that keeps restarting. */
+  private boolean hasWaitedForAbsentNodes(Evidence evidence) {
+    if (peers.rules().has(ClusterBug.WAIT_COUNTS_FROM_THE_START) && evidence == Evidence.LIKELY) {
+      return hasWaited(SHORT_WAIT_TIMEOUTS);
+    }
+    long sinceMs = evidence == Evidence.CERTAIN ? blockedMs : Math.max(blockedMs, expectedMs);
+    return hasPassed(SHORT_WAIT_TIMEOUTS, sinceMs) || hasPassed(LONG_WAIT_TIMEOUTS, blockedMs);
+  }
+
   /**
    * A new cluster has no data to give up, unless a node has brought some. A first primary that has
    * not added its replicas yet is probably just slow, but it may have acknowledged writes.
    */
   private Wait waitIndefinitely(List<Member> members) {
+    blockedMs = peers.now();
     OwnershipTable table = peers.table();
     boolean isFirstRow = row.version() == 1 && table.shape().copies() > 1;
     boolean isForming =
@@ -262,22 +297,44 @@ final class Failover {
   }
 
   /**
-   * A member's replica from an earlier epoch comes from an old snapshot, so it counts only if no
-   * other member could have a better one. If the members have restarted, every quorum must contain
-   * one of those present, because a member with a full or slow disk may lack writes that the others
-   * have acknowledged.
+   * Every quorum must contain a present member, because a member that lags, or whose disk is full,
+   * lacks writes that the others have acknowledged.
    */
-  private boolean hasUpToDateReplica(List<Member> absent) {
-    boolean isMemberAbsent = absent.stream().anyMatch(this::wasInSync);
+  private Evidence evidence(List<Member> absent) {
     List<Member> present =
         answered().stream().filter(member -> wasInSync(member) && isComplete(member)).toList();
-    if (!isMemberAbsent) {
-      return !present.isEmpty();
+    int needed = Math.max(1, row.toFence());
+    if (peers.rules().has(ClusterBug.ONE_SURVIVOR_IS_ENOUGH)
+        && present.stream().anyMatch(row.inSync()::contains)) {
+      needed = 1;
     }
-    boolean areEnough =
-        present.size() >= row.toFence() || present.stream().anyMatch(row.inSync()::contains);
-    return areEnough
-        && present.stream().anyMatch(member -> Version.epoch(version(member)) >= row.epoch());
+    if (present.stream().filter(this::hasLostNothing).count() >= needed) {
+      return Evidence.CERTAIN;
+    }
+    // An old snapshot counts only if no other member could have a better replica.
+    boolean isRecent =
+        absent.stream().noneMatch(this::wasInSync)
+            || !present.stream().allMatch(this::isOldSnapshot);
+    return present.size() >= needed && isRecent ? Evidence.LIKELY : Evidence.INSUFFICIENT;
+  }
+
+  private boolean hasLostNothing(Member member) {
+    return row.inSync().contains(member)
+        || Mark.SYNCED.isOn(peers.table(), member)
+        || peers.rules().has(ClusterBug.FILES_COUNT_AS_CURRENT);
+  }
+
+  /** A log may also end in an earlier epoch, if the last primary failed before its barrier. */
+  private boolean isOldSnapshot(Member member) {
+    return Version.epoch(version(member)) < row.epoch()
+        && !row.inSync().contains(member)
+        && !Mark.LOGGED.isOn(peers.table(), member);
+  }
+
+  /** A node that refuses connections has exited, and a node that answers pings is not paused. */
+  private boolean isSilent(Member member) {
+    Peer peer = requireNonNull(peers.of(member));
+    return peer.isLost() && !refusesConnections.test(peer);
   }
 
   /** If a node has brought only part of the data, the missing founders may have the rest. */
@@ -302,8 +359,13 @@ final class Failover {
     } else if (complete.isEmpty()) {
       outcome = Outcome.EMPTY;
     } else {
-      long members = complete.stream().filter(this::wasInSync).count();
-      outcome = members >= row.toFence() ? Outcome.RESTORED : Outcome.OUTDATED;
+      // A restarted primary warns if its own files lagged. One that kept running knows of no loss,
+      // but may have lagged behind the members that have restarted.
+      boolean isRestored =
+          row.inSync().contains(best)
+              ? evidence(List.of()) == Evidence.CERTAIN
+              : complete.stream().filter(this::wasInSync).count() >= row.toFence();
+      outcome = isRestored ? Outcome.RESTORED : Outcome.OUTDATED;
     }
     Row next = new Row(row.version() + 1, row.epoch() + 1, best, List.of(best));
     decide(new Decision(next, outcome, version(best), abandoned(outcome)));
@@ -360,8 +422,7 @@ final class Failover {
 
   private boolean isLoading(Member member) {
     Long reportedMs = loadingMs.get(member);
-    return reportedMs != null
-        && peers.now() - reportedMs < LOADING_TIMEOUTS * peers.rules().timeoutMs();
+    return reportedMs != null && !hasPassed(LOADING_TIMEOUTS, reportedMs);
   }
 
   /** Returns whether the in-sync replica set names this or an earlier incarnation of the node. */

@@ -5,6 +5,7 @@ import dev.trimaran.cache.cluster.model.DiskState;
 import dev.trimaran.cache.cluster.model.FrameKind;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Wire;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.RingNode;
@@ -69,6 +70,15 @@ public final class Peer {
 
   public boolean isSelf() {
     return node.run() == peers.self().run();
+  }
+
+  /** Returns whether this node must make up for hash ranges that differ from the peer's. */
+  public boolean hasPublicSeedUnlikeThisNode() {
+    RingNode self = peers.table().running(peers.self());
+    return !facts().hasPrivateSeed()
+        && self != null
+        && self.facts().hasPrivateSeed()
+        && !peers.rules().has(ClusterBug.HASH_SEEDS_ASSUMED_EQUAL);
   }
 
   /** Returns how far the peer's wall clock was ahead of this node's at its last answer. */

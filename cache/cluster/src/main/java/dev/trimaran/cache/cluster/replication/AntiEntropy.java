@@ -62,7 +62,9 @@ final class AntiEntropy {
 
   private static void send(Primary primary, StreamMessage message) {
     for (ReplicaProgress replica : primary.replicas()) {
-      if (replica.state() == ReplicaProgress.State.STREAMING) {
+      boolean isComparable =
+          !(message instanceof StreamMessage.Check && replica.peer().hasPublicSeedUnlikeThisNode());
+      if (replica.state() == ReplicaProgress.State.STREAMING && isComparable) {
         replica.peer().stream().send(message);
       }
     }

@@ -30,11 +30,11 @@ final class RangeChecksums {
   private final long[] checksums;
   private int next;
 
-  RangeChecksums(VNodeStore store, int vnode, long token) {
+  RangeChecksums(VNodeStore store, int vnode, long token, boolean reportsEmpty) {
     this.store = store;
     this.vnode = vnode;
     this.token = token;
-    checksums = new long[store.count(vnode) == 0 ? 0 : store.ranges()];
+    checksums = new long[reportsEmpty || store.count(vnode) == 0 ? 0 : store.ranges()];
   }
 
   /** Returns the token of the {@link StreamMessage.Compare} that asked for the checksums. */

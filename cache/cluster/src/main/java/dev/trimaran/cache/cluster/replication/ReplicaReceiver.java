@@ -86,7 +86,7 @@ public final class ReplicaReceiver implements Link.Listener {
       case StreamMessage.FromPrimary control -> {
         Replica replica = replicas.of(control.vnode());
         if (follows(replica, from)) {
-          handle(replica, control);
+          handle(replica, control, from.hasPublicSeedUnlikeThisNode());
           reports.acknowledge(from, replica);
         }
       }
@@ -145,19 +145,27 @@ public final class ReplicaReceiver implements Link.Listener {
         || (replica.checksums() != null && peers.rules().has(ClusterBug.UNIT_AFTER_CHECKSUMS));
   }
 
-  private void handle(Replica replica, StreamMessage.FromPrimary message) {
+  /**
+   * @param hasOtherRanges whether the primary's hash ranges differ from this node's. The replica
+   *     then reports itself as empty, and becomes so when the resync begins.
+   */
+  private void handle(Replica replica, StreamMessage.FromPrimary message, boolean hasOtherRanges) {
     switch (message) {
       case StreamMessage.Compare compare -> {
         replica.interrupt();
         if (!replicas.storage.isTakingSnapshot()
             && !store.isFarOverLimit()
             && replicas.storage.diskState() != DiskState.FULL) {
-          replica.startComparing(new RangeChecksums(store, replica.vnode(), compare.token()));
+          replica.startComparing(
+              new RangeChecksums(store, replica.vnode(), compare.token(), hasOtherRanges));
           comparing.add(replica);
         }
       }
       case StreamMessage.Begin begin -> { // Rule 3.
         if (replica.isComparing(begin.token()) || peers.rules().has(ClusterBug.LATE_RESYNC)) {
+          if (hasOtherRanges) {
+            replicas.drop(replica);
+          }
           replicas.begin(replica, begin.version());
           replica.startResync();
         }
@@ -178,7 +186,11 @@ public final class ReplicaReceiver implements Link.Listener {
           replicas.drop(replica);
         }
       }
-      case StreamMessage.Check check -> check(replica, check);
+      case StreamMessage.Check check -> {
+        if (!hasOtherRanges) {
+          check(replica, check);
+        }
+      }
       case StreamMessage.Verify verify -> verify(replica, verify);
     }
   }

@@ -205,6 +205,13 @@ final class ReplicaStreams {
       Link link = from.stream();
       link.send(new StreamMessage.Begin(primary.vnode(), token, primary.last()));
       long[] sums = RangeChecksums.of(message, replicaStore.store.ranges());
+      // A later Clear of one of the peer's ranges would delete entries that have already arrived.
+      for (int range = 0; range < sums.length && from.hasPublicSeedUnlikeThisNode(); range++) {
+        if (sums[range] != 0) {
+          link.send(new StreamMessage.Clear(primary.vnode(), range));
+          sums[range] = 0;
+        }
+      }
       replica.startResync(
           new Resync(replicaStore, from, primary.localReplica(), sums, peers.rules()),
           stamps.last());

@@ -19,6 +19,7 @@ import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -58,6 +59,9 @@ final class Resync {
 
   /** The cost of examining an entry, in bytes of the batch. */
   private static final int ENTRY_WORK = 8;
+
+  /** Up to this size, one pass that finds their ranges is cheaper than a look at each range. */
+  private static final int MAX_SPARSE_ENTRIES = 32;
 
   /** A key of this size is sent ahead only once, however many commands leave it unchanged. */
   private static final int MIN_REMEMBERED_BYTES = 64 << 10;
@@ -232,6 +236,7 @@ final class Resync {
   long advance(long bytes) {
     long entries = store.count(vnode);
     long rangeWork = ENTRY_WORK * (1 + entries / store.ranges());
+    BitSet occupied = entries <= MAX_SPARSE_ENTRIES ? store.occupiedRanges(vnode) : null;
     boolean wasHolding = holdsWriters();
     long left = bytes;
     // Stopping when the last urgent key has been sent lets the held writers run.
@@ -239,7 +244,7 @@ final class Resync {
       long before = link.written();
       DatabaseKey key = nextDue();
       if (key == null) {
-        walkRange(before + left, entries == 0);
+        walkRange(before + left, occupied != null && !occupied.get(walked));
         left -= rangeWork;
       } else if (isWalkComplete() || !isLarge(key)) {
         sendNext(key);
@@ -271,9 +276,9 @@ final class Resync {
   }
 
   /** Sends the next range if it differs. Defers its keys once the link has reached {@code end}. */
-  private void walkRange(long end, boolean isShardEmpty) {
+  private void walkRange(long end, boolean isKnownEmpty) {
     int range = walked++;
-    long checksum = isShardEmpty ? 0 : RangeChecksums.ofVersions(store, vnode, range);
+    long checksum = isKnownEmpty ? 0 : RangeChecksums.ofVersions(store, vnode, range);
     if (checksum == replicaChecksums[range]) {
       return;
     }

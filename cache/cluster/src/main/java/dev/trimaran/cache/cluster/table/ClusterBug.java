@@ -49,6 +49,14 @@ public enum ClusterBug {
   SERVES_BEFORE_USERS_ARE_KNOWN,
   /** A virtual node reopens after a timeout although an absent node may have its only copy. */
   ONLY_COPY_GIVEN_UP,
+  /** One in-sync replica that kept running counts as up to date, even if the set has three. */
+  ONE_SURVIVOR_IS_ENOUGH,
+  /** The short wait for absent nodes expires while the failover waits for something else. */
+  WAIT_COUNTS_FROM_THE_START,
+  /** A replica from a snapshot or an unsynced log counts as having every acknowledged write. */
+  FILES_COUNT_AS_CURRENT,
+  /** A node ignores that another node hashes its keys with a different seed. */
+  HASH_SEEDS_ASSUMED_EQUAL,
   /** A returning node lets a resync overwrite data that the cluster has given up. */
   ABANDONED_DATA_ERASED,
   /** A replica expires keys by its own clock, and evicts keys. */

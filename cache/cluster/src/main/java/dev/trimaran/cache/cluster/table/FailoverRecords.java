@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and updates the table definitions that protect the only copy of a virtual node.
  *
  * <pre>
- *   user failover diskless         the incarnations that keep nothing on disk, as in "#4 7"
+ *   user failover MARK             the incarnations that have a {@link Mark}, as in "#4 7"
  *   user failover abandoned NODE   where the cluster continued without NODE: "#VNODE:EPOCH:VERSION ..."
  * </pre>
  *
@@ -28,9 +29,28 @@ public final class FailoverRecords {
   /** Stands for the node name of entries that apply to all nodes and stay in the table. */
   public static final String ANY_NODE = "";
 
-  private static final String DISKLESS = "user failover diskless";
   private static final String ABANDONED = "user failover abandoned ";
   private static final String COMMENT = "#";
+
+  /** A fact about the files of one incarnation. Without the mark, the fact is unknown. */
+  public enum Mark {
+    /** The node keeps nothing on disk. */
+    DISKLESS("user failover diskless"),
+    /** The node started from an append-only log, which lacks at most the last seconds. */
+    LOGGED("user failover logged"),
+    /** The node started from a log that is synced before each acknowledgement. */
+    SYNCED("user failover synced");
+
+    private final String key;
+
+    Mark(String key) {
+      this.key = key;
+    }
+
+    public boolean isOn(OwnershipTable table, Member member) {
+      return words(table, key).contains(Integer.toString(member.run()));
+    }
+  }
 
   /**
    * States that a virtual node began an epoch from the given version, or from 0 if it began empty.
@@ -54,24 +74,22 @@ public final class FailoverRecords {
 
   private FailoverRecords() {}
 
-  /** Returns true only if the incarnation is known to keep nothing on disk. */
-  public static boolean isDiskless(OwnershipTable table, Member member) {
-    return words(table, DISKLESS).contains(Integer.toString(member.run()));
-  }
-
-  /** Returns the command that records whether a node is diskless, or null if none is needed. */
-  public static @Nullable TableCommand setDiskless(
-      OwnershipTable table, Member member, boolean diskless) {
-    if (isDiskless(table, member) == diskless) {
-      return null;
+  /** Returns the command that gives a node exactly these marks, or null if none is needed. */
+  public static @Nullable TableCommand setMarks(
+      OwnershipTable table, Member member, Set<Mark> marks) {
+    Map<String, String> texts = new TreeMap<>();
+    for (Mark mark : Mark.values()) {
+      if (mark.isOn(table, member) != marks.contains(mark)) {
+        texts.put(
+            mark.key,
+            table.nodes().values().stream()
+                .map(RingNode::member)
+                .filter(each -> each.equals(member) ? marks.contains(mark) : mark.isOn(table, each))
+                .map(each -> Integer.toString(each.run()))
+                .collect(Collectors.joining(" ")));
+      }
     }
-    String incarnations =
-        table.nodes().values().stream()
-            .map(RingNode::member)
-            .filter(each -> each.equals(member) ? diskless : isDiskless(table, each))
-            .map(each -> Integer.toString(each.run()))
-            .collect(Collectors.joining(" "));
-    return define(table, Map.of(DISKLESS, incarnations));
+    return define(table, texts);
   }
 
   /** Returns the entries that a node has not processed yet, or those for {@link #ANY_NODE}. */

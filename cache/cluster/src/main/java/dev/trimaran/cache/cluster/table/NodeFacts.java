@@ -30,8 +30,17 @@ public record NodeFacts(
   /** Since 0.3.0, nodes understand reports of waiting failovers. */
   public static final int RELEASE_WITH_FAILOVER_WAITS = 2;
 
+  /** Since 0.5.0, a {@code SCAN} cursor shows from which hash seed it stems. */
+  public static final int RELEASE_WITH_MARKED_CURSORS = 3;
+
+  /**
+   * The node derives its hash seed from the cluster's ID. It announces this version only if the
+   * cluster secret is public, and all other nodes understand its cursors.
+   */
+  public static final int RELEASE_WITH_PRIVATE_SEED = 4;
+
   /** The version of the protocol between nodes that this release speaks. */
-  public static final int RELEASE = RELEASE_WITH_SERVER_NAME;
+  public static final int RELEASE = RELEASE_WITH_MARKED_CURSORS;
 
   public static final int MAX_WEIGHT = 100;
 
@@ -40,5 +49,13 @@ public record NodeFacts(
     Checks.argument(
         weight >= 1 && weight <= MAX_WEIGHT,
         "the weight must be between 1 and 100, but is " + weight);
+  }
+
+  public boolean hasPrivateSeed() {
+    return release == RELEASE_WITH_PRIVATE_SEED;
+  }
+
+  public NodeFacts withPrivateSeed() {
+    return new NodeFacts(name, plain, cluster, bus, zone, weight, voter, RELEASE_WITH_PRIVATE_SEED);
   }
 }

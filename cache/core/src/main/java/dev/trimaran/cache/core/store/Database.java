@@ -341,7 +341,7 @@ final class Database implements Keyspace {
   @Override
   public long scanForClient(long cursor, int count, Visitor visitor) {
     if (state.isClustered) {
-      return scan(cursor, count, visitor); // All nodes and incarnations share the hash function.
+      return scanInCluster(cursor, count, visitor);
     }
     long fingerprint = 1L + Math.floorMod(state.hasher.hash(new byte[0], 0, 0), MAX_FINGERPRINT);
     long from =
@@ -353,6 +353,18 @@ final class Database implements Keyspace {
       next = scan(next, count, visitor);
     } while (next != 0 && next >>> DROPPED_BITS == from >>> DROPPED_BITS);
     return next == 0 ? 0 : (fingerprint << FINGERPRINT_SHIFT) | (next >>> DROPPED_BITS);
+  }
+
+  /** The nodes of a cluster use one of two seeds, so one bit of a cursor identifies its seed. */
+  private long scanInCluster(long cursor, int count, Visitor visitor) {
+    long mark = state.hasPrivateSeed ? VNodeStore.PRIVATE_SEED_CURSOR : 0;
+    boolean isOwn = (cursor & VNodeStore.PRIVATE_SEED_CURSOR) == mark;
+    long next = scan(isOwn ? cursor & ~mark : startOfVnode(cursor), count, visitor);
+    return next == startOfVnode(next) ? next : next | mark;
+  }
+
+  private long startOfVnode(long cursor) {
+    return state.slots.isSharded() ? VNodeStore.firstCursor(VNodeStore.vnodeOfCursor(cursor)) : 0;
   }
 
   @Override

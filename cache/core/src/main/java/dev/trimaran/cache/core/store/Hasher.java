@@ -15,9 +15,9 @@ final class Hasher {
 
   private static final long SHARDED = 0x9E3779B97F4A7C15L;
 
-  private final long seed;
-  private final long secret1;
-  private final long secret2;
+  private long seed;
+  private long secret1;
+  private long secret2;
 
   private final Slots slots;
   private final long vnodeBits;
@@ -25,6 +25,11 @@ final class Hasher {
   Hasher(Randomness randomness, Slots slots) {
     this.slots = slots;
     vnodeBits = slots.vnodes() - 1;
+    reseed(randomness);
+  }
+
+  /** Draws new secrets. Every index must be rebuilt afterward. */
+  void reseed(Randomness randomness) {
     seed = randomness.nextLong();
     secret1 = randomness.nextLong() | 1;
     secret2 = randomness.nextLong() | 1;

@@ -65,6 +65,23 @@ final class Index {
     memory.add(first.bytes() + directoryBytes());
   }
 
+  /** Inserts all entries again, after the hash function has changed. */
+  void rehash() {
+    IndexSegment[] before = directory;
+    clear();
+    for (int i = 0; i < before.length; i++) {
+      if (i > 0 && before[i] == before[i - 1]) {
+        continue;
+      }
+      for (long slot : before[i].slots) {
+        if (slot != 0) {
+          long handle = slot & IndexSegment.HANDLE_MASK;
+          insert(records.hash(handle, hasher), handle);
+        }
+      }
+    }
+  }
+
   /** Removes all entries. */
   void clear() {
     memory.add(-bytes());

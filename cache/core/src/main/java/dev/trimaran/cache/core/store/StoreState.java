@@ -63,6 +63,9 @@ final class StoreState {
   /** The size in bytes from which an entry counts as large and is reported to the listener. */
   long largeEntryThreshold = Long.MAX_VALUE;
 
+  /** Whether {@link VNodeStore#usePrivateSeed} has replaced the configured hash seed. */
+  boolean hasPrivateSeed;
+
   /** Whether lookups and writes update the access statistics of entries. */
   boolean tracksAccesses = true;
 

@@ -1,11 +1,13 @@
 package dev.trimaran.cache.core.store;
 
+import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.eviction.Policy;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
@@ -34,6 +36,10 @@ public final class VNodeStore {
   static final int DROPPED_BITS = 4;
 
   private static final int HASH_BITS = 48 - DROPPED_BITS;
+
+  /** Marks the cursors of a private seed. It is the last bit that a double can hold. */
+  static final long PRIVATE_SEED_CURSOR = 1L << 52;
+
   private static final long MIN_RESERVE_BYTES = 4 << 20;
 
   /** Receives entries. It must not modify the store. */
@@ -61,11 +67,25 @@ public final class VNodeStore {
    * cluster. The caller must check that the number is valid.
    */
   public static int vnodeOfCursor(long cursor) {
-    return (int) (cursor >>> HASH_BITS);
+    return (int) ((cursor & ~PRIVATE_SEED_CURSOR) >>> HASH_BITS);
   }
 
   public static long firstCursor(int vnode) {
     return (long) vnode << HASH_BITS;
+  }
+
+  /**
+   * Replaces the configured hash seed, and rebuilds the indexes. No snapshot or resync may be in
+   * progress. A client's {@code SCAN} with a cursor of the other seed restarts its virtual node.
+   */
+  public void usePrivateSeed(long seed) {
+    state.hasher.reseed(new SeededRandomness(seed));
+    state.hasPrivateSeed = true;
+    openDatabases().flatMap(each -> Arrays.stream(each.entries().indexes)).forEach(Index::rehash);
+  }
+
+  public boolean hasPrivateSeed() {
+    return state.hasPrivateSeed;
   }
 
   public Databases databases() {
@@ -165,15 +185,30 @@ public final class VNodeStore {
   }
 
   public int range(View key) {
-    long hash = state.hasher.hash(key.array(), key.offset(), key.length());
+    return rangeOf(state.hasher.hash(key.array(), key.offset(), key.length()));
+  }
+
+  private int rangeOf(long hash) {
     return (int) ((hash >>> 16) / (Index.END / ranges()));
+  }
+
+  /** Returns the ranges of a virtual node that have entries. It visits every entry. */
+  public BitSet occupiedRanges(int vnode) {
+    BitSet ranges = new BitSet();
+    for (Database database : databases) {
+      if (database != null) {
+        Keyspace.Visitor visitor = handle -> ranges.set(rangeOf(hash(database, handle)));
+        database.entries().indexes[vnode].scan(0, Index.END, Integer.MAX_VALUE, visitor);
+      }
+    }
+    return ranges;
   }
 
   private long rangeStart(int range) {
     return Index.END / ranges() * range;
   }
 
-  /** Returns the hash of an entry's key, which is the same on every node. */
+  /** Returns the hash of an entry's key, which is the same on all nodes that share a seed. */
   public long hash(Keyspace keys, long handle) {
     return state.hasher.hash(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
   }

@@ -56,7 +56,15 @@ public final class Handshake {
     NONCES.nextBytes(nonces);
   }
 
-  /** Derives the seed of the key hash, which all nodes must share and no client may guess. */
+  /**
+   * Returns whether everybody knows a secret. A cluster on loopback needs none, and embedded
+   * members use a constant, because their certificates protect the bus.
+   */
+  public static boolean isPublic(String secret) {
+    return secret.isEmpty() || secret.equals("embedded");
+  }
+
+  /** Derives the seed of the key hash, which no client may guess. */
   public static long hashSeed(String secret) {
     return ByteBuffer.wrap(mac(secret, "hash").doFinal()).getLong();
   }

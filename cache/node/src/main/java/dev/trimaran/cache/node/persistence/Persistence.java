@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.persistence;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFullException;
+import dev.trimaran.cache.cluster.DataFiles;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
@@ -57,7 +58,7 @@ public final class Persistence {
   private Runnable onSaved = () -> {};
   private boolean imported;
   private boolean skipsUnsupported;
-  private boolean wasSynced;
+  private DataFiles.Log logAtStart = DataFiles.Log.NONE;
   private boolean isSnapshotRequested;
   private @Nullable CleanStopMarker cleanStop;
 
@@ -119,8 +120,10 @@ public final class Persistence {
     generation = found.generation();
     highest = found.highest();
     obsoleteFiles.abandoned().load();
-    wasSynced =
-        found.log() != null && durability.appendOnly() && durability.sync() == SyncPolicy.ALWAYS;
+    if (found.log() != null && durability.appendOnly()) {
+      boolean syncs = durability.sync() == SyncPolicy.ALWAYS;
+      logAtStart = syncs ? DataFiles.Log.SYNCED : DataFiles.Log.UNSYNCED;
+    }
     obsoleteFiles.delete(found.obsolete());
     if (generation > 0) {
       LOG.info(
@@ -492,7 +495,12 @@ public final class Persistence {
    */
   public boolean trackCleanStops() {
     cleanStop = new CleanStopMarker(disk);
-    return cleanStop.take() || wasSynced;
+    return cleanStop.take() || logAtStart == DataFiles.Log.SYNCED;
+  }
+
+  /** Returns the kind of log that {@link #start} has read. */
+  public DataFiles.Log logAtStart() {
+    return logAtStart;
   }
 
   /**

@@ -471,6 +471,11 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   }
 
   @Override
+  public boolean isHashSeedPublic() {
+    return Handshake.isPublic(setup.secret());
+  }
+
+  @Override
   public Reply newReply() {
     HeapShare heap = context.process().heap();
     return new Reply(heap.forClient(), heap::hasRoom);
@@ -527,6 +532,11 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   @Override
   public boolean mayHaveData() {
     return persistence != null && persistence.mayHaveData();
+  }
+
+  @Override
+  public Log logAtStart() {
+    return persistence == null ? Log.NONE : persistence.logAtStart();
   }
 
   @Override
