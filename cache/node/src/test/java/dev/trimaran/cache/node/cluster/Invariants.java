@@ -70,7 +70,7 @@ final class Invariants {
       Row row = before.row(vnode);
       if (next.row(vnode).epoch() > row.epoch()) {
         if (row.inSync().stream().filter(this::hasLostWrites).count() >= Row.quorum(row.inSync())) {
-          cluster.excused.add(vnode);
+          cluster.mayHaveLostWritesNanos.put(vnode, cluster.simulation.nowNanos());
         }
         checkOnlyCopy(vnode, row, next);
       }
@@ -117,7 +117,7 @@ final class Invariants {
       }
     }
     Checks.that(
-        cache.node.replicaStore().counts().alarms() == 0,
+        cluster.expectsChangedMemory || cache.node.replicaStore().counts().alarms() == 0,
         "no replica fails an effect, or differs from its primary");
     checkQueues(cache);
   }

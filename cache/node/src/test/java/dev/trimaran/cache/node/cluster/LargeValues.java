@@ -125,7 +125,7 @@ final class LargeValues {
 
   /** Checks that no element is missing. {@link Invariants} compares the replicas. */
   void check(SimulatedClient reader) {
-    if (!cluster.excused.contains(cluster.vnode(KEY))) {
+    if (!cluster.mayHaveLostWritesNanos.containsKey(cluster.vnode(KEY))) {
       assertThat(length(reader))
           .as("a large %s keeps its elements", type)
           .isGreaterThanOrEqualTo(initialLength);

@@ -64,13 +64,11 @@ final class Scenario {
   }
 
   void pause(String name) {
-    cluster.table.away.add(name);
-    simulation.pause(SimulatedCluster.id(name));
+    cluster.pause(name);
   }
 
   void resume(String name) {
-    cluster.table.away.remove(name);
-    simulation.resume(SimulatedCluster.id(name));
+    cluster.resume(name);
   }
 
   void isolate(String name) {

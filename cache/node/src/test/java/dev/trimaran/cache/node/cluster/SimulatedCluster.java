@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -119,12 +118,13 @@ final class SimulatedCluster {
 
   final Simulation simulation;
   final Shape shape;
+  final int voters;
   final SortedMap<String, SimulatedCache> running = new TreeMap<>();
   final SimulatedTable table;
   final Invariants invariants = new Invariants(this);
 
-  /** The virtual nodes that may have lost writes, because a majority of their replicas did. */
-  final Set<Integer> excused = new TreeSet<>();
+  /** When each virtual node last may have lost writes, because a majority of its replicas did. */
+  final Map<Integer, Long> mayHaveLostWritesNanos = new TreeMap<>();
 
   @Nullable Throwable failure;
 
@@ -143,11 +143,22 @@ final class SimulatedCluster {
   /** Memory limits that override the shape's, by node name. They apply from the next start. */
   final Map<String, Long> memoryLimits = new TreeMap<>();
 
+  /** Protocol versions that override the current one, by node name, from the next start. */
+  final Map<String, Integer> releases = new TreeMap<>();
+
+  /** Whether a test has changed the memory of a replica on purpose. */
+  boolean expectsChangedMemory;
+
   /** Whether a test has damaged files on purpose. */
   boolean expectsDamage;
 
   SimulatedCluster(Simulation simulation, Shape shape, int nodes) {
+    this(simulation, shape, nodes, VOTERS);
+  }
+
+  SimulatedCluster(Simulation simulation, Shape shape, int nodes, int voters) {
     this.simulation = simulation;
+    this.voters = voters;
     this.shape = shape;
     table = new SimulatedTable(this);
     simulation.afterEveryEvent(() -> {
@@ -164,8 +175,8 @@ final class SimulatedCluster {
     return new NodeId(Long.parseLong(name.substring(1)));
   }
 
-  static boolean isVoter(String name) {
-    return id(name).value() <= VOTERS;
+  boolean isVoter(String name) {
+    return id(name).value() <= voters;
   }
 
   long nowMs() {
@@ -202,11 +213,11 @@ final class SimulatedCluster {
    */
   void start(String name, long loadMs) {
     note("starts " + name);
+    int release = releases.getOrDefault(name, NodeFacts.RELEASE);
     NodeSettings settings =
         new NodeSettings(
-            new NodeFacts(
-                name, name + ":1", name + ":2", name, "", 1, isVoter(name), NodeFacts.RELEASE),
-            new RingShape(new Slots(shape.vnodes()), shape.copies(), VOTERS),
+            new NodeFacts(name, name + ":1", name + ":2", name, "", 1, isVoter(name), release),
+            new RingShape(new Slots(shape.vnodes()), shape.copies(), voters),
             isVoter(name) ? List.of() : List.of("n1", "n2", "n3"),
             shape.rules(),
             Consistency.DEFAULT,
@@ -245,6 +256,19 @@ final class SimulatedCluster {
       how.accept(id(name));
       cache.ended();
     }
+  }
+
+  /** Simulates SIGSTOP. The node keeps its memory, and neither answers nor refuses connections. */
+  void pause(String name) {
+    note("pause of " + name);
+    table.away.add(name);
+    simulation.pause(id(name));
+  }
+
+  void resume(String name) {
+    note("resumes " + name);
+    table.away.remove(name);
+    simulation.resume(id(name));
   }
 
   /** Simulates SIGTERM, and runs until the node has exited. */

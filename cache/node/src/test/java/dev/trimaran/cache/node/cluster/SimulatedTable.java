@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedTable {
 
-  private static final Duration ELECTION = Duration.ofMillis(400);
-
   private final SimulatedCluster cluster;
   private final Randomness random;
 
@@ -43,10 +41,11 @@ final class SimulatedTable {
   private final Map<SimulatedCache, TableGroup.Listener> listeners = new HashMap<>();
   private final Set<SimulatedCache> believeToLead = new HashSet<>();
   private @Nullable SimulatedCache leader;
-  private int voters = SimulatedCluster.VOTERS;
+  private int voters;
 
   SimulatedTable(SimulatedCluster cluster) {
     this.cluster = cluster;
+    voters = cluster.voters;
     random = cluster.simulation.randomness();
     elect();
   }
@@ -97,7 +96,8 @@ final class SimulatedTable {
       }
     }
     tell();
-    cluster.simulation.at(ELECTION, this::elect);
+    cluster.simulation.at(
+        Duration.ofMillis(cluster.shape.rules().timeoutMs() * 2 / 5), this::elect);
   }
 
   private void tell() {
@@ -121,6 +121,11 @@ final class SimulatedTable {
         && random.nextDouble() >= mishaps) {
       cluster.simulation.at(delay(), () -> commit(bytes));
     }
+  }
+
+  /** Models a group whose other voters store no data and never fail. */
+  void survivesWithOneVoter() {
+    voters = 1;
   }
 
   /** Continues from the table that the survivor had, with the survivor as the only voter. */

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.port.Randomness;
@@ -9,10 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -39,6 +38,10 @@ final class Workload {
       return reply.startsWith("-");
     }
 
+    boolean wasRejected() {
+      return CERTAIN_ERRORS.stream().anyMatch(reply::startsWith);
+    }
+
     /** Returns the length of the value that the request wrote or read. */
     int length() {
       return word.isEmpty() ? reply.length() : Integer.parseInt(reply);
@@ -50,13 +53,14 @@ final class Workload {
   private final String writeLevel;
   private final List<Operation> history = new ArrayList<>();
 
-  /** Members that a reply has shown to be in their sets, by key. */
-  private final SortedMap<String, Set<String>> members = new TreeMap<>();
+  /** By key, the members that a reply has shown to be in the set, and when its request began. */
+  private final SortedMap<String, Map<String, Long>> members = new TreeMap<>();
 
   /** Keys that were set once, and when a reply first showed each to be gone. */
   private final List<String> expiring = new ArrayList<>();
 
   private final Map<String, Long> goneNanos = new HashMap<>();
+  private final Map<String, Long> goneRequestNanos = new HashMap<>();
   private final List<String> returned = new ArrayList<>();
   private boolean over;
   private int words;
@@ -134,11 +138,12 @@ final class Workload {
   private void addMember(SimulatedClient client) {
     String key = "set" + random.nextInt(2);
     String member = "m" + cluster.nowMs() / 300;
+    long begun = cluster.simulation.nowNanos();
     client.ask(
         "SADD " + key + " " + member,
         reply -> {
           if (!reply.startsWith("-")) {
-            members.computeIfAbsent(key, unused -> new TreeSet<>()).add(member);
+            members.computeIfAbsent(key, unused -> new TreeMap<>()).merge(member, begun, Math::max);
           }
         });
   }
@@ -161,6 +166,7 @@ final class Workload {
           reply -> {
             if (reply.equals("nil")) {
               goneNanos.putIfAbsent(key, cluster.simulation.nowNanos());
+              goneRequestNanos.putIfAbsent(key, begun);
             } else if (reply.equals("x") && goneNanos.getOrDefault(key, Long.MAX_VALUE) < begun) {
               returned.add(key);
             }
@@ -230,7 +236,7 @@ final class Workload {
     Map<String, String> values = new HashMap<>();
     return history.stream()
         .filter(each -> !each.word().isEmpty() && !each.hasFailed())
-        .filter(each -> counts(each.key()))
+        .filter(this::mustLast)
         .filter(each ->
             !values
                 .computeIfAbsent(each.key(), key -> cluster.ask(reader, "GET " + key))
@@ -238,31 +244,76 @@ final class Workload {
         .count();
   }
 
-  private boolean counts(String key) {
-    return !cluster.excused.contains(cluster.vnode(key));
+  /** Returns whether a request began after the last time at which its shard could lose writes. */
+  private boolean mustLast(String key, long begunNanos) {
+    return begunNanos
+        > cluster.mayHaveLostWritesNanos.getOrDefault(cluster.vnode(key), Long.MIN_VALUE);
+  }
+
+  private boolean mustLast(Operation one) {
+    return mustLast(one.key(), one.begunNanos() - one.staleMs() * 1_000_000);
   }
 
   /** Compares all replies with the values at the end. */
   void check(SimulatedClient reader) {
     for (int number = 0; number < KEYS; number++) {
       String key = "key" + number;
-      String value = cluster.ask(reader, "GET " + key);
-      assertThat(value).doesNotStartWith("-");
-      if (counts(key)) {
-        List<Operation> all = history.stream().filter(each -> each.key().equals(key)).toList();
-        all.forEach(each -> checkResult(each, value));
-        checkOrder(all.stream().filter(each -> !each.hasFailed()).toList());
+      String reply = cluster.ask(reader, "GET " + key);
+      assertThat(reply).doesNotStartWith("-");
+      String value = reply.equals("nil") ? "" : reply;
+      List<Operation> all = history.stream().filter(each -> each.key().equals(key)).toList();
+      checkValues(all, value);
+      all.stream()
+          .filter(each -> each.hasFailed() || mustLast(each))
+          .forEach(each -> checkResult(each, value));
+      checkOrder(all.stream().filter(each -> !each.hasFailed() && mustLast(each)).toList());
+    }
+    members.forEach((key, added) ->
+        assertThat(List.of(cluster.ask(reader, "SMEMBERS " + key).split("[\\[\\], ]+")))
+            .as("a member that a reply has confirmed stays in its set: %s", key)
+            .containsAll(
+                added.keySet().stream()
+                    .filter(member -> mustLast(key, requireNonNull(added.get(member))))
+                    .toList()));
+    assertThat(returned)
+        .as("an expired or deleted key stays gone")
+        .noneMatch(key -> mustLast(key, requireNonNull(goneRequestNanos.get(key))));
+  }
+
+  /**
+   * Checks what holds even if a shard has lost writes: a loss takes a value back to an earlier one,
+   * and never invents, repeats or moves a write within it.
+   */
+  private static void checkValues(List<Operation> all, String last) {
+    Map<String, Operation> writes = new HashMap<>();
+    Map<String, Long> seenNanos = new HashMap<>(Map.of(last, Long.MAX_VALUE));
+    for (Operation each : all) {
+      if (!each.word().isEmpty()) {
+        writes.put(each.word(), each);
+      } else if (!each.hasFailed()) {
+        seenNanos.merge(each.reply(), each.endedNanos(), Math::min);
       }
     }
-    members.forEach((key, added) -> {
-      String all = cluster.ask(reader, "SMEMBERS " + key);
-      if (counts(key)) {
-        assertThat(all.split("[\\[\\], ]+"))
-            .as("a member that a reply has confirmed stays in its set: %s", key)
-            .containsAll(added);
+    Map<String, String> predecessors = new HashMap<>();
+    seenNanos.forEach((value, nanos) -> {
+      String previous = "";
+      int length = 0;
+      for (String word : value.isEmpty() ? List.<String>of() : List.of(value.split("(?<=,)"))) {
+        Operation write = writes.get(word);
+        length += word.length();
+        String known = predecessors.putIfAbsent(word, previous);
+        boolean holds =
+            write != null
+                && write.begunNanos() <= nanos
+                && (write.hasFailed() ? !write.wasRejected() : write.length() == length)
+                && (known == null || known.equals(previous));
+        if (!holds) {
+          throw new AssertionError(
+              "a write has one place in all values: " + write + " in " + value);
+        }
+        previous = word;
       }
     });
-    assertThat(returned).as("an expired or deleted key stays gone").noneMatch(this::counts);
   }
 
   private static void checkResult(Operation one, String value) {
@@ -275,7 +326,7 @@ final class Workload {
     } else if (!one.hasFailed()) {
       rule = "an acknowledged write lasts, once and in its place";
       holds = at + one.word().length() == one.length() && at == value.lastIndexOf(one.word());
-    } else if (CERTAIN_ERRORS.stream().anyMatch(one.reply()::startsWith)) {
+    } else if (one.wasRejected()) {
       rule = "a refused write has no effect";
       holds = one.word().isEmpty() || at < 0;
     } else {
