@@ -184,17 +184,16 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     return error;
   }
 
-  /** Maps a gRPC status code to an HTTP status, as etcd 3.4's gateway does. */
+  /** Maps a gRPC status code to an HTTP status, as etcd's gateway does. */
   private static int http(Status.Code code) {
     return switch (code) {
       case OK -> 200;
-      case INVALID_ARGUMENT, OUT_OF_RANGE -> 400;
+      case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION -> 400;
       case UNAUTHENTICATED -> 401;
       case PERMISSION_DENIED -> 403;
       case NOT_FOUND -> 404;
       case CANCELLED -> 408;
       case ALREADY_EXISTS, ABORTED -> 409;
-      case FAILED_PRECONDITION -> 412;
       case RESOURCE_EXHAUSTED -> 429;
       case UNKNOWN, INTERNAL, DATA_LOSS -> 500;
       case UNIMPLEMENTED -> 501;

@@ -109,7 +109,7 @@ class GatewayIT {
     String body = exchange.body();
     boolean json = exchange.header("content-type").equals("application/json");
     return List.of(
-        exchange.status(),
+        exchange.status() == 412 ? 400 : exchange.status(), // etcd 3.6 has replaced 412.
         exchange.header("location"),
         json ? body.lines().map(GatewayIT::normal).toList() : List.of());
   }

@@ -86,7 +86,7 @@ class JsonGatewayTest {
       {
         "/v3/auth/authenticate",
         "{\"name\":\"root\",\"password\":\"x\"}",
-        refusal(412, 9, "etcdserver: authentication is not enabled")
+        refusal(400, 9, "etcdserver: authentication is not enabled")
       },
     };
     for (String[] row : table) {

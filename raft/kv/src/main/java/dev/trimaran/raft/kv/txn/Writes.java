@@ -20,7 +20,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,11 +80,8 @@ public final class Writes {
     try (WriteTransaction transaction = store.begin()) {
       List<Boolean> path = new ArrayList<>();
       choose(request, transaction.revision(), path);
-      // As in etcd: all puts are checked before any range.
-      KvError rejection = check(request, new Path(path), op -> putError(transaction, op));
-      if (rejection == null) {
-        rejection = check(request, new Path(path), op -> rangeError(transaction, op));
-      }
+      // As in etcd 3.6, the first invalid operation determines the error.
+      KvError rejection = check(request, new Path(path), transaction);
       if (rejection != null) {
         return Outcome.rejected(transaction.revision(), rejection);
       }
@@ -162,13 +158,14 @@ public final class Writes {
 
   // ---- checks
 
-  private static @Nullable KvError check(
-      TxnRequest request, Path path, Function<RequestOp, @Nullable KvError> validator) {
+  private @Nullable KvError check(TxnRequest request, Path path, WriteTransaction transaction) {
     List<RequestOp> ops = path.branch(request);
     path.advance();
     for (RequestOp op : ops) {
       KvError rejection =
-          op.hasRequestTxn() ? check(op.getRequestTxn(), path, validator) : validator.apply(op);
+          op.hasRequestTxn()
+              ? check(op.getRequestTxn(), path, transaction)
+              : error(transaction, op);
       if (rejection != null) {
         return rejection;
       }
@@ -176,11 +173,10 @@ public final class Writes {
     return null;
   }
 
-  private @Nullable KvError putError(WriteTransaction transaction, RequestOp op) {
-    return op.hasRequestPut() ? rejection(transaction, op.getRequestPut()) : null;
-  }
-
-  private @Nullable KvError rangeError(WriteTransaction transaction, RequestOp op) {
+  private @Nullable KvError error(WriteTransaction transaction, RequestOp op) {
+    if (op.hasRequestPut()) {
+      return rejection(transaction, op.getRequestPut());
+    }
     return op.hasRequestRange()
         ? Ranges.nestedRevisionError(store, op.getRequestRange(), transaction.revision())
         : null;

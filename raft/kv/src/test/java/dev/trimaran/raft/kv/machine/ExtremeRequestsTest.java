@@ -9,6 +9,7 @@ import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.kv.model.KvError;
 import org.junit.jupiter.api.Test;
 
 /** Requests at the limits of what protobuf can express. */
@@ -36,5 +37,18 @@ class ExtremeRequestsTest {
     }
     KvResult result = machine.apply(1, 1, KvCommand.txn(txn.build()));
     assertThat(machine.decodeResult(result.encode()).response()).isEqualTo(result.response());
+  }
+
+  @Test
+  void theFirstInvalidOperationOfATransactionDeterminesItsError() {
+    var range = RangeRequest.newBuilder().setKey(PUT.getKey()).setRevision(1000);
+    RequestOp future = RequestOp.newBuilder().setRequestRange(range).build();
+    RequestOp leased = RequestOp.newBuilder().setRequestPut(PUT.toBuilder().setLease(7)).build();
+    var rangeFirst = TxnRequest.newBuilder().addSuccess(future).addSuccess(leased).build();
+    var putFirst = TxnRequest.newBuilder().addSuccess(leased).addSuccess(future).build();
+    assertThat(machine.apply(1, 1, KvCommand.txn(rangeFirst)).error())
+        .isEqualTo(KvError.FUTURE_REVISION);
+    assertThat(machine.apply(2, 1, KvCommand.txn(putFirst)).error())
+        .isEqualTo(KvError.LEASE_NOT_FOUND);
   }
 }
