@@ -88,6 +88,8 @@ record SharedSetting(Setting setting, Rule rule, String value) {
     return switch (config.store().retention()) {
       case HistoryRetention.Bounded(var period) -> "at most " + period.duration().toSeconds() + "s";
       case HistoryRetention.All ignored -> "0";
+      case HistoryRetention.ClusterDefault ignored -> "0"; // As an earlier release reports it.
+      case HistoryRetention.WithinQuota ignored -> "0 in the mode bounded";
       case HistoryRetention.Revisions(long count) -> count + " revisions";
       case HistoryRetention.Period(Duration period) -> period.toSeconds() + "s";
     };

@@ -432,6 +432,11 @@ public final class ConfigReader {
     String mode =
         parser.oneOf(Setting.STORE_AUTO_COMPACTION_MODE, Set.of("periodic", "revision", "bounded"));
     Setting setting = Setting.STORE_AUTO_COMPACTION_RETENTION;
+    if (settings.dialect() != Dialect.ETCD
+        && !settings.isGiven(setting)
+        && !settings.isGiven(Setting.STORE_AUTO_COMPACTION_MODE)) {
+      return new HistoryRetention.ClusterDefault();
+    }
     if (mode.equals("revision")) {
       long count = parser.number(setting, 0, Long.MAX_VALUE);
       return count == 0 ? new HistoryRetention.All() : new HistoryRetention.Revisions(count);
@@ -441,10 +446,9 @@ public final class ConfigReader {
             ? Duration.ofHours(parser.number(setting, 0, MAX_RETENTION_HOURS))
             : parser.duration(setting);
     if (mode.equals("bounded")) {
-      if (period.isZero()) {
-        throw settings.invalid(setting, "the compaction mode 'bounded' needs a time, such as 5m");
-      }
-      return new HistoryRetention.Bounded(new HistoryRetention.Period(period));
+      return period.isZero()
+          ? new HistoryRetention.WithinQuota()
+          : new HistoryRetention.Bounded(new HistoryRetention.Period(period));
     }
     return period.isZero() ? new HistoryRetention.All() : new HistoryRetention.Period(period);
   }

@@ -113,6 +113,12 @@ class ReleasedDataTest {
     channel.shutdownNow();
   }
 
+  /** The member ID 0 records that a store compacts by default. */
+  @Test
+  void theStoreDoesNotGetTheDefaultsOfANewStore() {
+    assertThat(kv(node).reader().members()).isNotEmpty().noneMatch(member -> member.getID() == 0);
+  }
+
   private static List<String> lines(RangeResponse response) {
     return response.getKvsList().stream().map(ReleasedDataTest::line).toList();
   }

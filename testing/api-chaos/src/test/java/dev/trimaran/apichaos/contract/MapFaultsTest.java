@@ -170,7 +170,7 @@ class MapFaultsTest {
   void theQuotaErrorNamesTheCompactionSetting() {
     try (var small =
             TrimaranCluster.builder()
-                .keyValueStore("--quota-bytes=1048576")
+                .keyValueStore("--quota-bytes=1048576", "--auto-compaction-retention=0")
                 .timeout(Await.TIMEOUT)
                 .build();
         Trimaran filler = Trimaran.builder().uri(small.uri()).timeout(Backend.TIMEOUT).build()) {

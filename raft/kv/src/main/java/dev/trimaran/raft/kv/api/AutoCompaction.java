@@ -53,8 +53,14 @@ final class AutoCompaction {
   private long requestedRevision = NOTHING;
 
   AutoCompaction(HistoryRetention policy, long now) {
-    this.isBounded = policy instanceof HistoryRetention.Bounded;
-    this.retention = policy instanceof HistoryRetention.Bounded(var period) ? period : policy;
+    this.retention =
+        switch (policy) {
+          case HistoryRetention.Bounded(var period) -> period;
+          case HistoryRetention.WithinQuota ignored -> new HistoryRetention.All();
+          case HistoryRetention.ClusterDefault ignored -> new HistoryRetention.All();
+          default -> policy;
+        };
+    this.isBounded = !retention.equals(policy);
     Duration first =
         retention instanceof HistoryRetention.Period(var period) ? period : REVISION_MODE_INTERVAL;
     Duration pause = first.compareTo(MAX_INTERVAL) < 0 ? first : MAX_INTERVAL;
@@ -78,11 +84,9 @@ final class AutoCompaction {
     nextSample = now + intervalNanos / SAMPLES_PER_INTERVAL;
     long target =
         switch (retention) {
-          case HistoryRetention.All ignored -> NOTHING;
-          case HistoryRetention.Bounded ignored ->
-              throw new AssertionError("replaced by its period");
           case HistoryRetention.Revisions(long count) -> revision - count;
           case HistoryRetention.Period(Duration period) -> sample(now, revision, period.toNanos());
+          default -> throw new AssertionError("the constructor has replaced " + retention);
         };
     if (!isLeader) {
       return NOTHING;

@@ -104,7 +104,8 @@ public final class EtcdMembers {
       return CompletableFuture.completedFuture(null);
     }
     Executor delayed = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
-    return node.propose(KvCommand.publishMember(self))
+    return FoundingDefaults.recordIfNew(node, reader)
+        .thenCompose(unused -> node.propose(KvCommand.publishMember(self)))
         .handle((result, failure) -> {
           if (failure == null || node.stopped().isDone()) {
             return CompletableFuture.<Void>completedFuture(null);

@@ -11,6 +11,15 @@ public sealed interface HistoryRetention {
   /** Keeps all history until a client requests a compaction. */
   record All() implements HistoryRetention {}
 
+  /** Discards history only when the store approaches its quota. */
+  record WithinQuota() implements HistoryRetention {}
+
+  /**
+   * Like {@link WithinQuota} in a store that recorded this default when it was founded, and like
+   * {@link All} in an older store, whose clients may rely on the whole history.
+   */
+  record ClusterDefault() implements HistoryRetention {}
+
   /** Keeps the latest {@code count} revisions. */
   record Revisions(long count) implements HistoryRetention {
     public Revisions {

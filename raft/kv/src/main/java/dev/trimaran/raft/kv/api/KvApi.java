@@ -93,17 +93,24 @@ public final class KvApi implements AutoCloseable {
     scheduleEvery(TICK_MS, auth::tick);
     scheduleEvery(TICK_MS, physicalCompaction::tick);
     scheduleEvery(TICK_MS, quota::tick);
-    if (config.retention() instanceof HistoryRetention.Bounded) {
-      // A burst of writes can reach the quota before the next compaction.
-      scheduleEvery(TICK_MS, quota::disarmIfFreed);
-    }
     scheduleEvery(Math.min(TICK_MS, limits.progressInterval().toMillis()), watches::tick);
     scheduleEvery(TICK_MS, () -> leader.tick(clock.nanoTime()));
     AutoCompaction compaction = new AutoCompaction(config.retention(), clock.nanoTime());
-    scheduleEvery(TICK_MS, () -> compact(services, compaction, clock.nanoTime()));
+    boolean followsCluster = config.retention() instanceof HistoryRetention.ClusterDefault;
+    scheduleEvery(
+        TICK_MS,
+        () -> {
+          if (!followsCluster || FoundingDefaults.compactsWithinQuota(reader)) {
+            compact(services, compaction, quota, clock.nanoTime());
+          }
+        });
   }
 
-  private static void compact(ServiceContext services, AutoCompaction compaction, long now) {
+  private static void compact(
+      ServiceContext services, AutoCompaction compaction, Quota quota, long now) {
+    if (compaction.isBounded()) {
+      quota.disarmIfFreed(); // A burst of writes can reach the quota before the next compaction.
+    }
     KvReader reader = services.reader();
     boolean isLeader =
         services.node().view().role() == Role.LEADER && services.alarmError() == null;
