@@ -10,6 +10,7 @@ import dev.trimaran.cli.cluster.PsCommand;
 import dev.trimaran.cli.cluster.RestoreClusterCommand;
 import dev.trimaran.cli.cluster.UpCommand;
 import dev.trimaran.cli.completion.CompletionCommand;
+import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.demo.DemoCommand;
 import dev.trimaran.cli.kv.KvCommand;
 import dev.trimaran.cli.member.MemberCommand;
@@ -92,13 +93,15 @@ final class Cli {
     }
     CommandLine command =
         configure(command(RootCommand::new, subcommands, Set.copyOf(Arrays.asList(args))));
-    command.setExecutionExceptionHandler((failure, _, _) -> {
+    command.setExecutionExceptionHandler((failure, failed, _) -> {
       if (failure instanceof InterruptedException) {
         Thread.currentThread().interrupt();
         return ExitCode.INTERRUPTED.number();
       }
       TrimaranException error =
-          failure instanceof TrimaranException known ? known : unexpected(failure);
+          failure instanceof TrimaranException known
+              ? TlsOptions.explain(known, failed.getCommandSpec())
+              : unexpected(failure);
       output.error(error);
       return ExitCode.of(error).number();
     });

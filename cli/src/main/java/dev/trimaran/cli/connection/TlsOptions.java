@@ -7,9 +7,13 @@ import dev.trimaran.client.config.CredentialsFile;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -67,6 +71,30 @@ public final class TlsOptions {
   /** Read on first use, and only once, because the file may be a pipe. */
   private @Nullable Map<Service, Credentials> saved;
 
+  /** What looks wrong in the credentials file. */
+  private final List<String> doubts = new ArrayList<>();
+
+  /** Turns a denied request into invalid input, if the credentials file probably caused it. */
+  public static TrimaranException explain(TrimaranException failure, CommandSpec command) {
+    OptionSpec option = command.findOption("--credentials");
+    if (failure instanceof TrimaranException.Denied
+        && option != null
+        && ownerOf(option) instanceof TlsOptions options
+        && !options.doubts.isEmpty()) {
+      return TrimaranException.invalid(
+          "BAD_CREDENTIALS", failure.message(), String.join("; ", options.doubts));
+    }
+    return failure;
+  }
+
+  private static Object ownerOf(OptionSpec option) {
+    try {
+      return option.scope().<Object>get();
+    } catch (Exception e) {
+      throw new IllegalStateException("cannot find the object of " + option.longestName(), e);
+    }
+  }
+
   /** Returns a system's entries in the credentials file. */
   Credentials saved(Service service) {
     return saved().getOrDefault(service, Credentials.NONE);
@@ -74,7 +102,8 @@ public final class TlsOptions {
 
   private Map<Service, Credentials> saved() {
     if (saved == null) {
-      saved = credentialsFile == null ? Map.of() : CredentialsFile.read(credentialsFile);
+      saved =
+          credentialsFile == null ? Map.of() : CredentialsFile.read(credentialsFile, doubts::add);
     }
     return saved;
   }

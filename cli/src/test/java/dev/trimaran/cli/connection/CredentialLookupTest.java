@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
 
 class CredentialLookupTest {
 
@@ -156,5 +157,18 @@ class CredentialLookupTest {
     assertThat(Clusters.inDirectory(directory, Duration.ofSeconds(1)).service(Service.KV))
         .map(ServiceConfig::credentials)
         .contains(lookup(Service.KV).forCluster(directory));
+  }
+
+  @Test
+  void aDeniedRequestNamesTheLineThatLooksLikeAMistake() throws IOException {
+    Path file =
+        Files.writeString(directory.resolve("prod.conf"), "cache-password = a ; production");
+    CommandLine command = new CommandLine(tls);
+    command.parseArgs("--credentials=" + file);
+    TrimaranException denied = TrimaranException.denied("DENIED", "WRONGPASS", "");
+    assertThat(forUrl(Service.CACHE, "a:1").password()).isEqualTo("a ; production");
+    TrimaranException explained = TlsOptions.explain(denied, command.getCommandSpec());
+    assertThat(explained).hasMessageContainingAll("WRONGPASS", "line 1 of " + file);
+    assertThat(explained.is(TrimaranException.Rejected.Reason.INVALID_INPUT)).isTrue();
   }
 }

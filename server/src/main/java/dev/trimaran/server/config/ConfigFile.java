@@ -67,8 +67,14 @@ final class ConfigFile {
       if (value.isObject()) {
         collect(path, key + ".", value, values);
       } else {
-        requireKnownKey(path, key)
-            .putOnce(values, new Value(text(path, key, value), new SettingSource.File(path)));
+        Setting setting = requireKnownKey(path, key);
+        String text = text(path, key, value);
+        if (setting == Setting.CACHE_VNODES && text.isBlank()) {
+          throw new ConfigException(
+              "%s in %s is empty; give 1 or 256, or remove the line for a standalone cache"
+                  .formatted(key, path));
+        }
+        setting.putOnce(values, new Value(text, new SettingSource.File(path)));
       }
     }
   }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,5 +117,11 @@ class SavedFilesTest {
     assertThatThrownBy(() -> read(flag, file)).hasMessageContainingAll(file, why);
     assertThatThrownBy(() -> read(flag, file + "x"))
         .hasMessageContaining("there is no file " + file + "x");
+  }
+
+  @Test
+  void anEmptyShardCountDoesNotSelectAStandaloneCache() throws IOException {
+    String toml = write("a.toml", "[cache]\nshards = \"\"".getBytes(UTF_8));
+    assertThatThrownBy(() -> read("--config", toml)).hasMessageContaining("give 1 or 256");
   }
 }

@@ -11,9 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * The TLS files and the logins for all systems of a cluster, from a file of {@code name = value}
@@ -32,9 +34,11 @@ public final class CredentialsFile {
   private record Setting(int line, String name, String value) {}
 
   private final Path file;
+  private final Consumer<String> doubts;
   private final Map<String, Setting> settings = new HashMap<>();
 
-  private CredentialsFile(Path file) {
+  private CredentialsFile(Path file, Consumer<String> doubts) {
+    this.doubts = doubts;
     this.file = file;
   }
 
@@ -44,7 +48,15 @@ public final class CredentialsFile {
    * @throws TrimaranException if the file is unreadable or invalid
    */
   public static Map<Service, Credentials> read(Path file) {
-    var parsed = new CredentialsFile(file);
+    return read(file, doubt -> LoggerFactory.getLogger(CredentialsFile.class).warn("{}", doubt));
+  }
+
+  /**
+   * Like {@link #read(Path)}, but passes on the description of each user name or password that
+   * looks like a mistake. Such a value is used as it is, because it may be right.
+   */
+  public static Map<Service, Credentials> read(Path file, Consumer<String> doubts) {
+    var parsed = new CredentialsFile(file, doubts);
     try {
       List<String> lines = TextInput.lines(file);
       for (int i = 0; i < lines.size(); i++) {
@@ -81,6 +93,8 @@ public final class CredentialsFile {
           line,
           name + " has a comment or an unmatched quote",
           "put a comment on its own line, or enclose the whole value in quotes");
+    } else if (name.endsWith("-user") || name.endsWith("-password")) {
+      doubt(line, name, value, "remove that, or enclose the value in \"...\" if it is intended");
     }
     if (value.isEmpty()) {
       throw invalid(line, name + " has no value", "add the value, or remove the line");
@@ -90,6 +104,21 @@ public final class CredentialsFile {
       throw invalid(
           line, name + " is already set in line " + earlier.line(), "remove one of the lines");
     }
+  }
+
+  /** Reports what word processors, web pages and the comments of INI files add to a value. */
+  private void doubt(int line, String subject, String value, String advice) {
+    String oddity;
+    if (value.matches("(?s)(.*\\h)?;.*")) {
+      oddity = "includes a ';' and the text after it, which is not a comment";
+    } else if (value.matches("(?s)[\\p{Z}\\p{Cf}].*|.*[\\p{Z}\\p{Cf}]")) {
+      oddity = "starts or ends with an invisible character, such as a no-break space";
+    } else if (value.matches("(?s)[\\p{Pi}\\p{Pf}\\u201a\\u201e].*|.*[\\p{Pi}\\p{Pf}]")) {
+      oddity = "includes typographic quotes";
+    } else {
+      return;
+    }
+    doubts.accept("line %s of %s: %s %s; %s".formatted(line, file, subject, oddity, advice));
   }
 
   private Credentials credentials(Service service) {
@@ -160,7 +189,9 @@ public final class CredentialsFile {
 
   private String password(Setting setting) {
     try {
-      return TextInput.passwordLine(resolve(setting)).strip();
+      String password = TextInput.passwordLine(resolve(setting)).strip();
+      doubt(setting.line(), "the password in " + setting.value(), password, "check that file");
+      return password;
     } catch (IOException e) {
       throw invalid(
           setting.line(), Failures.describe(e), "name a file whose first line is the password");

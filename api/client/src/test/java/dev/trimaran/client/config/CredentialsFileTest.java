@@ -2,10 +2,13 @@ package dev.trimaran.client.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,5 +65,36 @@ class CredentialsFileTest {
         .hasMessageStartingWith("line " + line + " of ")
         .hasMessageContaining(problem)
         .hasMessageNotContaining("hush");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          hush ; production | not a comment
+          hush\u00a0        | invisible
+          \u200bhush        | invisible
+          \u201chush\u201d  | typographic quotes
+          \u00abhush\u00bb  | typographic quotes
+          """)
+  void aPasswordThatLooksLikeAMistakeIsUsedAndReported(String password, String report)
+      throws IOException {
+    Files.writeString(directory.resolve("secret"), password);
+    Path file = directory.resolve("prod.conf");
+    for (String line : List.of("cache-password = " + password, "cache-password-file = secret")) {
+      List<String> doubts = new ArrayList<>();
+      assertThat(CredentialsFile.read(Files.writeString(file, "\n" + line), doubts::add))
+          .containsEntry(Service.CACHE, Credentials.NONE.withLogin("", password));
+      assertThat(doubts)
+          .singleElement()
+          .asString()
+          .contains("line 2", report)
+          .doesNotContain("hush");
+    }
+    Files.writeString(
+        file, "cache-password = \"" + password + "\"\nkv-user = a;b\nkv-password = c");
+    CredentialsFile.read(file, doubt -> fail(doubt));
   }
 }
