@@ -197,8 +197,8 @@ final class Lifecycle {
       return;
     }
     LOG.info(
-        "{} is shutting down: failing readiness checks, transferring leadership and closing client"
-            + " calls",
+        "{} is shutting down: failing readiness checks, finishing client calls and transferring"
+            + " leadership",
         name);
     Thread closing = Thread.ofPlatform().daemon().name("trimaran-close").start(node::close);
     try {

@@ -235,14 +235,12 @@ public final class RunningRoles implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (host != null) {
-      host.beginClose();
-    }
     if (cache != null) {
       cache.leave();
     }
-    if (memberPort != null) {
-      memberPort.close();
+    finishCalls();
+    if (host != null) {
+      host.beginClose();
     }
     if (events != null) {
       events.close();
@@ -260,5 +258,22 @@ public final class RunningRoles implements AutoCloseable {
       cache.close();
     }
     dashboard.close();
+  }
+
+  /** Calls may need every Raft group, so no group stops before all ports have finished theirs. */
+  private void finishCalls() {
+    if (events != null) {
+      events.drain();
+    }
+    if (store != null) {
+      store.drain();
+      store.awaitCalls();
+    }
+    if (events != null) {
+      events.awaitCalls();
+    }
+    if (memberPort != null) {
+      memberPort.close();
+    }
   }
 }

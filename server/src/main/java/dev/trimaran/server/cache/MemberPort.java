@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 
 /** Serves the member service on a node that runs only the cache, and so has no other gRPC port. */
 public final class MemberPort implements AutoCloseable {
@@ -19,8 +20,10 @@ public final class MemberPort implements AutoCloseable {
   private static final int MAX_CALLS = 100;
 
   private final Ports ports;
+  private final Future<Void> listStopped;
 
-  private MemberPort(Ports ports) {
+  private MemberPort(Ports ports, Future<Void> listStopped) {
+    this.listStopped = listStopped;
     this.ports = ports;
   }
 
@@ -43,12 +46,14 @@ public final class MemberPort implements AutoCloseable {
                 MAX_CALLS,
                 Optional.empty()),
             List.of(host.memberService().on(MemberAccess.Port.CACHE).bindService()),
-            new HttpRoutes(Map.of(), HttpGuard.OPEN)));
+            new HttpRoutes(Map.of(), HttpGuard.OPEN)),
+        host.members().stopped());
   }
 
   @Override
   public void close() {
     ports.drain();
+    ports.awaitCalls(() -> true, listStopped);
     ports.close();
   }
 }

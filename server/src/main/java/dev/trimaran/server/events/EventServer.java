@@ -442,14 +442,22 @@ public final class EventServer implements AutoCloseable {
         : CompletableFuture.anyOf(events, vault.stopped()).thenCompose(unused -> events);
   }
 
-  /**
-   * Shuts down gracefully: fails readiness checks, closes client calls, transfers leadership and
-   * closes the files.
-   */
-  @Override
-  public void close() {
+  /** Fails readiness checks, and stops accepting calls. */
+  public void drain() {
     probes.drain();
     ports.drain();
+  }
+
+  /** Waits after {@link #drain} until the accepted calls have finished, for a limited time. */
+  public void awaitCalls() {
+    ports.awaitCalls(() -> true, node.raft().stopped());
+  }
+
+  /** Shuts down gracefully: finishes the accepted calls, transfers leadership and closes files. */
+  @Override
+  public void close() {
+    drain();
+    awaitCalls();
     closeStore();
     ports.close();
   }

@@ -94,7 +94,12 @@ public final class JsonGateway implements HttpPostHandler {
 
   /** Ends all streams and waiting calls with UNAVAILABLE, because the server is stopping. */
   public void drain() {
-    streams.end();
+    streams.drain();
+  }
+
+  /** Returns whether every call has been answered, or ended by {@link #drain}. */
+  public boolean isIdle() {
+    return streams.isIdle();
   }
 
   @Override

@@ -85,6 +85,7 @@ public final class KvServer implements AutoCloseable {
   private final GrpcMetrics calls;
   private final Health health;
   private final HealthStatusManager grpcHealth = new HealthStatusManager();
+  private final AtomicBoolean isDraining = new AtomicBoolean();
   private final JsonGateway gateway;
   private final Ports ports;
   private final Topology topology;
@@ -344,17 +345,28 @@ public final class KvServer implements AutoCloseable {
     return node.stopped();
   }
 
-  /**
-   * Shuts down gracefully: fails readiness checks, closes client calls, transfers leadership and
-   * closes the files.
-   */
-  @Override
-  public void close() {
-    roundTrips.close();
+  /** Fails readiness checks, and stops accepting calls. */
+  public void drain() {
+    if (isDraining.getAndSet(true)) {
+      return;
+    }
     health.drain();
     grpcHealth.enterTerminalState();
     gateway.drain();
     ports.drain();
+  }
+
+  /** Waits after {@link #drain} until the accepted calls have finished, for a limited time. */
+  public void awaitCalls() {
+    ports.awaitCalls(gateway::isIdle, node.stopped());
+  }
+
+  /** Shuts down gracefully: finishes the accepted calls, transfers leadership and closes files. */
+  @Override
+  public void close() {
+    roundTrips.close();
+    drain();
+    awaitCalls();
     node.close();
     ports.close();
     api.close();

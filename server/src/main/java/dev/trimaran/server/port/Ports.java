@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The TCP ports that clients and health probes connect to. */
@@ -41,6 +43,17 @@ public final class Ports implements AutoCloseable {
    */
   private static final long HANDSHAKE_TIMEOUT_DAYS = 365;
 
+  /** How long a graceful stop waits for accepted calls. It exceeds the default request timeouts. */
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * How long an idle connection stays open for calls that its client sent before it saw the GOAWAY.
+   * Most clients confirm the GOAWAY, which ends the wait at once, but idle ones may not.
+   */
+  private static final Duration GOAWAY_GRACE = Duration.ofMillis(250);
+
+  private static final long POLL_MS = 10;
+
   private final ClientLoops loops;
   private final SharedPort shared;
   private final OpenStreams streams;
@@ -49,6 +62,7 @@ public final class Ports implements AutoCloseable {
   private final List<Server> servers;
 
   private final @Nullable HttpPort metrics;
+  private long drainedNanos;
 
   private Ports(
       ClientLoops loops,
@@ -241,9 +255,36 @@ public final class Ports implements AutoCloseable {
         .toList();
   }
 
-  /** Stops accepting new calls, and closes the open streams. */
+  /** Stops accepting new calls, and closes each stream once it owes no reply. */
   public void drain() {
-    servers.forEach(Server::shutdown);
+    if (!servers.getFirst().isShutdown()) {
+      drainedNanos = System.nanoTime();
+      servers.forEach(Server::shutdown);
+      streams.drain();
+    }
+  }
+
+  /**
+   * Waits after {@link #drain} until the accepted calls have finished, for at most {@link
+   * #DRAIN_TIMEOUT}. Then closes the remaining streams.
+   *
+   * @param isOtherWorkDone whether the calls that bypass gRPC have finished
+   * @param stopped the end of the node behind the port, after which no call can succeed
+   */
+  public void awaitCalls(BooleanSupplier isOtherWorkDone, Future<?> stopped) {
+    try {
+      for (Server server : servers) {
+        while (!stopped.isDone() && !server.awaitTermination(POLL_MS, TimeUnit.MILLISECONDS)) {
+          Duration waited = Duration.ofNanos(System.nanoTime() - drainedNanos);
+          boolean isIdle = streams.isIdle() && isOtherWorkDone.getAsBoolean();
+          if (waited.compareTo(isIdle ? GOAWAY_GRACE : DRAIN_TIMEOUT) >= 0) {
+            break;
+          }
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     streams.end();
   }
 
