@@ -25,6 +25,7 @@ import dev.trimaran.chaos.process.run.RunSettings.Keep;
 import dev.trimaran.chaos.process.run.Runner;
 import dev.trimaran.chaos.process.run.Schedule;
 import dev.trimaran.chaos.process.scenario.KeyValueWorkload;
+import dev.trimaran.chaos.process.watch.WatchedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ public final class MixedRun {
   private final ClusterUnderTest cluster;
   private final Consumer<String> progress;
   private final KeyValueWorkload keyValue;
+  private final WatchedKeys watched;
   private final CacheWorkload cache;
   private final EventWorkload events;
   private final StepRunner stepRunner;
@@ -68,6 +70,7 @@ public final class MixedRun {
     this.cluster = cluster;
     this.progress = progress;
     keyValue = new KeyValueWorkload(cluster, plan.pace(), plan.pace(), plan.seed());
+    watched = keyValue.addWatches(plan.seed());
     cache =
         new CacheWorkload(
             cluster,
@@ -176,6 +179,7 @@ public final class MixedRun {
             history.count(Outcome.FAIL),
             history.count(Outcome.INFO),
             ok ? "\nlinearizable, and no acknowledged write was lost" : "")
+        .add("watches", "%s", watched.summary())
         .add(
             "cache",
             outcomes,

@@ -18,6 +18,7 @@ import dev.trimaran.chaos.process.verdict.Hashes;
 import dev.trimaran.chaos.process.verdict.Readback;
 import dev.trimaran.chaos.process.verdict.Replica;
 import dev.trimaran.chaos.process.verdict.Revisions;
+import dev.trimaran.chaos.process.watch.WatchedKeys;
 import dev.trimaran.chaos.specification.KeyValueSpecification;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -31,6 +32,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -63,6 +65,7 @@ public final class KeyValueWorkload implements Workload {
 
   private final UniqueKeysClient unique;
   private Connector connector = Connector.CLEAR_TEXT;
+  private Optional<WatchedKeys> watched = Optional.empty();
   private int nextDirect = FIRST_DIRECT_PROCESS;
   private final List<Thread> threads = new ArrayList<>();
 
@@ -83,6 +86,12 @@ public final class KeyValueWorkload implements Workload {
     }
     unique =
         new UniqueKeysClient(FIRST_UNIQUE_KEY_PROCESS, client(endpoints, 0, LONG_TIMEOUT), pace);
+  }
+
+  /** Adds watches, leases and compactions. Call this before {@link #start}. */
+  public WatchedKeys addWatches(long seed) {
+    watched = Optional.of(new WatchedKeys(cluster.endpoints(), connector, seed));
+    return watched.get();
   }
 
   /**
@@ -123,11 +132,13 @@ public final class KeyValueWorkload implements Workload {
       threads.add(Thread.ofVirtual().name("chaos-shared").start(one));
     }
     threads.add(Thread.ofPlatform().daemon().name("chaos-unique").start(unique));
+    watched.ifPresent(WatchedKeys::start);
   }
 
   @Override
   public void membersChanged() {
     List<String> endpoints = cluster.endpoints();
+    watched.ifPresent(keys -> keys.useEndpoints(endpoints));
     replaced.forEach(KvClient::close);
     replaced.clear();
     for (RoamingClient client : clients) {
@@ -171,10 +182,14 @@ public final class KeyValueWorkload implements Workload {
     for (Thread thread : threads) {
       thread.join();
     }
+    if (watched.isPresent()) {
+      watched.get().stop();
+    }
   }
 
   @Override
-  public Findings checkNodes() {
+  public Findings checkNodes() throws InterruptedException {
+    Findings watches = watched.isPresent() ? watched.get().awaitQuiet() : Findings.NONE;
     cluster.members().stream().map(this::readFrom).toList().forEach(CompletableFuture::join);
     Readback readback = readback();
     List<String> violations = new ArrayList<>();
@@ -189,7 +204,7 @@ public final class KeyValueWorkload implements Workload {
         unchecked.add(node.name() + " could not be read at the end: " + e.text());
       }
     }
-    var findings = new Findings(violations, unchecked);
+    Findings findings = new Findings(violations, unchecked).plus(watches);
     return revision == Long.MAX_VALUE ? findings : findings.plus(Hashes.check(cluster, revision));
   }
 
@@ -207,7 +222,8 @@ public final class KeyValueWorkload implements Workload {
       case Verdict.Unknown unknown ->
           unchecked.add("linearizability could not be determined: " + unknown.reason());
     }
-    return new Findings(violations, unchecked);
+    return new Findings(violations, unchecked)
+        .plus(watched.map(WatchedKeys::check).orElse(Findings.NONE));
   }
 
   /** Rejects a run in which nothing was acknowledged, because such a run proves nothing. */
@@ -243,6 +259,7 @@ public final class KeyValueWorkload implements Workload {
 
   @Override
   public void close() {
+    watched.ifPresent(WatchedKeys::close);
     clients.forEach(client -> client.recording().close());
     direct.values().forEach(RecordingClient::close);
     replaced.forEach(KvClient::close);
