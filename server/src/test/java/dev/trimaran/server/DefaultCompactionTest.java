@@ -4,11 +4,15 @@ import static dev.trimaran.server.InProcessCluster.join;
 import static dev.trimaran.server.InProcessCluster.kv;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.etcd.AlarmRequest;
+import dev.trimaran.raft.client.etcd.AlarmRequest.AlarmAction;
+import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.api.HistoryRetention;
 import dev.trimaran.raft.kv.machine.KvCommand;
@@ -47,6 +51,28 @@ class DefaultCompactionTest {
       fill(cluster, 1, 0.8);
       Await.until("a compaction", () -> reader.compactedRevision() > 0);
       assertThat(reader.alarms()).isEmpty();
+    }
+  }
+
+  @Test
+  void onlyAnAlarmForLackOfSpaceIsDisarmed() {
+    try (var cluster = new InProcessCluster(directory, 1, QUOTA).startAll()) {
+      KvReader reader = kv(cluster.node(1)).reader();
+      var alarm = AlarmRequest.newBuilder().setMemberID(1).setAlarm(AlarmType.NOSPACE);
+      var node = requireNonNull(cluster.host(1).groups().node(1));
+      fill(cluster, 1, 0.1);
+      join(node.propose(KvCommand.alarm(alarm.setAction(AlarmAction.ACTIVATE).build())));
+      assertKeepsHistory(cluster, 1, 0.1);
+      assertThat(reader.alarms()).hasSize(1);
+      join(node.propose(KvCommand.alarm(alarm.setAction(AlarmAction.DEACTIVATE).build())));
+
+      var config = KvClientConfig.of(List.of(cluster.address(1, Port.CLIENT)));
+      try (KvClient client = KvClient.connect(config.withTimeout(Await.TIMEOUT))) {
+        assertThatThrownBy(() -> join(client.put("large", "v".repeat(QUOTA_BYTES - 50_000))))
+            .hasMessageContaining("space exceeded");
+        Await.until("a compaction", () -> reader.compactedRevision() > 0);
+        Await.until("no alarm", () -> reader.alarms().isEmpty());
+      }
     }
   }
 

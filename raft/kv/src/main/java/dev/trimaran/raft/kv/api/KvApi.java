@@ -95,22 +95,35 @@ public final class KvApi implements AutoCloseable {
     scheduleEvery(TICK_MS, quota::tick);
     scheduleEvery(Math.min(TICK_MS, limits.progressInterval().toMillis()), watches::tick);
     scheduleEvery(TICK_MS, () -> leader.tick(clock.nanoTime()));
-    AutoCompaction compaction = new AutoCompaction(config.retention(), clock.nanoTime());
-    boolean followsCluster = config.retention() instanceof HistoryRetention.ClusterDefault;
+    scheduleCompaction(services, config.retention(), quota, clock);
+  }
+
+  private void scheduleCompaction(
+      ServiceContext services, HistoryRetention retention, Quota quota, Clock clock) {
+    KvReader reader = services.reader();
+    AutoCompaction compaction = new AutoCompaction(retention, clock.nanoTime());
+    boolean followsCluster = retention instanceof HistoryRetention.ClusterDefault;
     scheduleEvery(
         TICK_MS,
         () -> {
           if (!followsCluster || FoundingDefaults.compactsWithinQuota(reader)) {
-            compact(services, compaction, quota, clock.nanoTime());
+            // By default, an alarm that a client has raised stays, and so does the history.
+            boolean freesSpace =
+                followsCluster
+                    ? quota.hasAlarmForLackOfSpace()
+                    : compaction.isBounded()
+                        && reader.hasNoSpaceAlarm()
+                        && services.node().view().role() == Role.LEADER;
+            if (freesSpace) {
+              quota.disarmIfFreed(); // A burst of writes can reach the quota before a compaction.
+            }
+            compact(services, compaction, freesSpace, clock.nanoTime());
           }
         });
   }
 
   private static void compact(
-      ServiceContext services, AutoCompaction compaction, Quota quota, long now) {
-    if (compaction.isBounded()) {
-      quota.disarmIfFreed(); // A burst of writes can reach the quota before the next compaction.
-    }
+      ServiceContext services, AutoCompaction compaction, boolean freesSpace, long now) {
     KvReader reader = services.reader();
     boolean isLeader =
         services.node().view().role() == Role.LEADER && services.alarmError() == null;
@@ -124,10 +137,7 @@ public final class KvApi implements AutoCloseable {
               reader.sizeBytes(),
               services.limits().quotaBytes());
     }
-    if (isLeader
-        && compaction.isBounded()
-        && reader.hasNoSpaceAlarm()
-        && reader.revision() > reader.compactedRevision()) {
+    if (isLeader && freesSpace && reader.revision() > reader.compactedRevision()) {
       revision = reader.revision(); // Also frees the keys that were deleted to make room.
     }
     if (revision != AutoCompaction.NOTHING) {

@@ -6,7 +6,6 @@ import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
-import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.kv.auth.Access;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import java.util.List;
@@ -26,6 +25,11 @@ final class Quota {
 
   private final ServiceContext services;
   private final AtomicBoolean alarmPending = new AtomicBoolean();
+
+  /** Whether this node has raised the alarm, or has seen it while the store was nearly full. */
+  private volatile boolean wasFull;
+
+  private boolean hadAlarm;
 
   Quota(ServiceContext services) {
     this.services = services;
@@ -98,13 +102,32 @@ final class Quota {
     if (!shouldRaise || !alarmPending.compareAndSet(false, true)) {
       return;
     }
+    wasFull = true;
     propose(AlarmRequest.AlarmAction.ACTIVATE, services.headers().self().value());
   }
 
-  /** Disarms a NOSPACE alarm once a tenth of the quota is free. Only the leader does so. */
+  /**
+   * Returns whether a lack of space has caused the active alarm, as far as this node knows. A
+   * client can also raise the alarm, in order to stop writes. Called periodically, on one thread.
+   */
+  boolean hasAlarmForLackOfSpace() {
+    boolean hasAlarm = services.reader().hasNoSpaceAlarm();
+    if (hasAlarm && isNearlyFull()) {
+      wasFull = true;
+    } else if (hadAlarm && !hasAlarm && !alarmPending.get()) {
+      wasFull = false;
+    }
+    hadAlarm = hasAlarm;
+    return hasAlarm && wasFull;
+  }
+
+  private boolean isNearlyFull() {
+    return services.reader().wouldExceedQuota(services.limits().quotaBytes() / 10);
+  }
+
+  /** Disarms a NOSPACE alarm once a tenth of the quota is free. */
   void disarmIfFreed() {
-    if (services.node().view().role() != Role.LEADER
-        || services.reader().wouldExceedQuota(services.limits().quotaBytes() / 10)) {
+    if (isNearlyFull()) {
       return;
     }
     for (AlarmMember alarm : services.reader().alarms()) {
