@@ -71,7 +71,7 @@ public final class TlsOptions {
   /** Read on first use, and only once, because the file may be a pipe. */
   private @Nullable Map<Service, Credentials> saved;
 
-  /** What looks wrong in the credentials file. */
+  /** Descriptions of the suspicious values in the credentials file. */
   private final List<String> doubts = new ArrayList<>();
 
   /** Turns a denied request into invalid input, if the credentials file probably caused it. */

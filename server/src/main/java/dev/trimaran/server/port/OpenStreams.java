@@ -27,7 +27,7 @@ public final class OpenStreams implements ServerInterceptor {
   private static final Status STOPPING =
       Status.UNAVAILABLE.withDescription("this server is shutting down; retry on another node");
 
-  /** What a stream owes to a client that has sent a message. */
+  /** The replies that a stream owes to a client that has sent a message. */
   private enum Debt {
     NOTHING,
     /** One reply, for a message that completes a request. */

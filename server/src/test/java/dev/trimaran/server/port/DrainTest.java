@@ -48,7 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What each kind of call gets if its port stops while the service has not replied. */
+/** The outcome of each kind of call whose port stops before the service has replied. */
 @Tag("slow")
 class DrainTest {
 

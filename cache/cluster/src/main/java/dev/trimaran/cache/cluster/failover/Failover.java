@@ -83,7 +83,7 @@ final class Failover {
     DECIDED
   }
 
-  /** What the present in-sync replicas show about the acknowledged writes. */
+  /** The evidence that the present in-sync replicas have the acknowledged writes. */
   private enum Evidence {
     /** Fewer than half of them are present with their data. */
     INSUFFICIENT,

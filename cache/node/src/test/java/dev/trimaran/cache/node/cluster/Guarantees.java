@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * What docs/cache/guarantees.md promises about a shard whose replicas have failed, as functions of
+ * The promises of docs/cache/guarantees.md for a shard whose replicas have failed, as functions of
  * what an operator could observe. Nothing here depends on the controller's own state.
  */
 final class Guarantees {
