@@ -17,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,9 +109,12 @@ final class CacheLoadTest {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withPort(0))) {
       cache.put("k", "v");
-      Set<Thread> more = new HashSet<>(Thread.getAllStackTraces().keySet());
-      more.removeAll(before);
-      assertThat(more).isNotEmpty().allMatch(Thread::isDaemon);
+      // Closing an earlier cache starts Netty's global thread, which exits after an idle second.
+      Await.asserted(() ->
+          assertThat(Thread.getAllStackTraces().keySet())
+              .filteredOn(thread -> !before.contains(thread))
+              .isNotEmpty()
+              .allMatch(Thread::isDaemon));
     }
   }
 
