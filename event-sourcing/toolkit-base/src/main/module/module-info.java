@@ -16,5 +16,9 @@ open module dev.trimaran.events.toolkit {
   exports dev.trimaran.events.toolkit.reset;
   exports dev.trimaran.events.toolkit.serialization;
   exports dev.trimaran.events.toolkit.snapshot;
+  exports dev.trimaran.events.toolkit.status;
   exports dev.trimaran.events.toolkit.subscription;
+  exports dev.trimaran.events.toolkit.worker;
+  exports dev.trimaran.events.toolkit.worker.core;
+  exports dev.trimaran.events.toolkit.worker.history;
 }

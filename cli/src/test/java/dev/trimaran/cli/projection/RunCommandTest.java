@@ -105,7 +105,7 @@ class RunCommandTest {
     var resume = new CountDownLatch(1);
     InvocationHandler pausesWorker =
         (_, method, arguments) -> {
-          if (Thread.currentThread().getName().equals("projection-seen-0")) {
+          if (Thread.currentThread().getName().startsWith("projection-seen-")) {
             starting.countDown();
             resume.await();
           }

@@ -16,6 +16,7 @@ class ClassTreeTest {
   private static final List<String> CORES =
       List.of(
           "dev.trimaran.raft.core",
+          "dev.trimaran.events.toolkit.worker.core",
           "dev.trimaran.cache.core",
           "dev.trimaran.cache.cluster",
           "dev.trimaran.events.core");

@@ -48,7 +48,8 @@ final class PublicApi {
               + "|testcluster(/model)?/[^/]+|embedded/[^/]+"
               + "|client(/api)?/[^/]+|client/failure/TrimaranException[^/]*"
               // The toolkit for events and the Spring Boot starter
-              + "|(events/(toolkit(?!/limits|/reset)|embedded|testkit)|spring(?!/selection))/.+"
+              + "|(events/(toolkit(?!/limits|/reset|/worker)|embedded|testkit)"
+              + "|spring(?!/selection|/lifecycle))/.+"
               // What learners implement, and what the files that `learn init` writes refer to
               + "|learn/((raft|ring|gossip|quorum|store|show|views|parts)/[^/]+"
               + "|Lab|adapter/LabConsensus|adapter/Parts)"

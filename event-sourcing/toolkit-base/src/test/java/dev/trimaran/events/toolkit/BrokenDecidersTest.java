@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Query;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.Action.Remember;
@@ -176,7 +177,7 @@ class BrokenDecidersTest {
       try (var worker = store.worker(definition)) {
         run(worker);
         assertThat(worker.stuck()).hasSize(1);
-        assertThat(store.read("process:counting-1")).isEmpty();
+        assertThat(store.log().read(Read.stream("process:counting-1")).events()).isEmpty();
         assertThat(worker.retry("1")).isEqualTo(divisor == 1);
       }
     }

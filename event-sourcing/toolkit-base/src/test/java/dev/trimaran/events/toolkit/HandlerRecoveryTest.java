@@ -176,7 +176,6 @@ class HandlerRecoveryTest extends HandlerFixture {
                 new HandlerListener() {
                   @Override
                   public void ended(String handler) {
-                    partitioned.set(true);
                     ended.countDown();
                   }
                 });
@@ -196,7 +195,6 @@ class HandlerRecoveryTest extends HandlerFixture {
     HandlerStatus saved = admin.status("mail");
     proceed.countDown();
     Await.until("the call ends", () -> handled.size() > 3);
-    partitioned.set(false);
     await(ended);
     assertThat(handled).containsExactly(1, 2, 3, 1);
     assertThat(admin.status("mail")).isEqualTo(saved);

@@ -269,7 +269,7 @@ class ProcessRecoveryTest {
   // ---- errors
 
   @Test
-  void aWorkerThatAnErrorEndsSaysSoAndMakesRoom() throws Exception {
+  void anErrorMakesItsProcessStuckUntilAFixedWorkerRetriesIt() throws Exception {
     Decider<Input<OrderEvent>, Integer, Action> endless =
         Decider.of(
             0,
@@ -285,9 +285,10 @@ class ProcessRecoveryTest {
     try (var ending = store.worker(definition, clock).start()) {
       assertThat(Await.value("the worker fails", ending::failure))
           .hasMessageContaining("round and round");
-      settle(); // The clock stands still: no lease can be over.
-      assertThat(worker.isActive()).isTrue();
-      assertThat(store.read("order-1")).endsWith(new Shipped("1"));
+      assertThat(ending.isActive()).isTrue();
     }
+    settle();
+    assertThat(worker.retry("1")).isTrue();
+    assertThat(store.read("order-1")).endsWith(new Shipped("1"));
   }
 }

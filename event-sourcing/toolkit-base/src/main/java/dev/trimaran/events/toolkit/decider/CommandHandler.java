@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.decider;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
@@ -8,7 +9,6 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -72,7 +72,7 @@ public final class CommandHandler {
   private <C, S, E> Decision<S, E> decide(
       Scope scope, Decider<C, S, E> decider, C command, @Nullable UUID id) {
     Fold<S, E> fold = fold(scope, decider);
-    UUID firstEventId = id == null ? null : eventId(id, 0);
+    UUID firstEventId = id == null ? null : EventIds.of(id, 0);
     for (int attempt = 1; attempt <= retries.attempts(); attempt++) {
       if (fold.catchUp(firstEventId)) {
         return new Decision<>(List.of(), fold.state(), fold.position());
@@ -125,7 +125,7 @@ public final class CommandHandler {
   private List<ProposedEvent> proposed(List<?> newEvents, @Nullable UUID command) {
     List<UUID> ids = new ArrayList<>(newEvents.size());
     for (int i = 0; i < newEvents.size(); i++) {
-      ids.add(command == null ? UUID.randomUUID() : eventId(command, i));
+      ids.add(command == null ? UUID.randomUUID() : EventIds.of(command, i));
     }
     EventContext context = EventContext.current().begunBy(ids.getFirst());
     List<ProposedEvent> proposed = new ArrayList<>(newEvents.size());
@@ -133,15 +133,5 @@ public final class CommandHandler {
       proposed.add(events.write(ids.get(i), newEvents.get(i), context));
     }
     return proposed;
-  }
-
-  /**
-   * Derives an event's id from the command's id and the event's index, as a version 3 UUID (RFC
-   * 9562).
-   */
-  private static UUID eventId(UUID command, int number) {
-    ByteBuffer name = ByteBuffer.allocate(20);
-    name.putLong(command.getMostSignificantBits()).putLong(command.getLeastSignificantBits());
-    return UUID.nameUUIDFromBytes(name.putInt(number).array());
   }
 }

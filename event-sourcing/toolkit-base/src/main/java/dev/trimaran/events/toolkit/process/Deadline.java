@@ -2,7 +2,6 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.UUID;
 
 /**
@@ -15,16 +14,4 @@ import java.util.UUID;
  * @param cause the event context in which the {@link Input.Expired} input is handled
  */
 record Deadline(
-    String process, String name, Instant due, UUID id, long position, EventContext cause)
-    implements Comparable<Deadline> {
-
-  private static final Comparator<Deadline> ORDER =
-      Comparator.comparing(Deadline::due)
-          .thenComparing(Deadline::process)
-          .thenComparing(Deadline::name);
-
-  @Override
-  public int compareTo(Deadline other) {
-    return ORDER.compare(this, other);
-  }
-}
+    String process, String name, Instant due, UUID id, long position, EventContext cause) {}

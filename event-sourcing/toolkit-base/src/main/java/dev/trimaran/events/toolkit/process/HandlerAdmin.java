@@ -2,18 +2,21 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.status.HungCall;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Inspects the event handlers of a log, and retries or skips their failed events. It needs only the
  * log, so it works in any process. All methods throw {@link EventLogException} if the log fails.
+ * {@link WorkerAdmin} can also reset and delete handlers.
  */
 public final class HandlerAdmin {
 
-  private final EventLog log;
+  private final WorkerAdmin admin;
 
   private HandlerAdmin(EventLog log) {
-    this.log = log;
+    this.admin = WorkerAdmin.handlers(log);
   }
 
   /** Returns an instance for the handlers of the given log. */
@@ -23,9 +26,7 @@ public final class HandlerAdmin {
 
   /** Returns the status of every handler that has a checkpoint, ordered by name. */
   public List<HandlerStatus> list() {
-    return HandlerLog.names(log).stream()
-        .flatMap(name -> new HandlerLog(log, name).status().stream())
-        .toList();
+    return admin.list().stream().map(HandlerAdmin::convert).toList();
   }
 
   /**
@@ -34,12 +35,7 @@ public final class HandlerAdmin {
    * @throws IllegalArgumentException if the log has no such handler
    */
   public HandlerStatus status(String handler) {
-    return new HandlerLog(log, handler)
-        .status()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "the log has no handler named %s; its handlers are %s"
-                    .formatted(handler, list().stream().map(HandlerStatus::name).toList())));
+    return convert(admin.status(handler));
   }
 
   /**
@@ -50,7 +46,7 @@ public final class HandlerAdmin {
    * @throws IllegalArgumentException if there is no such handler, or the stream is not stuck
    */
   public Stuck retry(String handler, String stream) {
-    return request(handler, stream, false);
+    return admin.retry(handler, stream);
   }
 
   /**
@@ -59,19 +55,21 @@ public final class HandlerAdmin {
    * @return the failure whose event is skipped
    */
   public Stuck skip(String handler, String stream) {
-    return request(handler, stream, true);
+    return admin.skip(handler, stream);
   }
 
-  private Stuck request(String handler, String stream, boolean skip) {
-    for (Stuck stuck : status(handler).stuck()) {
-      if (stuck.key().equals(stream)) {
-        new HandlerLog(log, handler)
-            .request(new HandlerLog.Request(stream, stuck.position(), skip));
-        return stuck;
-      }
+  private static HandlerStatus convert(WorkerStatus status) {
+    List<Stuck> stuck = new ArrayList<>(status.stuck());
+    for (HungCall call : status.hung()) {
+      stuck.removeIf(each -> each.key().equals(call.key()));
+      stuck.add(new Stuck(call.key(), call.position(), call.toString()));
     }
-    throw new IllegalArgumentException(
-        "stream %s is not stuck in handler %s: the handler's status lists its stuck streams"
-            .formatted(stream, handler));
+    return new HandlerStatus(
+        status.name(),
+        status.leased(),
+        status.updated().orElseThrow(),
+        status.position(),
+        status.lag().orElse(0),
+        stuck);
   }
 }

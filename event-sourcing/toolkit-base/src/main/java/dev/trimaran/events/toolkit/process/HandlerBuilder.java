@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.events.toolkit.worker.core.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,18 +27,19 @@ public final class HandlerBuilder {
   private static final Duration MIN_LEASE = Duration.ofMillis(100);
 
   private final HandlerGroup group;
-  private final String name;
+  private final WorkerLog streams;
   private final List<HandlerListener> listeners;
   private final List<HandlerDefinition.Binding<?>> bindings = new ArrayList<>();
   private boolean fromNow;
   private Backoff backoff =
       new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30), Integer.MAX_VALUE);
   private Duration lease = ProcessDefinition.LEASE;
+  private Duration callTimeout = Timeouts.MAX;
   private Duration closeTimeout = Duration.ofSeconds(20);
 
-  HandlerBuilder(HandlerGroup group, String name, List<HandlerListener> listeners) {
+  HandlerBuilder(HandlerGroup group, WorkerLog streams, List<HandlerListener> listeners) {
     this.group = group;
-    this.name = name;
+    this.streams = streams;
     this.listeners = listeners;
   }
 
@@ -84,6 +86,19 @@ public final class HandlerBuilder {
   }
 
   /**
+   * Sets how long a call may take, at least 1 ms. By default, there is no limit. A slower call is
+   * interrupted and counts as failed. If it ignores the interrupt, other streams continue, and its
+   * own stream waits until it has returned.
+   */
+  public HandlerBuilder callTimeout(Duration timeout) {
+    Checks.argument(
+        timeout.compareTo(Duration.ofMillis(1)) >= 0,
+        "the call timeout must be at least 1 ms, but is " + timeout);
+    callTimeout = Timeouts.clamp(timeout);
+    return this;
+  }
+
+  /**
    * Sets how long closing waits for a running call, 20 seconds by default. The call is then
    * interrupted, and the next active instance repeats it.
    */
@@ -103,6 +118,10 @@ public final class HandlerBuilder {
    * @throws EventLogException if the checkpoint cannot be read or created
    */
   public HandlerWorker start() {
+    return new HandlerWorker(definition()).start(group);
+  }
+
+  HandlerDefinition definition() {
     List<String> types =
         bindings.stream()
             .flatMap(binding -> group.events.typesOf(binding.type()).stream())
@@ -110,18 +129,20 @@ public final class HandlerBuilder {
             .sorted()
             .toList();
     Checks.argument(
-        !types.isEmpty(), "handler " + name + " handles no events: call on(...) before start()");
-    var definition =
-        new HandlerDefinition(
-            name,
-            group.events,
+        !types.isEmpty(), streams.label() + " handles no events: call on(...) before start()");
+    Backoff policy = backoff;
+    var settings =
+        new Settings(
+            Settings.Mode.OVERLAPPING,
             types,
-            List.copyOf(bindings),
-            listeners,
-            fromNow,
-            backoff,
-            lease,
-            closeTimeout);
-    return new HandlerWorker(group, definition).start();
+            lease.toMillis(),
+            callTimeout.toMillis(),
+            closeTimeout.toMillis(),
+            failed ->
+                failed == 0
+                    ? 0
+                    : policy.again(failed) ? policy.pause(failed).toMillis() : Settings.NEVER);
+    return new HandlerDefinition(
+        streams, group.events, List.copyOf(bindings), listeners, fromNow, settings);
   }
 }

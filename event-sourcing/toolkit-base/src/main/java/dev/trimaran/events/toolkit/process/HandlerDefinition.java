@@ -1,26 +1,20 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
-import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
-import dev.trimaran.events.toolkit.subscription.Backoff;
-import java.time.Duration;
+import dev.trimaran.events.toolkit.worker.core.Settings;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
 
 /** The functions and settings of an event handler, as {@link HandlerBuilder} describes them. */
 record HandlerDefinition(
-    String name,
+    WorkerLog streams,
     EventSerializer events,
-    List<String> types,
     List<Binding<?>> bindings,
     List<HandlerListener> listeners,
     boolean fromNow,
-    Backoff backoff,
-    Duration lease,
-    Duration closeTimeout) {
+    Settings settings) {
 
   record Binding<E>(Class<E> type, HandlerFunction<? super E> function) {
     void call(Object event, HandlerCall call) throws Exception {
@@ -28,13 +22,10 @@ record HandlerDefinition(
     }
   }
 
-  EventQuery query() {
-    return HandlerLog.query(types);
-  }
-
   /** Deserializes an event and calls the matching functions, in a context that the event causes. */
   void call(RecordedEvent recorded, int attempt) throws Exception {
     EventContext context = events.contextOf(recorded).causedBy(recorded.id());
+    String name = streams.name();
     int index = 0;
     for (Object event : events.read(recorded)) {
       for (Binding<?> binding : bindings) {
@@ -60,9 +51,5 @@ record HandlerDefinition(
     } else {
       listeners.get(listener).around(call, () -> invoke(listener + 1, call, function));
     }
-  }
-
-  void report(Consumer<ProcessListener> call) {
-    ProcessWorker.report(listeners, call);
   }
 }

@@ -26,10 +26,12 @@ public final class HandlerGroup implements AutoCloseable {
 
   /** Begins the definition of a handler that reports to the given listeners. */
   public HandlerBuilder handler(String name, List<HandlerListener> listeners) {
-    return new HandlerBuilder(this, HandlerLog.checkName(name), List.copyOf(listeners));
+    return new HandlerBuilder(
+        this, new WorkerLog(log, WorkerLog.Kind.HANDLER, name), List.copyOf(listeners));
   }
 
   void add(HandlerWorker worker) {
+    running.values().removeIf(HandlerWorker::hasEnded);
     Checks.argument(
         !closed, "cannot start handler " + worker.name() + ": the event store is closed");
     Checks.argument(
@@ -38,10 +40,6 @@ public final class HandlerGroup implements AutoCloseable {
             + worker.name()
             + " is already running on this EventStore, and only one of the two"
             + " would receive events: choose another name");
-  }
-
-  void remove(HandlerWorker worker) {
-    running.remove(worker.name(), worker);
   }
 
   /** Closes all handlers, but not the log. */

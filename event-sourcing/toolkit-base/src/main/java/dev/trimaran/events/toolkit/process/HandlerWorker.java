@@ -2,13 +2,19 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.Timeouts;
-import dev.trimaran.events.toolkit.reset.EventStoreResets;
-import java.lang.System.Logger.Level;
+import dev.trimaran.events.toolkit.status.WorkerException;
+import dev.trimaran.events.toolkit.worker.RunningWorker;
+import dev.trimaran.events.toolkit.worker.Worker;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
+import dev.trimaran.events.toolkit.worker.WorkerRunner;
+import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.WorkerCore;
+import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A running event handler. Among the application instances that run a handler with the same name,
@@ -20,45 +26,45 @@ import java.util.concurrent.TimeUnit;
  * can therefore overlap.
  */
 public final class HandlerWorker implements AutoCloseable {
+  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
+  private static final long STANDBY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final HandlerGroup group;
   private final HandlerDefinition definition;
-  private final Suspension suspension = new Suspension();
-  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-  private volatile HandlerRun run;
-  private volatile boolean closed;
+  private final RunningWorker running;
 
-  HandlerWorker(HandlerGroup group, HandlerDefinition definition) {
-    this.group = group;
+  HandlerWorker(HandlerDefinition definition) {
     this.definition = definition;
-    this.run = new HandlerRun(definition, group.log);
+    this.running =
+        new RunningWorker(
+            definition.streams().log(),
+            restored -> new HandlerAdapter(definition, WorkerClock.SYSTEM, restored).newWorker());
   }
 
-  HandlerWorker start() {
-    synchronized (suspension) {
-      group.add(this);
-      try {
-        run.prepare();
-      } catch (RuntimeException e) {
-        group.remove(this);
-        throw e;
-      }
-      run.start();
-      EventStoreResets.register(suspension);
-      return this;
+  private HandlerAdapter adapter() {
+    return (HandlerAdapter) running.runner().worker().adapter();
+  }
+
+  HandlerWorker start(HandlerGroup group) {
+    group.add(this);
+    try {
+      adapter().lease.prepare();
+      running.start(restored -> {});
+    } catch (RuntimeException e) {
+      running.runner().close(false);
+      throw e;
     }
+    running.runner().awaitJoined(JOIN_TIMEOUT);
+    return this;
   }
 
   /** Returns the handler's name. */
   public String name() {
-    return definition.name();
+    return definition.streams().name();
   }
 
   /** Returns whether this instance holds the lease, rather than being a standby. */
   public boolean isActive() {
-    return run.delivery()
-        .filter(active -> active.cursor.hasLease() && !active.cursor.isStopped())
-        .isPresent();
+    return running.runner().worker().query(WorkerCore::isActive);
   }
 
   /**
@@ -70,23 +76,58 @@ public final class HandlerWorker implements AutoCloseable {
    */
   public boolean await(long position, Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
-    while (!run.isSaved(position)) {
-      long remainingNanos = deadline - System.nanoTime();
-      if (remainingNanos <= 0) {
-        return false;
+    Supplier<Duration> remaining = () -> Duration.ofNanos(deadline - System.nanoTime());
+    do {
+      WorkerRunner runner = running.runner();
+      if (runner.worker().query(WorkerCore::handledBefore) < 0) {
+        if (adapter().storedHandledBefore() > position) {
+          return true;
+        }
+        runner.await(
+            core -> core.handledBefore() >= 0,
+            Duration.ofNanos(Math.min(STANDBY_POLL_NANOS, deadline - System.nanoTime())));
+      } else if (runner.await(
+          core -> core.handledBefore() < 0 || core.handledBefore() > position, remaining.get())) {
+        runner.accept(new WorkerInput.Flush());
+        runner.await(
+            core -> core.savedBefore() < 0 || core.savedBefore() > position, remaining.get());
+        if (runner.worker().query(WorkerCore::savedBefore) > position) {
+          return true;
+        }
       }
-      TimeUnit.NANOSECONDS.sleep(
-          Math.min(remainingNanos, TimeUnit.MILLISECONDS.toNanos(isActive() ? 2 : 50)));
-    }
-    return true;
+    } while (remaining.get().isPositive());
+    return false;
   }
 
   /**
    * Returns why this instance currently cannot use the log or, if it is active, why a stream is
-   * stuck. {@link HandlerAdmin} lists all stuck streams.
+   * stuck. A {@link WorkerException} means that the handler has stopped or hangs. {@link
+   * WorkerAdmin} lists all stuck streams.
    */
   public Optional<Throwable> failure() {
-    return run.failure();
+    Worker worker = running.runner().worker();
+    // Only the streams in the checkpoint can be retried or skipped.
+    List<Stuck> stuck = WorkerLog.stuck(worker.query(WorkerCore::savedAside));
+    String summary =
+        stuck.size() < Settings.MAX_STUCK
+            ? " has a stuck stream; "
+            : " has the maximum of "
+                + Settings.MAX_STUCK
+                + " stuck streams, and waits until one of them recovers:"
+                + " fix the cause or skip the failed events; ";
+    return worker
+        .failure()
+        .or(() ->
+            stuck.stream()
+                .findFirst()
+                .map(first ->
+                    new IllegalStateException(
+                        "handler "
+                            + name()
+                            + summary
+                            + first.key()
+                            + " failed with "
+                            + first.reason())));
   }
 
   /**
@@ -95,61 +136,14 @@ public final class HandlerWorker implements AutoCloseable {
    */
   @Override
   public void close() {
-    beginClose();
-    if (!run.isCurrentThread()) {
-      ended.join();
-    }
+    running.close();
   }
 
-  /** Closes on a separate thread, so that an interrupt of the caller cannot lose the checkpoint. */
   void beginClose() {
-    synchronized (suspension) {
-      if (!closed) {
-        closed = true;
-        EventStoreResets.unregister(suspension);
-        run.stopCalls();
-        Thread.ofPlatform()
-            .daemon()
-            .name("handler " + name() + " close")
-            .start(() -> {
-              try {
-                run.close();
-              } finally {
-                group.remove(this);
-                ended.complete(true);
-              }
-            });
-      }
-    }
+    running.beginClose();
   }
 
-  /** Keeps the calls and checkpoints of one test out of the next test's store. */
-  private final class Suspension implements EventStoreResets.Worker {
-
-    @Override
-    public List<String> endpoints() {
-      return group.log.endpoints();
-    }
-
-    @Override
-    public void suspend() {
-      run.cancel();
-    }
-
-    @Override
-    public synchronized void resume() {
-      if (!closed) {
-        run = new HandlerRun(definition, group.log);
-        try {
-          run.prepare();
-        } catch (RuntimeException e) {
-          HandlerLoop.LOG.log(
-              Level.WARNING,
-              "handler " + name() + " cannot create its checkpoint and will try again",
-              e);
-        }
-        run.start();
-      }
-    }
+  boolean hasEnded() {
+    return running.runner().isClosed();
   }
 }

@@ -22,7 +22,7 @@ final class InstanceCache<S, E> {
    * caller puts the instance back only after updating it successfully, so a partially updated state
    * is never cached.
    */
-  @Nullable ProcessInstance<S, E> take(String process) {
+  synchronized @Nullable ProcessInstance<S, E> take(String process) {
     ProcessInstance<S, E> removed = cached.remove(process);
     if (removed != null) {
       bytes -= removed.bytes();
@@ -30,7 +30,7 @@ final class InstanceCache<S, E> {
     return removed;
   }
 
-  void put(String process, ProcessInstance<S, E> instance) {
+  synchronized void put(String process, ProcessInstance<S, E> instance) {
     cached.put(process, instance);
     bytes += instance.bytes();
     Iterator<ProcessInstance<S, E>> eldest = cached.values().iterator();

@@ -44,6 +44,8 @@ public final class ProcessDefinition<S, E> {
   private final Map<String, String> deadlines = new HashMap<>();
   private UnaryOperator<JsonEvents> typeChanges = UnaryOperator.identity();
   private Duration lease = LEASE;
+  private Duration callTimeout = Timeouts.MAX;
+  private boolean fromNow;
   private ProcessLimits limits = ProcessLimits.DEFAULT;
 
   private ProcessDefinition(String name, Decider<Input<E>, S, Action> decider) {
@@ -62,6 +64,8 @@ public final class ProcessDefinition<S, E> {
     deadlines.putAll(other.deadlines);
     typeChanges = other.typeChanges;
     lease = other.lease;
+    callTimeout = other.callTimeout;
+    fromNow = other.fromNow;
     limits = other.limits;
   }
 
@@ -143,6 +147,32 @@ public final class ProcessDefinition<S, E> {
     return copy;
   }
 
+  /**
+   * Omits the events that precede the process manager's very first start. By default, it receives
+   * all events in the log, and fires their overdue deadlines at once. Later starts always continue
+   * from the checkpoint. A process may then begin with a later event, such as the payment for an
+   * older order.
+   */
+  public ProcessDefinition<S, E> fromNow() {
+    var copy = new ProcessDefinition<>(this);
+    copy.fromNow = true;
+    return copy;
+  }
+
+  /**
+   * Sets how long one call of a decider may take on a {@linkplain ProcessWorker#start started}
+   * worker, at least 1 ms. By default, there is no limit. A slower call is interrupted, and its
+   * process is stuck. Time spent waiting for the log does not count.
+   */
+  public ProcessDefinition<S, E> callTimeout(Duration timeout) {
+    Checks.argument(
+        timeout.compareTo(Duration.ofMillis(1)) >= 0,
+        "the call timeout must be at least 1 ms, but is " + timeout);
+    var copy = new ProcessDefinition<>(this);
+    copy.callTimeout = Timeouts.clamp(timeout);
+    return copy;
+  }
+
   /** Sets the limits for each process. The default is {@link ProcessLimits#DEFAULT}. */
   public ProcessDefinition<S, E> limits(ProcessLimits processLimits) {
     var copy = new ProcessDefinition<>(this);
@@ -163,6 +193,14 @@ public final class ProcessDefinition<S, E> {
 
   Duration lease() {
     return lease;
+  }
+
+  Duration callTimeout() {
+    return callTimeout;
+  }
+
+  boolean isFromNow() {
+    return fromNow;
   }
 
   ProcessLimits limits() {

@@ -1,11 +1,13 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,14 +35,15 @@ final class ProcessInstance<S, E> {
    * @param context the correlation and causation ids for the events that the step's commands
    *     produce
    */
-  record RecordedStep(ProcessStep step, long position, EventContext context) {}
+  record RecordedStep(ProcessStep step, long position, UUID eventId, EventContext context) {}
 
   private final ProcessDefinition<S, E> definition;
   private final JsonEvents json;
   private final StepLog log;
   private final String process;
   private final Map<UUID, RecordedStep> steps = new LinkedHashMap<>();
-  private OpenDeadlines deadlines;
+  private final OpenDeadlines deadlines;
+  private Decider<Input<E>, S, Action> decider;
   private S state;
   private long bytes;
 
@@ -62,26 +65,27 @@ final class ProcessInstance<S, E> {
     this.log = log;
     this.process = process;
     this.deadlines = new OpenDeadlines(definition::currentDeadlineName);
-    this.state = definition.decider().initial();
+    this.decider = definition.decider();
+    this.state = decider.initial();
+  }
+
+  String process() {
+    return process;
+  }
+
+  void monitorWith(CallMonitor monitor) {
+    decider = new MonitoredDecider<>(definition.decider(), monitor);
   }
 
   /**
-   * Reads and applies new steps. If the last known step no longer exists, the stream was truncated
-   * or rewritten, so the state is rebuilt from the start of the stream.
+   * Reads and applies new steps. Returns false if the last known step is gone, because the stream
+   * was deleted or the log has lost it. This instance must then be discarded.
    */
-  void catchUp() {
+  boolean catchUp() {
     RecordedEvent lastEvent = newestStepEvent;
     newestStepConfirmed = lastEvent == null;
     last = log.read(process, lastEvent == null ? 0 : lastEvent.revision(), this::apply);
-    if (!newestStepConfirmed) {
-      steps.clear();
-      deadlines = new OpenDeadlines(definition::currentDeadlineName);
-      state = definition.decider().initial();
-      bytes = 0;
-      newestStepEvent = null;
-      newestStepConfirmed = true;
-      last = log.read(process, 0, this::apply);
-    }
+    return newestStepConfirmed;
   }
 
   private void apply(ProcessStep step, RecordedEvent event) {
@@ -91,8 +95,11 @@ final class ProcessInstance<S, E> {
       return;
     }
     newestStepEvent = event;
+    last = event.revision();
     bytes += event.event().data().length + STEP_BYTES;
-    steps.put(step.input(), new RecordedStep(step, event.position(), StepLog.contextOf(event)));
+    steps.put(
+        step.input(),
+        new RecordedStep(step, event.position(), event.id(), StepLog.contextOf(event)));
     deadlines.apply(step, event);
     state = stateAfter(state, step);
   }
@@ -101,7 +108,7 @@ final class ProcessInstance<S, E> {
     S stateAfter = before;
     for (ProcessStep.Entry entry : step.entries()) {
       for (Action action : actions(entry)) {
-        stateAfter = definition.decider().evolve(stateAfter, action);
+        stateAfter = decider.evolve(stateAfter, action);
       }
     }
     return stateAfter;
@@ -132,7 +139,7 @@ final class ProcessInstance<S, E> {
    * Returns whether the input should still be delivered: the process has not ended and, if the
    * input is a deadline, the deadline is still pending.
    */
-  boolean shouldDeliver(Delivery<E> delivery) {
+  private boolean shouldDeliver(Delivery<E> delivery) {
     return last != Page.ENDED
         && !deadlines.isEnded()
         && (!(delivery.input() instanceof Input.Expired<E>)
@@ -141,18 +148,36 @@ final class ProcessInstance<S, E> {
 
   /**
    * Calls the decider with an input and writes the resulting step. If another worker has written a
-   * step first, nothing is written. Call {@link #catchUp} to see which step was stored.
+   * step first, nothing is written. Then call {@link #catchUp} to see which step was stored.
+   *
+   * @return false if the process does not accept the input
    */
-  void decide(Delivery<E> delivery) {
+  boolean decide(Delivery<E> delivery) {
+    if (!shouldDeliver(delivery)) {
+      return false;
+    }
     List<ProcessStep.Entry> entries =
-        definition.decider().decide(delivery.input(), state).stream()
+        decider.decide(delivery.input(), state).stream()
             .map(action -> entry(action, delivery.at()))
             .toList();
     var step = new ProcessStep(definition.name(), process, delivery.id(), delivery.at(), entries);
     checkLimits(step);
     // Evolve before writing, so that an action never reaches the log if evolve() throws for it.
     stateAfter(state, step);
-    log.write(step, last, delivery.context());
+    log.write(step, last, delivery.context(), this::apply);
+    return true;
+  }
+
+  /**
+   * Like {@link #decide}, but records that the input has no effect, without calling the decider.
+   */
+  boolean recordEmptyStep(UUID input) {
+    log.write(
+        new ProcessStep(definition.name(), process, input, Instant.EPOCH, List.of()),
+        last,
+        EventContext.NONE,
+        this::apply);
+    return last != Page.ENDED;
   }
 
   private void checkLimits(ProcessStep step) {

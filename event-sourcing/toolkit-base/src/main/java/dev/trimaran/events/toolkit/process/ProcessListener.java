@@ -1,9 +1,12 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.status.HungCall;
+import java.util.List;
+
 /**
  * Receives progress and failure notifications from a {@link ProcessWorker}, for metrics and alerts.
- * The methods run on the worker's thread and must return quickly. Exceptions that they throw are
- * logged.
+ * The methods run one at a time on the worker's threads, and must return quickly. Exceptions that
+ * they throw are logged.
  */
 public interface ProcessListener {
 
@@ -27,4 +30,10 @@ public interface ProcessListener {
    * Called when the worker is no longer active, because it was closed or another worker took over.
    */
   default void ended(String process) {}
+
+  /**
+   * Called when a call has run for longer than the lease, and when it ends. The list has all such
+   * calls.
+   */
+  default void hanging(String process, List<HungCall> calls) {}
 }

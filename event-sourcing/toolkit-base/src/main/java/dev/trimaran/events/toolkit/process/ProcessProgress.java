@@ -1,29 +1,81 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.worker.core.Checkpoint;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.history.History;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoint shared by the workers that run one process manager. Only one of those workers is
- * active at a time. The checkpoint tells the next active worker where to resume reading events and
- * {@link ProcessStep} records. Each such record (a step) lists the commands and deadlines of one
- * decision.
+ * The stored lease and checkpoint of a process manager or an event handler. See the module's {@code
+ * FORMATS.md}.
  *
- * @param owner the id of the active worker, or an empty string if there is none
+ * @param owner the ID of the lease holder, or an empty string if there is none
  * @param position the log position of the next event to read
  * @param deadlinesFrom the log position from which steps must be read to recover all pending
  *     deadlines
  * @param undoneFrom a log position; steps at or after it may contain commands that have not been
  *     executed yet
+ * @param stuck the processes that are set aside; a handler has a stream of its own for that
+ * @param details null if a release before 0.5.0 wrote the checkpoint
  */
 record ProcessProgress(
-    String owner, long position, long deadlinesFrom, long undoneFrom, List<Stuck> stuck) {
+    String owner,
+    long position,
+    long deadlinesFrom,
+    long undoneFrom,
+    List<Stuck> stuck,
+    @Nullable Details details) {
 
-  /** Returns progress that consists of a position only, like that of an event handler. */
-  static ProcessProgress at(long position) {
-    return new ProcessProgress("", position, 0, 0, List.of());
+  /** The reason of a process that is catching up. Earlier releases regard that process as stuck. */
+  static final String RESUMING = "waits for another retry";
+
+  /**
+   * The fields that earlier releases ignore.
+   *
+   * @param types see {@link Coverage}, also for {@code missed}
+   * @param dueUs see {@link Checkpoint#dueUs}
+   * @param nextRequest the revision of the first unread request, or -1 if nothing is stuck
+   * @param inputs the ID of each stuck process's failed input
+   * @param resuming the processes in {@code stuck} that are catching up
+   */
+  record Details(
+      List<String> types,
+      Map<String, Long> missed,
+      long dueUs,
+      long nextRequest,
+      Map<String, String> inputs,
+      List<String> resuming,
+      List<HungCall> hung,
+      @Nullable Evidence evidence) {
+
+    Details withMissed(Map<String, Long> other) {
+      return new Details(types, other, dueUs, nextRequest, inputs, resuming, hung, evidence);
+    }
+
+    /** Returns the details of a checkpoint that no instance of this release has loaded yet. */
+    static Details of(List<String> types, Map<String, Long> missed) {
+      return new Details(types, missed, 0, -1, Map.of(), List.of(), List.of(), null);
+    }
   }
 
-  ProcessProgress withOwner(String newOwner) {
-    return new ProcessProgress(newOwner, position, deadlinesFrom, undoneFrom, stuck);
+  /**
+   * What the checkpoint relies on. The log can lose it between its verification and the write.
+   *
+   * @param lastWrite the newest step or command
+   * @param fallback a position from which it is safe to continue in that case
+   */
+  record Evidence(@Nullable History history, OwnWrites.@Nullable Write lastWrite, long fallback) {}
+
+  /** Returns a free lease with a checkpoint that starts at a position. */
+  static ProcessProgress at(long position, List<String> types) {
+    return new ProcessProgress(
+        "", position, position, position, List.of(), Details.of(types, Map.of()));
+  }
+
+  ProcessProgress with(String newOwner, Details newDetails) {
+    return new ProcessProgress(newOwner, position, deadlinesFrom, undoneFrom, stuck, newDetails);
   }
 }

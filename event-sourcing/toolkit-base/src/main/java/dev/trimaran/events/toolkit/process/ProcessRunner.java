@@ -3,157 +3,148 @@ package dev.trimaran.events.toolkit.process;
 import dev.trimaran.events.toolkit.decider.CommandHandler;
 import dev.trimaran.events.toolkit.decider.ConflictException;
 import dev.trimaran.events.toolkit.decider.Decider;
-import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.decider.Decision;
+import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes inputs (events, expired deadlines and rejected commands) to processes, and executes the
- * commands that the processes send. A process is one instance of a process manager. The actions
- * chosen for each input are recorded in the log as a <em>step</em> before any of them is executed.
+ * Passes one input (an event or an expired deadline) to a process, and executes the commands that
+ * the process sends. The actions chosen for each input are recorded in the log as a <em>step</em>
+ * before any of them is executed.
  */
 final class ProcessRunner<S, E> {
 
-  /**
-   * The maximum number of consecutive rejected commands. A process that exceeds this limit is
-   * marked as stuck and receives no inputs until it is retried.
-   */
+  /** The maximum number of consecutive rejected commands. A process that exceeds it is stuck. */
   static final int MAX_REJECTIONS = 100;
 
   /** The maximum number of attempts to write a step when other workers write concurrently. */
   private static final int MAX_WRITE_ATTEMPTS = 20;
 
-  /**
-   * Wraps the exception with which a decider rejected a command, to distinguish it from other
-   * failures.
-   */
-  private static final class Rejection extends RuntimeException {
+  /** Steps or commands have been lost or deleted, so the worker must reload its checkpoint. */
+  static final class LostSteps extends RuntimeException {
     private static final long serialVersionUID = 1;
-
-    Rejection(RuntimeException cause) {
-      super(
-          cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage(),
-          cause);
-    }
   }
 
+  private final ProcessInstance<S, E> instance;
   private final ProcessDefinition<S, E> definition;
-  private final CommandHandler handler;
-  private final StepLog log;
   private final JsonEvents json;
-  private InstanceCache<S, E> instances = new InstanceCache<>();
-  private long executedUpTo;
+  private final CommandHandler handler;
+  private final OwnWrites writes;
+  private final CallMonitor monitor;
+  private final Deque<Delivery<E>> waiting = new ArrayDeque<>();
 
-  ProcessRunner(ProcessDefinition<S, E> definition, EventLog log, CommandHandler handler) {
+  ProcessRunner(
+      ProcessInstance<S, E> instance,
+      ProcessDefinition<S, E> definition,
+      JsonEvents json,
+      CommandHandler handler,
+      OwnWrites writes,
+      CallMonitor monitor) {
+    this.instance = instance;
     this.definition = definition;
+    this.json = json;
     this.handler = handler;
-    this.log = new StepLog(log, definition.name());
-    this.json = definition.json();
-  }
-
-  /** Discards all state that was derived from the log. */
-  void clear() {
-    instances = new InstanceCache<>();
-    executedUpTo = 0;
-  }
-
-  /** Returns the log that stores the steps of the processes. */
-  StepLog log() {
-    return log;
+    this.writes = writes;
+    this.monitor = monitor;
+    instance.monitorWith(monitor);
   }
 
   /**
-   * Passes an input to a process. If a command that the process sends is rejected, the rejection is
-   * passed to the process as a further input. For a duplicate input, the decider is not called
+   * Passes an input to the process. If a command that the process sends is rejected, the rejection
+   * is passed to the process as a further input. For a duplicate input, the decider is not called
    * again, but the recorded commands are resent in case some were not executed.
-   *
-   * @return the pending deadlines of the process
    */
-  Collection<Deadline> handle(String process, Delivery<E> first) {
-    ProcessInstance<S, E> instance = instance(process);
-    handle(instance, new ArrayDeque<>(List.of(first)));
-    return finish(process, instance);
+  void handle(Delivery<E> input) {
+    monitor.input(input.id().toString());
+    catchUp();
+    waiting.add(input);
+    handleWaiting();
   }
 
   /**
-   * Resends the commands of a process, in case some were not executed.
+   * Resends the commands of the steps from a position on, in case some were not executed.
    *
-   * @param from the position of the first step whose commands are resent
-   * @return the pending deadlines of the process
+   * @param skipped an input to omit, or whose remaining commands to omit if it has a step
    */
-  Collection<Deadline> resume(String process, long from) {
-    ProcessInstance<S, E> instance = instance(process);
-    instance.catchUp();
-    for (ProcessInstance.RecordedStep recordedStep : instance.stepsFrom(from)) {
-      Deque<Delivery<E>> rejections = new ArrayDeque<>();
-      execute(instance, recordedStep, rejections);
-      handle(instance, rejections);
+  void resume(long from, @Nullable UUID skipped) {
+    catchUp();
+    if (skipped != null) {
+      UUID id = instance.stepOf(skipped) == null ? skipped : skipMarker(skipped);
+      recordedStep(id, () -> instance.recordEmptyStep(id));
     }
-    return finish(process, instance);
+    for (ProcessInstance.RecordedStep recordedStep : instance.stepsFrom(from)) {
+      execute(recordedStep);
+      handleWaiting();
+    }
   }
 
-  private ProcessInstance<S, E> instance(String process) {
-    ProcessInstance<S, E> cached = instances.take(process);
-    return cached == null ? new ProcessInstance<>(definition, json, log, process) : cached;
+  private static UUID skipMarker(UUID input) {
+    return DerivedIds.id(input, "skipped");
   }
 
-  private Collection<Deadline> finish(String process, ProcessInstance<S, E> instance) {
-    instances.put(process, instance);
-    executedUpTo = Math.max(executedUpTo, instance.end());
-    return instance.deadlines().all();
+  private void catchUp() {
+    long confirmedBefore = instance.end();
+    if (!instance.catchUp() || writes.isLost(instance.process(), confirmedBefore)) {
+      throw new LostSteps();
+    }
   }
 
-  /** Returns the position after the last step whose commands this runner has executed. */
-  long executedUpTo() {
-    return executedUpTo;
-  }
-
-  private void handle(ProcessInstance<S, E> instance, Deque<Delivery<E>> waiting) {
+  private void handleWaiting() {
     for (int steps = 0; !waiting.isEmpty(); steps++) {
       if (steps > MAX_REJECTIONS) {
         throw new IllegalStateException(
-            String.format(
-                Locale.ROOT,
-                "the process had %d commands rejected in a row: it responds to each rejection with"
-                    + " another command that is rejected",
-                MAX_REJECTIONS));
+            "the process had "
+                + MAX_REJECTIONS
+                + " commands rejected in a row: it responds to each rejection with"
+                + " another command that is rejected");
       }
       Delivery<E> delivery = waiting.remove();
-      ProcessInstance.RecordedStep recordedStep = recordedStep(instance, delivery);
+      ProcessInstance.RecordedStep recordedStep =
+          recordedStep(delivery.id(), () -> instance.decide(delivery));
       if (recordedStep != null) {
-        execute(instance, recordedStep, waiting);
+        execute(recordedStep);
       }
     }
   }
 
   /**
-   * Returns the step for an input. If there is no step yet, calls the decider and records one.
-   * Returns null if the process has ended or the input is a deadline that is no longer pending.
+   * Returns the step for an input, or null if the process does not accept the input.
+   *
+   * @param record tries to write the step, and returns false if the input is not accepted
    */
-  private ProcessInstance.@Nullable RecordedStep recordedStep(
-      ProcessInstance<S, E> instance, Delivery<E> delivery) {
+  private ProcessInstance.@Nullable RecordedStep recordedStep(UUID input, BooleanSupplier record) {
+    monitor.input(input.toString());
     for (int attempt = 0; attempt <= MAX_WRITE_ATTEMPTS; attempt++) {
-      instance.catchUp();
-      ProcessInstance.RecordedStep recordedStep = instance.stepOf(delivery.id());
-      if (recordedStep != null || !instance.shouldDeliver(delivery)) {
+      ProcessInstance.RecordedStep recordedStep = instance.stepOf(input);
+      if (recordedStep != null) {
+        writes.add(instance.process(), recordedStep.position(), recordedStep.eventId());
         return recordedStep;
       }
-      instance.decide(delivery);
+      if (!record.getAsBoolean()) {
+        return null;
+      }
+      if (instance.stepOf(input) == null) {
+        catchUp();
+      }
     }
     throw new ConflictException("a process of " + definition.name(), MAX_WRITE_ATTEMPTS);
   }
 
-  private void execute(
-      ProcessInstance<S, E> instance,
-      ProcessInstance.RecordedStep recordedStep,
-      Collection<Delivery<E>> rejections) {
+  private void execute(ProcessInstance.RecordedStep recordedStep) {
     ProcessStep step = recordedStep.step();
+    monitor.input(step.input().toString());
+    if (instance.stepOf(skipMarker(step.input())) != null) {
+      return;
+    }
     for (int i = 0; i < step.entries().size(); i++) {
       if (step.entries().get(i) instanceof ProcessStep.Entry.Sent(String stream, var stored)) {
         List<Object> commands = json.fromJson(stored);
@@ -170,7 +161,7 @@ final class ProcessRunner<S, E> {
                   ? "the command was already rejected"
                   : recordedStep.context().call(() -> executeCommand(stream, command, id));
           if (reason != null) {
-            rejections.add(
+            waiting.add(
                 new Delivery<>(
                     rejection,
                     new Input.Refused<>(command, reason),
@@ -185,23 +176,38 @@ final class ProcessRunner<S, E> {
   /** Executes a command. Returns the reason if the command is rejected, or null if it succeeds. */
   @SuppressWarnings("unchecked") // The definition pairs each decider with its command class.
   private <X, Y> @Nullable String executeCommand(String stream, Object command, UUID id) {
-    var decider = (Decider<Object, X, Y>) definition.deciderOf(command);
-    Decider<Object, X, Y> rejecting =
+    var decider =
+        new MonitoredDecider<>((Decider<Object, X, Y>) definition.deciderOf(command), monitor);
+    var hasNoEvents = new AtomicBoolean();
+    Decider<Object, X, Y> observed =
         Decider.of(
             decider.initial(),
             (given, state) -> {
-              try {
-                return decider.decide(given, state);
-              } catch (RuntimeException e) {
-                throw ProgrammingErrors.isBug(e) ? e : new Rejection(e);
-              }
+              List<Y> events = decider.decide(given, state);
+              hasNoEvents.set(events.isEmpty());
+              return events;
             },
             decider::evolve);
     try {
-      handler.handle(stream, rejecting, command, id);
+      Decision<X, Y> decision = handler.handle(stream, observed, command, id);
+      if (decision.events().isEmpty() && !hasNoEvents.get()) {
+        // The command is a duplicate, whose events can be lost too. If it is still a duplicate
+        // afterward, the stream's last event vouches for them.
+        writes.addLastEvent(instance.process(), stream);
+        decision = handler.handle(stream, observed, command, id);
+      }
+      // No query finds the events of a system stream.
+      if (!decision.events().isEmpty() && !stream.startsWith("$")) {
+        writes.add(
+            instance.process(), decision.position(), EventIds.of(id, decision.events().size() - 1));
+      }
       return null;
-    } catch (Rejection e) {
-      return e.getMessage();
+    } catch (MonitoredDecider.Failure e) {
+      if (!e.isRejection()) {
+        throw e;
+      }
+      return Objects.requireNonNullElse(
+          e.thrown().getMessage(), e.thrown().getClass().getSimpleName());
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
@@ -84,14 +85,27 @@ final class StepLog {
 
   /**
    * Appends a step to its process's stream, unless another worker has appended a step since the
-   * stream was read. A conflict is not reported; read the stream again to see which step was
+   * stream was read. The consumer receives the step as a read would return it, unless it was not
    * written.
    *
    * @param last the stream's last revision when it was read, as defined by {@link Page#last}
    */
-  void write(ProcessStep step, long last, EventContext context) {
+  void write(
+      ProcessStep step,
+      long last,
+      EventContext context,
+      BiConsumer<ProcessStep, RecordedEvent> consumer) {
     var expected = last == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last);
     var event = JSON.write(DerivedIds.id(step.input(), step.process()), step, context);
-    log.append(Append.to(streamOf(step.process()), expected, List.of(event)));
+    String stream = streamOf(step.process());
+    // A repeated append has the ID of the stored step, but possibly another decision.
+    if (log.append(Append.to(stream, expected, List.of(event)))
+            instanceof AppendResult.Written written
+        && !written.repeated()) {
+      var recorded =
+          new RecordedEvent(
+              written.position(), stream, written.revisions().getFirst(), step.at(), event);
+      consumer.accept((ProcessStep) JSON.read(recorded).getFirst(), recorded);
+    }
   }
 }

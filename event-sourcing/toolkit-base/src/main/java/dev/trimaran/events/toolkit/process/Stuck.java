@@ -5,7 +5,8 @@ package dev.trimaran.events.toolkit.process;
  * Input}. The process is suspended until it is {@linkplain ProcessWorker#retry retried}. Other
  * processes are not affected.
  *
- * <p>In a {@link HandlerStatus}, this record describes a stuck stream, and the key is its name.
+ * <p>For an event handler or a projection, this record describes a stuck stream, and the key is its
+ * name.
  *
  * @param key the id of the process. If the failure occurred while an event was being read, the
  *     process is unknown. The key is then {@code stream:} followed by the name of the event's

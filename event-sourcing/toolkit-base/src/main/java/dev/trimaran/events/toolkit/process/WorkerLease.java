@@ -1,191 +1,223 @@
 package dev.trimaran.events.toolkit.process;
 
-import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
-import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.log.StreamAppend;
-import dev.trimaran.events.toolkit.reset.EventStoreResets;
-import dev.trimaran.events.toolkit.serialization.JsonEvents;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayList;
+import dev.trimaran.events.toolkit.status.WorkerException;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.Result;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Elects one active worker among the workers of a process manager or event handler. The active
- * worker holds a lease, which it renews by writing its progress to a shared stream. Each write is
- * conditional on the revision of the previous write. If a worker has been replaced, its next write
- * therefore fails.
- *
- * <p>A standby worker takes over when it has seen no write for the lease duration. The standby
- * measures that time on its own clock, so clocks do not have to be synchronized.
+ * One instance's view of the lease of an event handler or a process manager. Each write is
+ * conditional on the previous write, so it fails if another instance has taken over. Only the
+ * lease's lane uses this class, except where a method says otherwise.
  */
 final class WorkerLease {
+  final String id = UUID.randomUUID().toString();
 
-  private static final JsonEvents JSON =
-      JsonEvents.of(ProcessProgress.class).named(ProcessProgress.class, "ProcessProgress");
+  private final WorkerLog streams;
+  private final List<String> types;
+  private final boolean fromNow;
 
-  /** A sentinel that differs from every real revision. */
-  private static final long UNKNOWN_REVISION = -2;
+  /** A lease that a test cluster has restored may name an instance that has been closed since. */
+  private final long restoredEvents;
 
-  private final EventLog log;
-  private final String stream;
-  private final Duration lease;
-  private final InstantSource clock;
-  private final LongSupplier start;
-  private final String workerId = UUID.randomUUID().toString();
-  private ProcessProgress progress = ProcessProgress.at(0);
-  private long revision = UNKNOWN_REVISION;
-  private Instant lastWriteTime = Instant.MIN;
-  private boolean held;
+  /** The IDs of the writes whose outcome is unknown. */
+  private final Set<UUID> inDoubt = new HashSet<>();
 
-  /** Whether the outcome of the last write is unknown, as after an interrupt. */
-  private boolean inDoubt;
+  private @Nullable UUID event;
+  private long writtenAt;
+  private long revision = Page.NONE;
+  private boolean isRestored;
+  private boolean isFromEarlierRelease;
+  private boolean expectsHandover;
+  private boolean needsLimit;
 
-  /**
-   * Creates a lease. {@code start} supplies the first position to read if there is no saved
-   * progress.
-   */
-  WorkerLease(
-      EventLog log, String stream, Duration lease, InstantSource clock, LongSupplier start) {
-    this.log = log;
-    this.stream = stream;
-    this.start = start;
-    this.lease = lease;
-    this.clock = clock;
+  /** The last known checkpoint, always with details. Any thread may read it. */
+  private volatile ProcessProgress progress;
+
+  /** The position of this instance's first write. Any thread may read it. */
+  private volatile long joinedAt = Long.MAX_VALUE;
+
+  WorkerLease(WorkerLog streams, List<String> types, boolean fromNow, long restoredEvents) {
+    this.streams = streams;
+    this.types = types;
+    this.fromNow = fromNow;
+    this.restoredEvents = restoredEvents;
+    this.progress = ProcessProgress.at(0, types);
   }
 
-  /** Returns whether this worker is active. */
-  boolean isHeld() {
-    return held;
-  }
-
-  /** Tries to acquire the lease, and returns whether this worker is now active. */
-  boolean claim() {
-    Page newest = refresh();
-    boolean free =
-        progress.owner().isEmpty()
-            || progress.owner().equals(workerId)
-            || predatesReset(newest)
-            || !clock.instant().isBefore(lastWriteTime.plus(lease));
-    return free && write(progress);
-  }
-
-  /** Saves the starting position, unless there is saved progress. Does not acquire the lease. */
-  void create() {
-    if (refresh().events().isEmpty()) {
-      append(progress, "", List.of());
-    }
-  }
-
-  /** Reads the lease, and returns whether its newest write is from this worker. */
-  boolean isLastWriter() {
-    refresh();
-    return progress.owner().equals(workerId);
-  }
-
-  private Page refresh() {
-    Page newest = log.read(Read.stream(stream).upToDate().backwards().atMost(1));
-    if (newest.last() != revision) {
-      progress =
-          newest.events().isEmpty()
-              ? ProcessProgress.at(start.getAsLong())
-              : progressOf(newest.events().getFirst());
-      revision = newest.last();
-      lastWriteTime = clock.instant();
-    }
-    return newest;
-  }
-
-  static ProcessProgress progressOf(RecordedEvent event) {
-    return (ProcessProgress) JSON.read(event).getFirst();
-  }
-
-  /** A lease that a test cluster has restored may name a worker that has been closed since. */
-  private boolean predatesReset(Page newest) {
-    long kept = EventStoreResets.latest(log::endpoints).awaitEvents();
-    return newest.events().stream().anyMatch(event -> event.position() < kept);
-  }
-
-  /** Discards the lease without writing to the log. */
-  void clear() {
-    inDoubt = false;
-    held = false;
-    revision = UNKNOWN_REVISION;
-  }
-
-  /** Returns the most recently saved progress. */
   ProcessProgress progress() {
     return progress;
   }
 
-  /** Returns whether this worker should write again to renew its lease. */
-  boolean isRenewalDue() {
-    return !clock.instant().isBefore(lastWriteTime.plus(lease.dividedBy(3)));
+  ProcessProgress.Details details() {
+    return Objects.requireNonNull(progress.details());
   }
 
-  /** Saves the progress. Returns false if another worker has taken over. */
-  boolean write(ProcessProgress newProgress) {
-    return write(newProgress, List.of());
+  /** Returns the write that has just succeeded. */
+  OwnWrites.Write lastWrite() {
+    return new OwnWrites.Write(writtenAt, Objects.requireNonNull(event));
   }
 
-  /** Saves the progress atomically with other writes, which the lease therefore also fences. */
-  boolean write(ProcessProgress newProgress, List<StreamAppend> others) {
-    return revision != UNKNOWN_REVISION && append(newProgress, workerId, others);
+  long joinedAt() {
+    return joinedAt;
   }
 
-  /** Releases the lease, so that another worker can take over immediately. */
-  void release() {
-    if (inDoubt) {
-      // The write in doubt may still be on its way, and then defeats the first attempt.
-      for (int attempt = 0; attempt < 2 && isLastWriter(); attempt++) {
-        append(progress, "", List.of());
-      }
-    } else if (held) {
-      append(progress, "", List.of());
+  boolean isFromEarlierRelease() {
+    return isFromEarlierRelease;
+  }
+
+  /** Creates the checkpoint if there is none, without acquiring the lease. */
+  void prepare() {
+    if (event == null) {
+      streams.register();
+      refresh();
+    }
+    if (event == null
+        && !write(
+            ProcessProgress.at(fromNow ? streams.end() : 0, types),
+            new WorkerLog.State(types, List.of(), List.of()))) {
+      refresh();
     }
   }
 
-  private boolean append(ProcessProgress newProgress, String owner, List<StreamAppend> others) {
+  /** Reads the lease, and returns whether it is unchanged, except by this instance. */
+  boolean refresh() {
+    Page page = streams.lease();
+    if (page.events().isEmpty()) {
+      if (event != null) {
+        // Starting again would repeat every side effect.
+        throw new WorkerException(
+            streams.label()
+                + " has stopped, because its checkpoint was deleted or the log has lost it:"
+                + " restart the application to start it as a new "
+                + streams.kind().word);
+      }
+      revision = page.last();
+      return false;
+    }
+    RecordedEvent newest = page.events().getFirst();
+    if (newest.id().equals(event)) {
+      return true;
+    }
+    ProcessProgress stored = WorkerLog.decode(newest, ProcessProgress.class);
+    progress = withDetails(stored);
+    isFromEarlierRelease = stored.details() == null;
+    isRestored = newest.position() < restoredEvents;
+    event = newest.id();
+    revision = newest.revision();
+    boolean isOwn = inDoubt.contains(event);
+    inDoubt.clear();
+    return isOwn;
+  }
+
+  /**
+   * Completes the checkpoint of an earlier release, which records no missed types. For a handler,
+   * they follow from the checkpoints that this instance has seen. Any thread may call this method.
+   */
+  ProcessProgress withDetails(ProcessProgress stored) {
+    if (stored.details() != null) {
+      return stored;
+    }
+    List<String> followed = streams.state().types();
+    ProcessProgress known = progress;
+    var coverage =
+        new Coverage(stored.position(), followed.isEmpty() ? types : followed, details().missed())
+            .missing(
+                types,
+                event == null ? stored.position() : Math.min(stored.position(), known.position()));
+    return stored.with(
+        stored.owner(), ProcessProgress.Details.of(coverage.types(), coverage.missed()));
+  }
+
+  Result.Observed observe(long wallUs) {
+    if (event == null) {
+      prepare();
+    } else {
+      refresh();
+    }
+    String owner = isRestored ? "" : progress.owner();
+    boolean isOwn = owner.equals(id);
+    return new Result.Observed(
+        owner, isOwn, revision, !owner.isEmpty() && !isOwn && hasWork(wallUs), details().types());
+  }
+
+  private boolean hasWork(long wallUs) {
+    ProcessProgress.Details details = details();
+    return details.dueUs() <= wallUs
+        || (details.nextRequest() >= 0 && streams.hasRequest(details.nextRequest()))
+        || !streams
+            .firstPage(
+                Read.matching(streams.inputs(details.types())).from(progress.position()).atMost(1))
+            .events()
+            .isEmpty();
+  }
+
+  void announce() {
+    expectsHandover |= !details().types().containsAll(types);
+    joinedAt = Math.min(joinedAt, streams.announce(id, types));
+  }
+
+  boolean claim() {
+    ProcessProgress.Details stored = details();
+    // This instance may write events of an added type, and then crash before its first checkpoint.
+    Coverage known =
+        new Coverage(progress.position(), stored.types(), stored.missed())
+            .missing(types, progress.position());
+    return write(progress.with(id, stored.withMissed(known.missed())), null);
+  }
+
+  /** Frees the lease if it names this instance. The checkpoint is the one that the log has now. */
+  void release() {
+    // A write in doubt may still be on its way, and then defeats the first attempt.
+    for (int attempt = 0;
+        attempt < 2 && (expectsHandover || !inDoubt.isEmpty() || progress.owner().equals(id));
+        attempt++) {
+      if (streams.lease().events().isEmpty()) {
+        return;
+      }
+      refresh();
+      if (!progress.owner().equals(id) || write(progress.with("", details()), null)) {
+        return;
+      }
+    }
+  }
+
+  /** Returns false if the lease has changed since it was last read or written. */
+  boolean write(ProcessProgress next, WorkerLog.@Nullable State state) {
+    if (needsLimit) {
+      streams.log().append(Append.limit(streams.leaseStream(), 1));
+      needsLimit = false;
+    }
+    UUID attempt = UUID.randomUUID();
+    inDoubt.add(attempt);
     var expected =
         revision == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(revision);
-    var event = JSON.write(UUID.randomUUID(), newProgress.withOwner(owner), EventContext.NONE);
-    List<StreamAppend> writes = new ArrayList<>(others);
-    writes.addFirst(new StreamAppend(stream, expected, List.of(event)));
-    inDoubt = true;
-    boolean saved =
-        switch (log.append(new Append(writes, null))) {
-          case AppendResult.Written written -> {
-            revision = written.revisions().getFirst();
-            lastWriteTime = clock.instant();
-            progress = newProgress.withOwner(owner);
-            yield true;
-          }
-          case AppendResult.Refused ignored -> {
-            revision = UNKNOWN_REVISION;
-            yield false;
-          }
-          case AppendResult.ConditionFailed ignored -> {
-            revision = UNKNOWN_REVISION;
-            yield false;
-          }
-        };
-    inDoubt = false;
-    held = saved && !owner.isEmpty();
-    if (saved && Long.bitCount(revision + 1) == 1) {
-      log.append(
-          // Limit the stream to its newest event. The limit is set again each time the stream's
-          // event count doubles, in case an earlier attempt was lost.
-          Append.limit(stream, 1));
+    if (!(streams.writeLease(attempt, expected, next, state)
+        instanceof AppendResult.Written written)) {
+      inDoubt.remove(attempt);
+      return false;
     }
-    return held;
+    inDoubt.clear();
+    event = attempt;
+    writtenAt = written.position();
+    revision = written.revisions().getFirst();
+    progress = next;
+    isRestored = false;
+    isFromEarlierRelease = false;
+    joinedAt = Math.min(joinedAt, written.position());
+    // The limit is set again each time the stream's length doubles, in case an instance crashed.
+    needsLimit = Long.bitCount(revision + 1) == 1;
+    return true;
   }
 }

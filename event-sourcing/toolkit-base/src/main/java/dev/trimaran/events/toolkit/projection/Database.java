@@ -36,6 +36,11 @@ final class Database {
     T map(ResultSet row) throws SQLException;
   }
 
+  /** Returns whether other code may be waiting for a connection that is open. */
+  boolean mayBePooled() {
+    return !(source instanceof JdbcDatabase);
+  }
+
   /** Opens a connection with auto-commit disabled. */
   Connection open() throws SQLException {
     Connection db = source.getConnection();
@@ -44,7 +49,7 @@ final class Database {
       dialect(db).configure(db);
       db.setAutoCommit(false);
       return db;
-    } catch (SQLException | RuntimeException e) {
+    } catch (SQLException | RuntimeException | Error e) {
       try (db) {
         throw e;
       }

@@ -9,6 +9,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -103,6 +105,21 @@ enum Dialect {
     }
   }
 
+  /**
+   * Ends the transaction of a connection whose thread does not return, and closes the connection.
+   */
+  void abort(Connection db) {
+    try (db) {
+      if (this == POSTGRESQL) {
+        db.abort(Runnable::run);
+      } else {
+        db.rollback();
+      }
+    } catch (SQLException e) {
+      // The connection is closed, which also ends the transaction.
+    }
+  }
+
   /** Returns whether DDL statements implicitly commit the transaction. */
   boolean ddlCommits() {
     return this == H2;
@@ -193,7 +210,8 @@ enum Dialect {
   }
 
   private static boolean anyCause(Throwable failure, Predicate<SQLException> predicate) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Throwable cause = failure; cause != null && seen.add(cause); cause = cause.getCause()) {
       if (cause instanceof SQLException sql && predicate.test(sql)) {
         return true;
       }

@@ -1,12 +1,10 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.Page;
-import dev.trimaran.events.toolkit.subscription.Subscription;
+import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the blocking operations of projection worker threads, so that {@link #close} can interrupt a
@@ -18,10 +16,10 @@ final class InterruptibleWaits {
   private final Set<Thread> waiting = new HashSet<>();
   private boolean closed;
 
-  Page next(Subscription subscription, Duration wait) throws InterruptedException {
+  Page read(HistoryReader reader, long from) throws InterruptedException {
     enter();
     try {
-      return subscription.next(wait);
+      return reader.read(from);
     } finally {
       leave();
     }
@@ -31,16 +29,6 @@ final class InterruptibleWaits {
     enter();
     try {
       Thread.sleep(pause);
-    } finally {
-      leave();
-    }
-  }
-
-  /** Waits for a latch, for at most the given time. */
-  void await(CountDownLatch latch, Duration wait) throws InterruptedException {
-    enter();
-    try {
-      var unused = latch.await(wait.toNanos(), TimeUnit.NANOSECONDS);
     } finally {
       leave();
     }

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.events.toolkit.worker.FailureText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -101,10 +102,11 @@ final class Outbox {
   private boolean deliver(Connection db, Row row, Effect.Receiver receiver) throws SQLException {
     try {
       receiver.deliver(row.effect());
-    } catch (Exception e) { // record any failure and retry later
-      interrupted = e instanceof InterruptedException;
+      interrupted = Thread.interrupted();
+    } catch (Exception | Error e) { // record any failure and retry later
+      interrupted = Thread.interrupted() || e instanceof InterruptedException;
       long due = clock.millis() + RETRY_BACKOFF.pause(row.effect().attempt()).toMillis();
-      String failure = Quarantine.truncate(e.toString());
+      String failure = FailureText.of(e, Quarantine.MAX_FAILURE_LENGTH);
       updateRow(
           db, "UPDATE trimaran_outbox SET due_ms = ?, failure = ?" + WHERE_KEY, row, due, failure);
       return false;

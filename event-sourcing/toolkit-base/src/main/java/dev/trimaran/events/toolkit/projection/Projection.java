@@ -3,12 +3,17 @@ package dev.trimaran.events.toolkit.projection;
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -39,18 +44,21 @@ public final class Projection {
   private final List<String> schema;
   private final Map<Class<?>, Handler<Object>> classes;
   private final Map<String, Handler<RecordedEvent>> types;
+  private final Duration callTimeout;
 
-  private Projection(
+  Projection(
       String name,
       int version,
       List<String> schema,
       Map<Class<?>, Handler<Object>> classes,
-      Map<String, Handler<RecordedEvent>> types) {
+      Map<String, Handler<RecordedEvent>> types,
+      Duration callTimeout) {
     this.name = name;
     this.version = version;
     this.schema = schema;
     this.classes = classes;
     this.types = types;
+    this.callTimeout = callTimeout;
   }
 
   /**
@@ -63,7 +71,7 @@ public final class Projection {
     Checks.argument(
         NAME.matcher(name).matches(),
         "a projection name must be a letter followed by up to 99 letters, digits, '_', '.' or '-'");
-    return new Projection(name, 1, List.of(), Map.of(), Map.of());
+    return new Projection(name, 1, List.of(), Map.of(), Map.of(), Timeouts.MAX);
   }
 
   /**
@@ -109,7 +117,7 @@ public final class Projection {
                 .formatted(index));
       }
     }
-    return new Projection(name, version, updated, classes, types);
+    return new Projection(name, version, updated, classes, types, callTimeout);
   }
 
   /**
@@ -122,7 +130,7 @@ public final class Projection {
   public <E> Projection on(Class<E> event, Handler<? super E> handler) {
     Map<Class<?>, Handler<Object>> updated = new LinkedHashMap<>(classes);
     updated.put(event, (value, db) -> handler.on(event.cast(value), db));
-    return new Projection(name, version, schema, updated, types);
+    return new Projection(name, version, schema, updated, types, callTimeout);
   }
 
   /**
@@ -132,7 +140,7 @@ public final class Projection {
   public Projection onType(String type, Handler<RecordedEvent> handler) {
     Map<String, Handler<RecordedEvent>> updated = new LinkedHashMap<>(types);
     updated.put(type, handler);
-    return new Projection(name, version, schema, classes, updated);
+    return new Projection(name, version, schema, classes, updated, callTimeout);
   }
 
   /**
@@ -143,7 +151,23 @@ public final class Projection {
    * @param number the version; the default is 1
    */
   public Projection version(int number) {
-    return new Projection(name, number, schema, classes, types);
+    return new Projection(name, number, schema, classes, types, callTimeout);
+  }
+
+  /**
+   * Sets how long a handler may take for one event while the projection runs in the background, at
+   * least 1 ms. By default, there is no limit. A slower call is interrupted, its transaction is
+   * rolled back, and its stream is {@linkplain Quarantined quarantined}.
+   */
+  public Projection callTimeout(Duration timeout) {
+    Checks.argument(
+        timeout.compareTo(Duration.ofMillis(1)) >= 0,
+        "the call timeout must be at least 1 ms, but is " + timeout);
+    return new Projection(name, version, schema, classes, types, Timeouts.clamp(timeout));
+  }
+
+  Duration callTimeout() {
+    return callTimeout;
   }
 
   public String name() {
@@ -201,10 +225,16 @@ public final class Projection {
     }
   }
 
+  /** Returns the types of the events that this projection handles. */
+  List<String> types(EventSerializer events) {
+    Set<String> names = new TreeSet<>(types.keySet());
+    classes.keySet().forEach(event -> names.addAll(events.typesOf(event)));
+    return List.copyOf(names);
+  }
+
   /** Returns the query for the events that this projection handles. */
   EventQuery query(EventSerializer events) {
-    List<String> typeNames = new ArrayList<>(types.keySet());
-    classes.keySet().forEach(event -> typeNames.addAll(events.typesOf(event)));
+    List<String> typeNames = types(events);
     Checks.argument(
         !typeNames.isEmpty(),
         "projection " + name + " handles no events: add a handler with on or onType");
@@ -212,7 +242,15 @@ public final class Projection {
   }
 
   /** Passes an event to its handler. */
-  void apply(RecordedEvent event, EventSerializer events, ReadModel db) throws Exception {
+  void apply(RecordedEvent event, EventSerializer events, ReadModel db, CallMonitor monitor)
+      throws Exception {
+    monitor.run(() -> {
+      apply(event, events, db);
+      return true;
+    });
+  }
+
+  private void apply(RecordedEvent event, EventSerializer events, ReadModel db) throws Exception {
     Handler<RecordedEvent> rawHandler = types.get(event.type());
     if (rawHandler != null) {
       rawHandler.on(event, db);

@@ -1,12 +1,12 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.events.toolkit.log.EventLogException;
-import dev.trimaran.events.toolkit.log.EventQuery;
-import dev.trimaran.events.toolkit.log.Page;
-import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
-import java.util.Locale;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The dependencies of a running projection: log, database and options. */
 record ProjectionContext(
@@ -15,7 +15,8 @@ record ProjectionContext(
     Database database,
     ProjectionRegistry registry,
     Options options,
-    ProjectionReporter reporter) {
+    ProjectionReporter reporter,
+    Map<String, Set<String>> abandonedKeys) {
 
   /** Creates a context without listeners. */
   ProjectionContext(
@@ -24,44 +25,30 @@ record ProjectionContext(
       Database database,
       ProjectionRegistry registry,
       Options options) {
-    this(log, events, database, registry, options, new ProjectionReporter());
+    this(
+        log,
+        events,
+        database,
+        registry,
+        options,
+        new ProjectionReporter(),
+        new ConcurrentHashMap<>());
   }
 
   ProjectionContext with(ProjectionReporter other) {
-    return new ProjectionContext(log, events, database, registry, options, other);
+    return new ProjectionContext(log, events, database, registry, options, other, abandonedKeys);
   }
 
   /**
-   * Checks that the log contains all events that a read model has already processed.
-   *
-   * @param nextPosition the first position that the read model has not processed
-   * @return true if the check passed, or false if the event store is currently unavailable
-   * @throws ProjectionException if the log ends before that position, which means that the log was
-   *     restored from an older backup or replaced
+   * Returns the streams whose calls have timed out and still run. A retry must not overlap them.
    */
-  boolean verifyLogReaches(String projection, long nextPosition) {
-    if (nextPosition == 0) {
-      return true;
-    }
-    Page end;
-    try {
-      end = log.read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate());
-    } catch (EventLogException e) {
-      if (e.kind() != EventLogException.Kind.UNAVAILABLE) {
-        throw e;
-      }
-      return false;
-    }
-    if (nextPosition > end.last() + 1) {
-      throw new ProjectionException(
-          String.format(
-              Locale.ROOT,
-              "projection %s has handled all events before position %d, but the log ends before %d:"
-                  + " reset the projection, because the log was restored from a backup or replaced",
-              projection,
-              nextPosition,
-              end.last() + 1));
-    }
-    return true;
+  Set<String> abandonedKeys(Projection projection) {
+    return abandonedKeys.computeIfAbsent(
+        projection.name(), unused -> ConcurrentHashMap.newKeySet());
+  }
+
+  /** Returns a monitor for calls outside a worker. */
+  CallMonitor newMonitor(Projection projection) {
+    return new CallMonitor(WorkerClock.SYSTEM, abandonedKeys(projection));
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a projection fails. The message or the cause gives the reason. */
@@ -18,6 +19,16 @@ public final class ProjectionException extends RuntimeException {
             reason.getCause());
     failure.ofSchema = true;
     return failure;
+  }
+
+  static ProjectionException ofLostHistory(String projection, LostHistoryException reason) {
+    return new ProjectionException(
+        "projection "
+            + projection
+            + " "
+            + reason.getMessage()
+            + ": reset the projection, because the log has lost events in a failover or a restore."
+            + " If this is another log, give the projection a database or a schema of its own");
   }
 
   boolean isSchemaError() {

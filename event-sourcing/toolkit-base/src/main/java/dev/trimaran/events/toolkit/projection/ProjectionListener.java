@@ -1,5 +1,8 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.status.HungCall;
+import java.util.List;
+
 /**
  * Receives progress and failure notifications for a {@link Projector}'s projections, for metrics
  * and alerts. The methods are called concurrently by the threads that write the tables, so they
@@ -24,4 +27,10 @@ public interface ProjectionListener {
    * over.
    */
   default void ended(String projection) {}
+
+  /**
+   * Called when a call has run for longer than the lease, and when it ends. The list has all such
+   * calls.
+   */
+  default void hanging(String projection, List<HungCall> calls) {}
 }

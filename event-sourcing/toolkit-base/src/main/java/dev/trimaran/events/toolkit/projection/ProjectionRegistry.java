@@ -70,13 +70,25 @@ final class ProjectionRegistry {
             PRIMARY KEY (projection, event_position, ordinal, generation))\
           """,
           """
+          CREATE TABLE IF NOT EXISTS trimaran_checkpoint_details (
+            projection VARCHAR(100) NOT NULL, generation INT NOT NULL, part INT NOT NULL,
+            epoch BIGINT NOT NULL, details VARCHAR NOT NULL,
+            PRIMARY KEY (projection, generation, part))\
+          """,
+          """
+          CREATE TABLE IF NOT EXISTS trimaran_notes (
+            projection VARCHAR(100) NOT NULL, kind VARCHAR(10) NOT NULL, event_position BIGINT NOT NULL,
+            stream VARCHAR NOT NULL, since_ms BIGINT NOT NULL,
+            PRIMARY KEY (projection, kind, event_position))\
+          """,
+          """
           CREATE INDEX IF NOT EXISTS trimaran_outbox_waiting
           ON trimaran_outbox (projection, stream, due_ms)\
           """);
 
   /**
-   * The format version of the registry tables. A release that changes the tables must increment it
-   * and migrate older tables. Tables without a stored version have format 1.
+   * The format version of the registry tables. A release whose changes older releases cannot ignore
+   * must increment it and migrate older tables. Tables without a stored version have format 1.
    */
   static final int FORMAT_VERSION = 1;
 
@@ -161,11 +173,50 @@ final class ProjectionRegistry {
     }
     Ownership taken = find(db, name);
     if (taken != null) {
-      String fence =
-          "UPDATE trimaran_checkpoints SET epoch = ? WHERE projection = ? AND generation = ?";
-      update(db, fence, taken.epoch(), name, taken.generation());
+      fence(db, taken);
+      Notes.replaceHung(db, name, List.of());
     }
     return taken;
+  }
+
+  /** Stores a new epoch in the checkpoints, and in those of their details that are valid. */
+  private static void fence(Connection db, Ownership taken) throws SQLException {
+    String where = " WHERE projection = ? AND generation = ?";
+    String name = taken.projection();
+    List<Long> epochs =
+        query(
+            db,
+            "SELECT DISTINCT epoch FROM trimaran_checkpoints" + where,
+            row -> row.getLong(1),
+            name,
+            taken.generation());
+    update(
+        db,
+        "UPDATE trimaran_checkpoints SET epoch = ?" + where,
+        taken.epoch(),
+        name,
+        taken.generation());
+    for (long epoch : epochs) {
+      update(
+          db,
+          "UPDATE trimaran_checkpoint_details SET epoch = ?" + where + " AND epoch = ?",
+          taken.epoch(),
+          name,
+          taken.generation(),
+          epoch);
+    }
+  }
+
+  /** Returns the ID of the lease holder, or an empty string if the lease is free or has expired. */
+  String holder(Connection db, String name) throws SQLException {
+    return String.join(
+        "",
+        query(
+            db,
+            "SELECT owner FROM trimaran_projections WHERE name = ? AND lease_until_ms > ?",
+            row -> row.getString(1),
+            name,
+            clock.millis()));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.status.HungCall;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 /** Logs projection failures, and notifies listeners of failures and progress. */
 final class ProjectionReporter {
 
-  private static final System.Logger LOG = System.getLogger(Projector.class.getName());
+  static final System.Logger LOG = System.getLogger(Projector.class.getName());
 
   private final BiConsumer<String, Quarantined> onQuarantine;
   private final List<ProjectionListener> listeners;
@@ -41,7 +42,7 @@ final class ProjectionReporter {
   /** Reports that a stream has been quarantined (suspended) because one of its events failed. */
   void quarantined(String projection, Quarantined stream, Throwable reason) {
     var exception = new QuarantineException(projection, stream);
-    LOG.log(System.Logger.Level.ERROR, exception.getMessage(), reason);
+    call(() -> LOG.log(System.Logger.Level.ERROR, exception.getMessage(), reason));
     call(() -> onQuarantine.accept(projection, stream));
     failed(projection, reason);
   }
@@ -52,14 +53,9 @@ final class ProjectionReporter {
    */
   void skipped(String projection, RecordedEvent event, Throwable reason) {
     String message = "projection " + projection + " skipped ";
-    LOG.log(System.Logger.Level.ERROR, message + Quarantine.describe(event, reason), reason);
+    call(() ->
+        LOG.log(System.Logger.Level.ERROR, message + Quarantine.describe(event, reason), reason));
     failed(projection, reason);
-  }
-
-  /** Logs that the whole projection has failed and will be retried. */
-  void logFailure(String projection, Throwable reason) {
-    String message = "projection " + projection + " failed and will be retried";
-    LOG.log(System.Logger.Level.WARNING, message, reason);
   }
 
   /**
@@ -78,6 +74,10 @@ final class ProjectionReporter {
     notifyListeners(listener -> listener.failed(projection, reason));
   }
 
+  void hanging(String projection, List<HungCall> calls) {
+    notifyListeners(listener -> listener.hanging(projection, calls));
+  }
+
   void ended(String projection) {
     notifyListeners(listener -> listener.ended(projection));
   }
@@ -89,7 +89,7 @@ final class ProjectionReporter {
   private static void call(Runnable listener) {
     try {
       listener.run();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       LOG.log(System.Logger.Level.WARNING, "a projection listener threw an exception", e);
     }
   }

@@ -2,17 +2,22 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.events.toolkit.reset.EventStoreResets;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.worker.RunningWorker;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps read models in a database up to date with an event log.
@@ -26,7 +31,8 @@ import javax.sql.DataSource;
  * }
  * }</pre>
  *
- * <p>Each worker holds one database connection, and each projection occasionally uses one more.
+ * <p>A worker borrows a connection for each batch, so the data source should be a pool or a {@link
+ * JdbcDatabase}.
  */
 public final class Projector {
 
@@ -35,9 +41,9 @@ public final class Projector {
   private final TableGenerations generations;
 
   /**
-   * The names of all projections that were started, each with the {@link EventStoreResets#count} at
-   * its latest start. The copies that {@link #onQuarantine} and {@link #reportingTo} return share
-   * this map.
+   * The names of all projections that were started, each with the {@link RunningWorker#resetNumber}
+   * at its latest start. The copies that {@link #onQuarantine} and {@link #reportingTo} return
+   * share this map.
    */
   private final Map<String, Long> startedProjections;
 
@@ -92,20 +98,16 @@ public final class Projector {
   // ---- running
 
   /**
-   * Runs a projection on the threads that call {@link RunningProjection#await}, without a
-   * background thread. To see the result of an append in the read model, pass the append's position
-   * to {@code await}, which applies all events up to that position.
+   * Runs a projection for a test. It does not commit with the append: it runs on the threads that
+   * call {@link RunningProjection#await}, without a background thread. To see the result of an
+   * append in the read model, pass the append's position to {@code await}, which applies all events
+   * up to that position.
    *
    * <p>The tables normally exist when this method returns. If they could not be created, {@code
    * await} tries again, and throws if creation still fails.
    */
   public RunningProjection inline(Projection projection) {
-    return start(
-        projection,
-        () -> {
-          var run = new InlineRun(context, generations, projection);
-          return new ReportingRun(run.start(), run::status, context.log());
-        });
+    return reporting(projection, owned(projection, OwnedProjection.INLINE).startInline());
   }
 
   /**
@@ -131,34 +133,23 @@ public final class Projector {
    * updates.
    */
   public RunningProjection async(Projection projection, int workers) {
-    return start(
-        projection,
-        () -> {
-          var run = new AsyncRun(context, generations, validate(projection), validate(workers));
-          return new ReportingRun(run.start(), run::status, context.log());
-        });
+    return reporting(projection, owned(validate(projection), validate(workers)).start());
   }
 
-  private RunningProjection start(Projection projection, Supplier<ReportingRun> newRun) {
-    String name = projection.name();
-    return ResettableRun.start(
-        context,
-        name,
-        () -> {
-          long resets = EventStoreResets.count();
-          deleteTablesAfterReset(name);
-          RunningProjection run = newRun.get().start();
-          startedProjections.put(name, resets);
-          return run;
-        });
+  private ProjectionRun owned(Projection projection, int workers) {
+    return new ProjectionRun(context.log(), restored -> adapter(projection, workers));
   }
 
-  /** Deletes a read model that this projector built before a test cluster reset the store. */
-  private void deleteTablesAfterReset(String name) {
-    long latest = EventStoreResets.latest(context.log()::endpoints).number();
-    if (latest > startedProjections.getOrDefault(name, latest)) {
-      reset(context.database(), name);
-    }
+  OwnedProjection adapter(Projection projection, int workers) {
+    long reset = RunningWorker.resetNumber(context.log());
+    Long builtAfter = startedProjections.replace(projection.name(), reset);
+    return new OwnedProjection(
+        context, generations, projection, workers, builtAfter != null && builtAfter < reset);
+  }
+
+  private RunningProjection reporting(Projection projection, ProjectionRun run) {
+    startedProjections.putIfAbsent(projection.name(), RunningWorker.resetNumber(context.log()));
+    return new ReportingRun(run, run::status, context.log()).start();
   }
 
   /** Returns whether this projector has ever started a projection with this name, in any mode. */
@@ -192,12 +183,18 @@ public final class Projector {
    * Every application process that starts the projection receives all of those events.
    */
   public RunningProjection live(Projection projection) {
-    return start(
-        projection,
-        () -> {
-          var run = new LiveRun(context, projection);
-          return new ReportingRun(run.start(), run::status, context.log());
-        });
+    var first =
+        new AtomicReference<@Nullable Page>(
+            context.log().read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()));
+    var run =
+        new ProjectionRun(
+            context.log(),
+            restored -> {
+              Page end = first.getAndSet(null);
+              return new LiveProjection(
+                  context, projection, end == null ? restored : end.last() + 1);
+            });
+    return reporting(projection, run.start());
   }
 
   /**
@@ -260,7 +257,8 @@ public final class Projector {
 
   private void release(Projection projection, String stream, boolean skip) {
     try {
-      new QuarantineRetry(context, generations, projection, stream).run(skip);
+      new QuarantineRetry(context, generations, projection, stream, context.newMonitor(projection))
+          .run(skip);
     } catch (SQLException e) {
       throw wrapFailure("retry", projection.name(), e);
     }
@@ -289,6 +287,14 @@ public final class Projector {
 
   // ---- state
 
+  /**
+   * Returns the controls for a database's projections. They throw {@link ProjectionException} if
+   * the database fails.
+   */
+  public static WorkerAdmin admin(DataSource database) {
+    return new ProjectionAdmin(new Database(database));
+  }
+
   /** Returns the state of every projection in a database. */
   public static List<ProjectionState> list(DataSource database) {
     try {
@@ -309,7 +315,7 @@ public final class Projector {
     return reset(new Database(database), projection);
   }
 
-  private static boolean reset(Database database, String projection) {
+  static boolean reset(Database database, String projection) {
     try {
       database.prepare();
       return database.transaction(
@@ -325,8 +331,7 @@ public final class Projector {
     return database;
   }
 
-  private static ProjectionException wrapFailure(
-      String action, String projection, SQLException cause) {
+  static ProjectionException wrapFailure(String action, String projection, SQLException cause) {
     return new ProjectionException(
         "cannot %s %s: %s".formatted(action, projection, cause.getMessage()), cause);
   }

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.worker.FailureText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 final class Quarantine {
 
   /** The maximum length of a stored failure message, in characters. */
-  private static final int MAX_FAILURE_LENGTH = 1000;
+  static final int MAX_FAILURE_LENGTH = 1000;
 
   /**
    * The placeholder that is stored instead of a failure message when the stream's next event has
@@ -34,7 +35,9 @@ final class Quarantine {
         SELECT stream, revision, from_position, failure FROM trimaran_quarantine
         WHERE projection = ? AND generation = ? ORDER BY failed_position\
         """,
-        row -> new Quarantined(row.getString(1), row.getLong(2), row.getLong(3), row.getString(4)),
+        row ->
+            new Quarantined(
+                decode(row.getString(1)), row.getLong(2), row.getLong(3), row.getString(4)),
         projection,
         generation);
   }
@@ -56,7 +59,7 @@ final class Quarantine {
         owner.projection(),
         owner.generation(),
         event.position(),
-        event.stream(),
+        encode(event.stream()),
         event.revision(),
         event.position(),
         event.error());
@@ -77,7 +80,7 @@ final class Quarantine {
         event.error(),
         owner.projection(),
         owner.generation(),
-        event.stream());
+        encode(event.stream()));
   }
 
   static void remove(Connection db, Ownership owner, String stream) throws SQLException {
@@ -86,7 +89,7 @@ final class Quarantine {
         "DELETE FROM trimaran_quarantine WHERE projection = ? AND generation = ? AND stream = ?",
         owner.projection(),
         owner.generation(),
-        stream);
+        encode(stream));
   }
 
   /** An event that an operator has chosen to skip. Later rebuilds skip it too. */
@@ -96,7 +99,7 @@ final class Quarantine {
     return Database.query(
         db,
         "SELECT stream, revision FROM trimaran_skipped WHERE projection = ?",
-        row -> new Skipped(row.getString(1), row.getLong(2)),
+        row -> new Skipped(decode(row.getString(1)), row.getLong(2)),
         projection);
   }
 
@@ -105,23 +108,29 @@ final class Quarantine {
         db,
         "INSERT INTO trimaran_skipped VALUES (?, ?, ?)",
         owner.projection(),
-        event.stream(),
+        encode(event.stream()),
         event.revision());
   }
 
   /** Describes an event and its failure. */
   static String describe(RecordedEvent event, Throwable failure) {
-    return truncate(
+    return FailureText.storable(
         String.format(
             Locale.ROOT,
             "%s, event %d of %s: %s",
             event.type(),
             event.revision(),
             event.stream(),
-            failure));
+            FailureText.of(failure, MAX_FAILURE_LENGTH)),
+        MAX_FAILURE_LENGTH);
   }
 
-  static String truncate(String text) {
-    return text.length() <= MAX_FAILURE_LENGTH ? text : text.substring(0, MAX_FAILURE_LENGTH);
+  /** Escapes NUL in a stream's name, because PostgreSQL cannot store it. U+FFFF is no character. */
+  static String encode(String stream) {
+    return stream.replace("\uFFFF", "\uFFFF1").replace("\0", "\uFFFF0");
+  }
+
+  static String decode(String stored) {
+    return stored.replace("\uFFFF0", "\0").replace("\uFFFF1", "\uFFFF");
   }
 }

@@ -1,12 +1,17 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,16 +26,19 @@ final class QuarantineRetry {
   private final TableGenerations generations;
   private final Projection projection;
   private final String stream;
+  private final CallMonitor monitor;
 
   QuarantineRetry(
       ProjectionContext context,
       TableGenerations generations,
       Projection projection,
-      String stream) {
+      String stream,
+      CallMonitor monitor) {
     this.context = context;
     this.generations = generations;
     this.projection = projection;
     this.stream = stream;
+    this.monitor = monitor;
   }
 
   /**
@@ -42,30 +50,38 @@ final class QuarantineRetry {
    */
   void run(boolean skip) throws SQLException {
     Ownership owner = generations.acquireByForce(projection, "retry-" + UUID.randomUUID());
-    var task = new ProjectionTask(context, projection, owner, null);
-    try (Connection db = context.database().open()) {
-      int parts = ProjectionRegistry.positions(db, owner.projection(), owner.generation()).size();
-      Quarantined firstWaiting = find(db, owner);
-      db.commit();
-      if (skip && firstWaiting.error().equals(Quarantine.NOT_ATTEMPTED)) {
-        throw new ProjectionException(
-            String.format(
-                Locale.ROOT,
-                "event %d of %s has not failed and is waiting only because a retry was interrupted:"
-                    + " retry the stream instead of skipping the event",
-                firstWaiting.revision(),
-                stream));
-      }
-      if (skip) {
-        Quarantine.skip(db, owner, new Quarantine.Skipped(stream, firstWaiting.revision()));
-        db.commit();
-      }
-      Partition partition = Partition.of(stream, parts);
-      var writer = new ReadModelWriter(task, partition, new InterruptibleWaits(), db);
-      writer.resumeStream(stream);
-      replay(writer, owner, firstWaiting);
+    try {
+      run(owner, skip);
     } finally {
       generations.releaseIfOwned(owner);
+    }
+  }
+
+  /** Runs the retry as the projection's owner. */
+  void run(Ownership owner, boolean skip) throws SQLException {
+    Quarantined firstWaiting = context.database().read(db -> find(db, owner));
+    if (skip && firstWaiting.error().equals(Quarantine.NOT_ATTEMPTED)) {
+      throw new ProjectionException(
+          String.format(
+              Locale.ROOT,
+              "event %d of %s has not failed and is waiting only because a retry was interrupted:"
+                  + " retry the stream instead of skipping the event",
+              firstWaiting.revision(),
+              stream));
+    }
+    if (skip) {
+      context
+          .database()
+          .transaction(db -> {
+            Quarantine.skip(db, owner, new Quarantine.Skipped(stream, firstWaiting.revision()));
+            return true;
+          });
+    }
+    var task = new ProjectionTask(context, projection, owner, null);
+    Partition partition = Partition.of(stream, generations.positions(owner).size());
+    try (var writer = new ReadModelWriter(task, partition, new InterruptibleWaits(), () -> true)) {
+      writer.resumeStream(stream);
+      replay(writer, owner, firstWaiting);
     }
   }
 
@@ -85,9 +101,19 @@ final class QuarantineRetry {
    */
   private void replay(ReadModelWriter writer, Ownership owner, Quarantined firstWaiting)
       throws SQLException {
+    Coverage coverage = writer.coverage();
+    List<String> own = projection.types(context.events());
+    List<String> all =
+        Stream.of(own, coverage.types(), coverage.missed().keySet())
+            .flatMap(Collection::stream)
+            .distinct()
+            .toList();
     var waiting =
         new WaitingEvents(
-            context, projection.query(context.events()), firstWaiting, writer.position());
+            context,
+            new EventQuery(List.of(new EventQuery.Item(all, List.of()))),
+            firstWaiting,
+            coverage.position());
     Instant renewal = context.registry().nextRenewal();
     while (!waiting.isDone()) {
       List<RecordedEvent> events = waiting.next();
@@ -95,6 +121,17 @@ final class QuarantineRetry {
       renewal = renewIfDue(owner, renewal);
       for (RecordedEvent event : events) {
         renewal = renewIfDue(owner, renewal);
+        if (coverage.isPending(event.type(), event.position())) {
+          continue; // It is delivered with the other missed events of its type.
+        }
+        if (!own.contains(event.type())) {
+          throw new ProjectionException(
+              "stream "
+                  + stream
+                  + " has a waiting event of type "
+                  + event.type()
+                  + ", which only another definition handles: retry with that one, or rebuild");
+        }
         replayOne(writer, owner, event);
       }
     }
@@ -136,9 +173,9 @@ final class QuarantineRetry {
     }
   }
 
-  private static @Nullable Exception attemptAtCheckpoint(
+  private @Nullable Exception attemptAtCheckpoint(
       ReadModelWriter writer, List<RecordedEvent> events, ReadModelWriter.TransactionStep step)
       throws SQLException {
-    return writer.attempt(events, writer.position(), step);
+    return writer.attempt(events, writer.coverage().readFrom(), step, monitor);
   }
 }

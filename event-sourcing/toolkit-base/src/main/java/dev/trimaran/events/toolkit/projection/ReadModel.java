@@ -120,7 +120,7 @@ public final class ReadModel {
    *     every process that runs such a projection would deliver the effect
    */
   public void effect(String topic, String payload) {
-    if (owner.equals(LiveRun.NO_OWNER)) {
+    if (owner.equals(LiveProjection.NO_OWNER)) {
       throw new ProjectionException(
           "a live projection cannot have effects, because every process that runs it would deliver"
               + " them: run it async or inline");

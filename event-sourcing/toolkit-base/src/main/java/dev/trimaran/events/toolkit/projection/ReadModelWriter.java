@@ -1,15 +1,25 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.CallTimeoutException;
+import dev.trimaran.events.toolkit.worker.FailureText;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.history.History;
+import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,87 +27,154 @@ import org.jspecify.annotations.Nullable;
  * with the projection's checkpoint. After an exception, the outcome of the last commit may be
  * unknown. The caller must then create a new writer, which reloads the checkpoint.
  *
- * <p>A failed batch is split in half and retried. This bisection finds the failing event in a few
+ * <p>A failed batch is halved and retried. This bisection finds the failing event in a few
  * transactions and commits all events before it. If the event keeps failing, its stream is
  * <em>quarantined</em>: the stream's remaining events are not applied until an operator retries the
  * stream.
  */
 final class ReadModelWriter implements AutoCloseable {
-
   private static final String ADVANCE_CHECKPOINT =
       """
       UPDATE trimaran_checkpoints SET next_position = ?
       WHERE projection = ? AND generation = ? AND part = ? AND epoch = ?
         AND next_position = ?\
       """;
-
   private static final int VALIDATION_TIMEOUT_SECONDS = 5;
 
-  private final ProjectionTask task;
-  private final Partition partition;
-  private final InterruptibleWaits waits;
-  private final Connection db;
-  private final ReadModel model;
-  private final Map<String, Quarantined> quarantined = new LinkedHashMap<>();
-  private final Set<Quarantine.Skipped> skipped = new HashSet<>();
-  private long position;
+  /** A batch takes no further event after this time, or after a quarter of the lease. */
+  private static final long MAX_BATCH_MS = 1_000;
 
-  /** Creates a writer that takes ownership of the connection and closes it in {@link #close}. */
-  ReadModelWriter(ProjectionTask task, Partition partition, InterruptibleWaits waits, Connection db)
-      throws SQLException {
-    this.task = task;
-    this.partition = partition;
-    this.waits = waits;
-    this.db = db;
-    Ownership owner = task.owner();
-    // Use the table names stored in the database instead of parsing the schema again. The release
-    // that created the tables may have parsed it differently.
-    List<String> tables = Tables.tableNames(db, owner.projection(), owner.generation());
-    this.model = new ReadModel(db, task.context().database().dialect(db), owner, tables);
-    List<Long> positions = ProjectionRegistry.positions(db, owner.projection(), owner.generation());
-    if (positions.size() != partition.of()) {
-      throw new FencedException(owner);
-    }
-    position = positions.get(partition.number());
-    Quarantine.list(db, owner.projection(), owner.generation()).stream()
-        .filter(stream -> partition.contains(stream.stream()))
-        .forEach(stream -> quarantined.put(stream.stream(), stream));
-    skipped.addAll(Quarantine.skipped(db, owner.projection()));
-    db.commit();
+  /** Additional work to run in the same transaction. */
+  interface TransactionStep {
+    void run(Connection db) throws SQLException;
   }
 
-  /** Returns the first position that has not been processed. */
-  long position() {
-    return position;
+  private final ProjectionTask task;
+  private final Database database;
+  private final Partition partition;
+  private final InterruptibleWaits waits;
+  private final BooleanSupplier isOwner;
+  private final List<String> tables;
+  private final Map<String, Quarantined> quarantined = new LinkedHashMap<>();
+  private final Set<Quarantine.Skipped> skipped = new HashSet<>();
+  private Coverage coverage;
+  private @Nullable History history;
+  private int maxEvents = Read.MAX_EVENTS;
+
+  /** The open connection, if any. Between transactions, it stays open only if it is not pooled. */
+  private @Nullable Connection connection;
+
+  private @Nullable ReadModel model;
+
+  /** Loads the checkpoint. See {@link KeepAlive} for {@code isOwner}. */
+  ReadModelWriter(
+      ProjectionTask task, Partition partition, InterruptibleWaits waits, BooleanSupplier isOwner)
+      throws SQLException {
+    this.task = task;
+    this.database = task.context().database();
+    this.partition = partition;
+    this.waits = waits;
+    this.isOwner = isOwner;
+    Ownership owner = task.owner();
+    Connection db = database.open();
+    try {
+      // Use the table names stored in the database instead of parsing the schema again. The release
+      // that created the tables may have parsed it differently.
+      tables = Tables.tableNames(db, owner.projection(), owner.generation());
+      List<CheckpointDetails.Row> rows = CheckpointDetails.read(db, owner);
+      if (rows.size() != partition.of()) {
+        throw new FencedException(owner);
+      }
+      coverage =
+          rows.get(partition.number()).coverage(task.projection().types(task.context().events()));
+      history = rows.get(partition.number()).history();
+      Quarantine.list(db, owner.projection(), owner.generation()).stream()
+          .filter(stream -> partition.contains(stream.stream()))
+          .forEach(stream -> quarantined.put(stream.stream(), stream));
+      skipped.addAll(Quarantine.skipped(db, owner.projection()));
+      db.commit();
+    } catch (SQLException | RuntimeException | Error e) {
+      try (db) {
+        throw e;
+      }
+    }
+    connection = db;
+    returnToPool();
+  }
+
+  Coverage coverage() {
+    return coverage;
+  }
+
+  /** Returns a reader that continues the checkpoint's history. */
+  HistoryReader newReader() {
+    ProjectionContext context = task.context();
+    return new HistoryReader(
+        context.log(),
+        Read.matching(task.projection().query(context.events())).atMost(context.options().batch()),
+        history);
   }
 
   /**
-   * Applies the events and advances the checkpoint.
+   * Commits the first events of a page with the checkpoint.
    *
-   * @param next the new checkpoint position
+   * @param next the position that follows the page
+   * @param known the history of the log up to at least that position
+   * @return the number of events that the checkpoint has passed
    */
-  void write(List<RecordedEvent> events, long next) throws SQLException, InterruptedException {
-    Exception failure = attempt(events, next, null);
-    if (failure != null && events.size() > 1) {
-      int half = events.size() / 2;
-      write(events.subList(0, half), events.get(half).position());
-      write(events.subList(half, events.size()), next);
-    } else if (failure != null) {
-      retrySingleEvent(events.getFirst(), next, failure);
+  int write(List<RecordedEvent> events, long next, @Nullable History known, CallMonitor monitor)
+      throws SQLException, InterruptedException {
+    history = known;
+    // Events have been passed already if the response to the last commit was lost.
+    while (passed(events) == 0) {
+      int count = Math.min(maxEvents, events.size());
+      long end = count < events.size() ? events.get(count).position() : next;
+      Exception failure = attempt(events.subList(0, count), end, null, monitor);
+      if (failure == null) {
+        maxEvents = Math.min(Read.MAX_EVENTS, 2 * maxEvents);
+        break;
+      } else if (count == 0) {
+        throw new SQLException("cannot save the checkpoint: " + failure.getMessage(), failure);
+      } else if (count == 1) {
+        retrySingleEvent(events.getFirst(), end, failure, monitor);
+      } else {
+        maxEvents = count / 2;
+      }
     }
+    return passed(events);
+  }
+
+  private int passed(List<RecordedEvent> events) {
+    int count = 0;
+    while (count < events.size()
+        && !coverage.isPending(events.get(count).type(), events.get(count).position())) {
+      count++;
+    }
+    return count;
   }
 
   /** Retries a failed event on its own, and quarantines its stream if every attempt fails. */
-  private void retrySingleEvent(RecordedEvent event, long next, Exception first)
+  private void retrySingleEvent(
+      RecordedEvent event, long next, Exception first, CallMonitor monitor)
       throws SQLException, InterruptedException {
     if (task.isHandledByCurrentGeneration(event.stream(), event.position())) {
       throw new ProjectionException(Quarantine.describe(event, first), first);
     }
+    if (event.position() < coverage.position()) {
+      // A retry from this event on would apply the stream's later events a second time.
+      throw new ProjectionException(
+          "an event that an older definition passed over has failed, so rebuild the projection: "
+              + Quarantine.describe(event, first),
+          first);
+    }
     Backoff backoff = task.context().options().poison();
     Exception failure = first;
-    for (int failed = 1; backoff.again(failed); failed++) {
+    for (int failed = 1;
+        backoff.again(failed) && !(failure instanceof CallTimeoutException);
+        failed++) {
+      monitor.pause();
       waits.sleep(backoff.pause(failed));
-      failure = attempt(List.of(event), next, null);
+      failure = attempt(List.of(event), next, null, monitor);
       if (failure == null) {
         return;
       }
@@ -109,7 +186,7 @@ final class ReadModelWriter implements AutoCloseable {
             event.position(),
             Quarantine.describe(event, failure));
     Exception insertFailure =
-        attempt(List.of(), next, connection -> Quarantine.add(connection, task.owner(), entry));
+        attempt(List.of(), next, db -> Quarantine.add(db, task.owner(), entry), monitor);
     if (insertFailure != null) {
       throw new SQLTransientException("cannot quarantine " + entry, insertFailure);
     }
@@ -117,19 +194,8 @@ final class ReadModelWriter implements AutoCloseable {
     task.context().reporter().quarantined(task.projection().name(), entry, failure);
   }
 
-  /** Returns one of the quarantined streams, or null if there is none. */
-  @Nullable Quarantined leftOut() {
-    return quarantined.isEmpty() ? null : quarantined.values().iterator().next();
-  }
-
-  /** Returns the number of quarantined streams. */
-  int quarantined() {
-    return quarantined.size();
-  }
-
-  /** Additional work to run in the same transaction. */
-  interface TransactionStep {
-    void run(Connection db) throws SQLException;
+  Collection<Quarantined> quarantined() {
+    return quarantined.values();
   }
 
   /** Resumes applying the events of a quarantined stream. */
@@ -138,16 +204,36 @@ final class ReadModelWriter implements AutoCloseable {
   }
 
   /**
-   * Applies the events and advances the checkpoint in one transaction.
+   * Applies events and advances the checkpoint in one transaction. If the events are slow, it ends
+   * after the first of them.
    *
    * @return null if the transaction committed, or the exception if an event caused the transaction
    *     to fail
    * @throws SQLException if the transaction failed for another reason
    */
-  @Nullable Exception attempt(List<RecordedEvent> events, long next, @Nullable TransactionStep step)
+  @Nullable Exception attempt(
+      List<RecordedEvent> events, long next, @Nullable TransactionStep step, CallMonitor monitor)
       throws SQLException {
-    try {
-      commit(events, next, step);
+    Connection db = connection == null ? database.open() : connection;
+    connection = db;
+    Dialect dialect = database.dialect(db);
+    ReadModel rows = model == null ? new ReadModel(db, dialect, task.owner(), tables) : model;
+    model = rows;
+    monitor.onAbandon(() -> dialect.abort(db));
+    try (var keepAlive = new KeepAlive(db, task.context().options().lease(), isOwner)) {
+      if (dialect == Dialect.POSTGRESQL) {
+        keepAlive.schedule();
+      }
+      Coverage after = apply(rows, events, next, monitor);
+      if (step != null) {
+        step.run(db);
+      }
+      if (dialect == Dialect.SQLITE && task.quarantinedPositions() == null) {
+        // SQLite has a single write lock, so this transaction has held up any renewal.
+        task.context().registry().renew(db, task.owner());
+      }
+      db.commit();
+      coverage = after;
       return null;
     } catch (FencedException e) {
       Database.rollback(db, e);
@@ -155,65 +241,94 @@ final class ReadModelWriter implements AutoCloseable {
     } catch (Exception e) {
       boolean causedByEvent = !Dialect.isTransient(e) && db.isValid(VALIDATION_TIMEOUT_SECONDS);
       Database.rollback(db, e);
+      monitor.checkNotAbandoned();
       if (!causedByEvent) {
         throw new SQLTransientException(
             "cannot write a batch to the database: " + e.getMessage(), e);
       }
-      model.discard();
+      rows.discard();
       return e;
+    } finally {
+      monitor.onAbandon(() -> {});
+      returnToPool();
     }
   }
 
-  private void commit(List<RecordedEvent> events, long next, @Nullable TransactionStep step)
+  private Coverage apply(ReadModel rows, List<RecordedEvent> events, long next, CallMonitor monitor)
       throws Exception {
+    Connection db = rows.connection();
+    Duration lease = task.context().options().lease();
+    database.dialect(db).setIdleTimeout(db, lease);
+    Coverage after = coverage.advance(next);
+    moveCheckpoint(rows, coverage, after);
+    long endMs = monitor.nowMs() + Math.min(MAX_BATCH_MS, lease.toMillis() / 4);
+    int applied = 0;
+    for (RecordedEvent event : events) {
+      if (!isOmitted(event)) {
+        if (monitor.begin(event.stream(), event.position()) > endMs && applied > 0) {
+          Coverage reached = coverage.advance(event.position());
+          moveCheckpoint(rows, after, reached);
+          after = reached;
+          break;
+        }
+        rows.beginEvent(event, task.isHandledByCurrentGeneration(event.stream(), event.position()));
+        call(event, rows, monitor);
+        applied++;
+      }
+    }
+    rows.flush();
+    CheckpointDetails.of(after, history).write(db, task.owner(), partition.number());
+    return after;
+  }
+
+  private void moveCheckpoint(ReadModel rows, Coverage from, Coverage to) throws SQLException {
     Ownership owner = task.owner();
-    task.context().database().dialect(db).setIdleTimeout(db, task.context().options().lease());
-    int updatedRows =
-        model.execute(
+    if (rows.execute(
             ADVANCE_CHECKPOINT,
-            next,
+            to.position(),
             owner.projection(),
             owner.generation(),
             partition.number(),
             owner.epoch(),
-            position);
-    if (updatedRows == 0) {
+            from.position())
+        == 0) {
       throw new FencedException(owner);
     }
-    for (RecordedEvent event : events) {
-      if (!quarantined.containsKey(event.stream()) && !leftOut(event)) {
-        model.beginEvent(
-            event, task.isHandledByCurrentGeneration(event.stream(), event.position()));
-        apply(event);
-      }
-    }
-    model.flush();
-    if (step != null) {
-      step.run(db);
-    }
-    db.commit();
-    position = next;
   }
 
-  /**
-   * Passes an event to its handler. An {@code Error} counts as a failure of the event, like an
-   * exception.
-   */
-  private void apply(RecordedEvent event) throws Exception {
+  /** Passes an event to its handler. An {@code Error} counts as a failure of the event. */
+  private void call(RecordedEvent event, ReadModel rows, CallMonitor monitor) throws Exception {
     try {
-      task.projection().apply(event, task.context().events(), model);
-    } catch (Error e) {
-      throw new ProjectionException("the event handler threw " + e, e);
+      task.projection().apply(event, task.context().events(), rows, monitor);
+    } catch (Exception e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new ProjectionException(
+          "the event handler threw " + FailureText.of(e, Quarantine.MAX_FAILURE_LENGTH), e);
     }
   }
 
-  private boolean leftOut(RecordedEvent event) {
-    return !skipped.isEmpty()
-        && skipped.contains(new Quarantine.Skipped(event.stream(), event.revision()));
+  private boolean isOmitted(RecordedEvent event) {
+    Quarantined stream = quarantined.get(event.stream());
+    return (stream != null && stream.position() <= event.position())
+        || (!skipped.isEmpty()
+            && skipped.contains(new Quarantine.Skipped(event.stream(), event.revision())));
+  }
+
+  /** Reading the log may need a connection from the same pool, so a writer must not keep one. */
+  private void returnToPool() throws SQLException {
+    if (database.mayBePooled()) {
+      close();
+    }
   }
 
   @Override
   public void close() throws SQLException {
-    db.close(); // every transaction has already been committed or rolled back
+    Connection db = connection;
+    connection = null;
+    model = null;
+    if (db != null) {
+      db.close(); // every transaction has already been committed or rolled back
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.status.WorkerException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -26,9 +27,9 @@ public interface RunningProjection extends AutoCloseable {
 
   /**
    * Returns the failure that currently blocks the projection, if any. The projection retries
-   * automatically, and may still return its last failure after it has recovered. If the projection
-   * is running but has suspended a stream because one of the stream's events failed, returns a
-   * {@link QuarantineException}.
+   * automatically. A {@link WorkerException} means that a call hangs. If the projection is running
+   * but has suspended a stream because one of the stream's events failed, returns a {@link
+   * QuarantineException}.
    */
   Optional<Throwable> failure();
 

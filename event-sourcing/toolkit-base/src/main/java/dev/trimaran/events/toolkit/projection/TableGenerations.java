@@ -1,9 +1,9 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.worker.core.Coverage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -204,15 +204,25 @@ final class TableGenerations {
   /**
    * Changes the number of partitions of a generation, after advancing all existing partitions to
    * the same position.
+   *
+   * @return the resulting number, which is the old number while events that were passed over differ
+   *     between the partitions or remain to be applied
    */
-  void repartition(ProjectionTask task, int parts, InterruptibleWaits waits)
+  int repartition(ProjectionTask task, int parts, InterruptibleWaits waits)
       throws SQLException, InterruptedException {
     Ownership owner = task.owner();
-    List<Long> positions = positions(owner);
-    if (positions.size() == parts) {
-      return;
+    List<String> types = task.projection().types(context.events());
+    List<Coverage> positions = checkpoints(owner).stream().map(row -> row.coverage(types)).toList();
+    if (positions.isEmpty()) {
+      throw new FencedException(owner);
     }
-    long furthest = Collections.max(positions);
+    if (positions.size() == parts
+        || positions.stream()
+            .anyMatch(each ->
+                each.isReplaying() || !each.missed().equals(positions.getFirst().missed()))) {
+      return positions.size();
+    }
+    long furthest = positions.stream().mapToLong(Coverage::position).reduce(0, Math::max);
     for (int i = 0; i < positions.size(); i++) {
       try (var part = new PartitionWorker(task, new Partition(i, positions.size()), waits)) {
         part.runTo(furthest);
@@ -221,12 +231,22 @@ final class TableGenerations {
     context
         .database()
         .transaction(db -> {
+          List<CheckpointDetails.Row> rows = CheckpointDetails.read(db, owner);
           if (ProjectionRegistry.clear(db, owner) != positions.size()) {
             throw new FencedException(owner);
           }
           ProjectionRegistry.createCheckpoints(db, owner, parts, furthest);
+          var details = CheckpointDetails.of(positions.getFirst(), rows.getFirst().history());
+          for (int part = 0; part < parts; part++) {
+            details.write(db, owner, part);
+          }
           return true;
         });
+    return parts;
+  }
+
+  List<CheckpointDetails.Row> checkpoints(Ownership owner) throws SQLException {
+    return context.database().read(db -> CheckpointDetails.read(db, owner));
   }
 
   List<Long> positions(Ownership owner) throws SQLException {
@@ -366,7 +386,8 @@ final class TableGenerations {
     for (int generation : ProjectionRegistry.generations(db, projection)) {
       Tables.drop(db, projection, generation);
     }
-    for (String rows : List.of("checkpoints", "quarantine", "skipped", "outbox")) {
+    for (String rows :
+        List.of("checkpoints", "checkpoint_details", "notes", "quarantine", "skipped", "outbox")) {
       Database.update(db, "DELETE FROM trimaran_" + rows + " WHERE projection = ?", projection);
     }
     Database.update(db, "DELETE FROM trimaran_projections WHERE name = ?", projection);
@@ -414,7 +435,8 @@ final class TableGenerations {
   }
 
   private static void drop(Connection db, String projection, int generation) throws SQLException {
-    for (String table : List.of("trimaran_checkpoints", "trimaran_quarantine")) {
+    for (String table :
+        List.of("trimaran_checkpoints", "trimaran_checkpoint_details", "trimaran_quarantine")) {
       Database.update(
           db,
           "DELETE FROM " + table + " WHERE projection = ? AND generation = ?",

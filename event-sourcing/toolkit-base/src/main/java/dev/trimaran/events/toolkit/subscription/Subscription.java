@@ -10,6 +10,8 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.reset.EventStoreResets;
+import dev.trimaran.events.toolkit.worker.history.HistoryReader;
+import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,6 +37,7 @@ public final class Subscription {
   private final EventLog log;
   private final Backoff backoff;
   private Read read;
+  private HistoryReader reader;
   private long resetNumber = EventStoreResets.count();
 
   /**
@@ -60,6 +63,7 @@ public final class Subscription {
             + " revision");
     this.log = log;
     this.read = first;
+    this.reader = new HistoryReader(log, first, null);
     this.backoff = backoff;
   }
 
@@ -69,15 +73,15 @@ public final class Subscription {
    *
    * @return a page whose {@code next} is the checkpoint to save after processing its events. After
    *     a timeout, {@code next} is unchanged
-   * @throws EventLogException if the store rejects the read or is still unavailable after all
-   *     retries; the cursor is then unchanged
+   * @throws EventLogException if the store rejects the read, has lost events that this subscription
+   *     has passed, or is still unavailable after all retries; the cursor is then unchanged
    */
   public Page next(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     for (int failures = 0; ; ) {
       long remaining;
       try {
-        Page page = advance(log.read(read));
+        Page page = reader.read(read.from());
         if (rewindAfterReset()) {
           continue;
         }
@@ -88,6 +92,15 @@ public final class Subscription {
         }
         failures = 0;
         log.awaitBeyond(read.from() - 1, Duration.ofNanos(remaining));
+      } catch (LostHistoryException e) {
+        if (!rewindAfterReset()) {
+          throw new EventLogException(
+              EventLogException.Kind.INVALID,
+              "this subscription "
+                  + e.getMessage()
+                  + ": the log has lost events in a failover or a restore, so discard the data"
+                  + " derived from them, and subscribe again from an earlier position");
+        }
       } catch (EventLogException e) {
         if (e.kind() != EventLogException.Kind.UNAVAILABLE || !backoff.again(++failures)) {
           throw e;
@@ -109,17 +122,8 @@ public final class Subscription {
     }
     resetNumber = reset.number();
     read = read.from(Math.min(read.from(), reset.awaitEvents()));
+    reader = new HistoryReader(log, read, null);
     return true;
-  }
-
-  /**
-   * Returns a copy of the page whose {@code next} position is as far ahead as possible. If the page
-   * reaches the end of the log, that is the position after the log's last event. The position never
-   * moves backward, even if the page came from a node that lags behind this subscription.
-   */
-  private Page advance(Page page) {
-    long next = Math.max(page.next(), page.end() ? page.last() + 1 : 0);
-    return new Page(page.events(), Math.max(read.from(), next), page.end(), page.last());
   }
 
   /** Returns the first position that has not been returned yet. */

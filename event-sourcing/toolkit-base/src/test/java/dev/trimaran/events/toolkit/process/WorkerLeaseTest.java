@@ -8,11 +8,12 @@ import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ForwardingEventLog;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WorkerLeaseTest {
+
+  private static final List<String> TYPES = List.of("Placed");
 
   private boolean losesResponse;
   private final EventLog log =
@@ -20,7 +21,7 @@ class WorkerLeaseTest {
         @Override
         public AppendResult append(Append append) {
           AppendResult result = super.append(append);
-          if (losesResponse) {
+          if (losesResponse && append.writes().getFirst().stream().equals("process:a")) {
             throw new IllegalStateException("lost");
           }
           return result;
@@ -32,17 +33,21 @@ class WorkerLeaseTest {
     WorkerLease first = lease();
     assertThat(first.claim()).isTrue();
     losesResponse = true;
-    assertThatThrownBy(() -> first.write(ProcessProgress.at(7))).hasMessage("lost");
+    assertThatThrownBy(
+            () -> first.write(ProcessProgress.at(7, TYPES).with(first.id, first.details()), null))
+        .hasMessage("lost");
     losesResponse = false;
 
     first.release();
 
     WorkerLease second = lease();
-    assertThat(second.claim()).isTrue();
+    assertThat(second.observe(0).owner()).isEmpty();
     assertThat(second.progress().position()).isEqualTo(7);
   }
 
   private WorkerLease lease() {
-    return new WorkerLease(log, "process:a", Duration.ofSeconds(10), () -> Instant.EPOCH, () -> 0);
+    var lease = new WorkerLease(new WorkerLog(log, WorkerLog.Kind.PROCESS, "a"), TYPES, false, 0);
+    lease.prepare();
+    return lease;
   }
 }

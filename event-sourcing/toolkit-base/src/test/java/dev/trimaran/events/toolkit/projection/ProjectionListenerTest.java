@@ -120,7 +120,15 @@ class ProjectionListenerTest {
     Projection watch = Projection.named("watch").on(Deposited.class, (event, db) -> {});
     try (var unused = projector(100).live(watch)) {
       bank.deposit("ann", 1, 2);
-      assertThat(heard.take()).isEqualTo("2 events, 0 behind, 0 quarantined");
+      // A slow page is reported in parts.
+      String report = "";
+      int events = 0;
+      while (events < 2) {
+        report = heard.take();
+        events += Character.digit(report.charAt(0), 10);
+      }
+      assertThat(events).isEqualTo(2);
+      assertThat(report).endsWith(" events, 0 behind, 0 quarantined");
     }
     assertThat(drain()).endsWith("watch ended");
   }

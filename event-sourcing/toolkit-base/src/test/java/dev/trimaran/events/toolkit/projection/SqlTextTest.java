@@ -97,7 +97,7 @@ class SqlTextTest {
   @Test
   void sqliteDoesNotSilentlyDropASecondStatement() throws Exception {
     try (Connection db = new JdbcDatabase("jdbc:sqlite::memory:").getConnection()) {
-      var model = new ReadModel(db, Dialect.SQLITE, LiveRun.NO_OWNER, TABLES);
+      var model = new ReadModel(db, Dialect.SQLITE, LiveProjection.NO_OWNER, TABLES);
       assertThatThrownBy(() -> model.update("DELETE FROM {t}; DELETE FROM {t}"))
           .hasMessageContaining("one by one");
       assertThatThrownBy(() -> model.update("DELETE FROM {u}"))

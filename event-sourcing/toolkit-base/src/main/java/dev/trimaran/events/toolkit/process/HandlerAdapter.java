@@ -1,0 +1,180 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.KnownEvent;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.Worker;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
+import dev.trimaran.events.toolkit.worker.core.Checkpoint;
+import dev.trimaran.events.toolkit.worker.core.Item;
+import dev.trimaran.events.toolkit.worker.core.Notice;
+import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.Task;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Runs an event handler on a {@link Worker}. Its keys are the streams. */
+final class HandlerAdapter extends LogAdapter {
+  private static final System.Logger LOG = System.getLogger(HandlerWorker.class.getName());
+  private static final Result HANDLED = new Result.Called(List.of(), 0);
+
+  /** How many events are read for one backlog before the others get a turn. */
+  private static final int TURN_EVENTS = 256;
+
+  private final HandlerDefinition definition;
+
+  HandlerAdapter(HandlerDefinition definition, WorkerClock clock, long restoredEvents) {
+    super(
+        definition.streams(),
+        definition.settings(),
+        definition.fromNow(),
+        restoredEvents,
+        clock,
+        definition.listeners());
+    this.definition = definition;
+  }
+
+  @Override
+  public System.Logger logger() {
+    return LOG;
+  }
+
+  @Override
+  LogSession newSession() {
+    return new Deliveries();
+  }
+
+  @Override
+  long lag(Notice.Progressed progress) {
+    try {
+      return progress.resuming()
+          + (progress.isCaughtUp() ? 0 : streams.unread(settings().types(), progress.position()));
+    } catch (EventLogException e) {
+      return progress.resuming() + progress.behind(); // The worker's own reads report the outage.
+    }
+  }
+
+  /**
+   * Returns the position before which, according to the log, this definition's events are handled.
+   */
+  long storedHandledBefore() {
+    List<RecordedEvent> stored = streams.lease().events();
+    if (stored.isEmpty()) {
+      return 0;
+    }
+    ProcessProgress progress =
+        lease.withDetails(WorkerLog.decode(stored.getFirst(), ProcessProgress.class));
+    List<String> types = settings().types();
+    long before = firstEvent(types, progress.position());
+    for (var missed : Objects.requireNonNull(progress.details()).missed().entrySet()) {
+      if (types.contains(missed.getKey())) {
+        before = Math.min(before, firstEvent(List.of(missed.getKey()), missed.getValue()));
+      }
+    }
+    return WorkerLog.aside(progress, streams.state()).stream()
+        .mapToLong(Checkpoint.Aside::position)
+        .reduce(before, Math::min);
+  }
+
+  private long firstEvent(List<String> types, long from) {
+    Page page = streams.firstPage(Read.matching(WorkerLog.query(types)).from(from).atMost(1));
+    return page.events().isEmpty() ? page.last() + 1 : page.events().getFirst().position();
+  }
+
+  private final class Deliveries extends LogSession {
+
+    Deliveries() {
+      super(HandlerAdapter.this);
+    }
+
+    @Override
+    void route(RecordedEvent event, CallMonitor monitor, List<Item> items) {
+      items.add(new Item(event.stream(), event.stream(), event.position(), 0, event.type(), event));
+    }
+
+    @Override
+    public Result call(Task.Call call, CallMonitor monitor) {
+      var event = (RecordedEvent) call.item().payload();
+      try {
+        monitor.begin(event.stream(), event.position());
+        return monitor.run(() -> {
+          definition.call(event, call.attempt());
+          return HANDLED;
+        });
+      } catch (
+          Throwable e) { // A stack overflow on one event must not stop the other streams either.
+        return monitor.threw(e);
+      }
+    }
+
+    @Override
+    public Result fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
+      Checkpoint.Aside aside = fetch.aside();
+      Page page = readBacklog(fetch);
+      verify();
+      if (aside.reason() != null
+          && page.events().stream().noneMatch(event -> event.position() == aside.position())) {
+        LOG.log(
+            Level.WARNING,
+            label()
+                + " cannot retry the event of "
+                + aside.key()
+                + " at position "
+                + aside.position()
+                + ": it was removed from the log, or this definition does not handle its type");
+      }
+      long from = aside.position() + (fetch.skip() ? 1 : 0);
+      List<Item> items = new ArrayList<>();
+      for (RecordedEvent event : page.events()) {
+        if (event.stream().equals(aside.key())
+            && event.position() >= from
+            && event.position() <= fetch.last()
+            && types.contains(event.type())) {
+          route(event, monitor, items);
+        }
+      }
+      return monitor.fetched(items, page);
+    }
+
+    /**
+     * Returns a page that includes all of the backlog's events before the position {@code next}.
+     */
+    private Page readBacklog(Task.FetchBacklog fetch) {
+      Checkpoint.Aside aside = fetch.aside();
+      if (fetch.previous() instanceof RecordedEvent previous) {
+        Page page =
+            log()
+                .read(
+                    Read.stream(aside.key())
+                        .upToDate()
+                        .from(previous.revision())
+                        .atMost(TURN_EVENTS));
+        List<RecordedEvent> events = page.events();
+        if (!events.isEmpty()
+            && KnownEvent.of(previous).is(events.getFirst())
+            && (page.end() || events.getLast().position() >= aside.position())) {
+          return new Page(
+              events,
+              (page.end() ? fetch.last() : events.getLast().position()) + 1,
+              page.end(),
+              page.last());
+        }
+      }
+      // A query needs no revision, and still finds the events of a deleted or truncated stream.
+      Page page =
+          log()
+              .read(
+                  Read.matching(WorkerLog.query(types))
+                      .upToDate()
+                      .from(aside.position())
+                      .atMost(aside.reason() == null ? TURN_EVENTS : 1));
+      return new Page(
+          page.events(), page.end() ? fetch.last() + 1 : page.next(), page.end(), page.last());
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.worker.Adapter;
+import dev.trimaran.events.toolkit.worker.Worker;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
+import dev.trimaran.events.toolkit.worker.core.Notice;
+import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.Settings;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The adapter of an event handler or a process manager, whose lease is stored in the log. */
+abstract class LogAdapter implements Adapter {
+  final WorkerLog streams;
+  final WorkerLease lease;
+  private final Settings settings;
+  private final WorkerClock clock;
+  private final List<? extends ProcessListener> listeners;
+  private boolean hasWarned;
+
+  LogAdapter(
+      WorkerLog streams,
+      Settings settings,
+      boolean fromNow,
+      long restoredEvents,
+      WorkerClock clock,
+      List<? extends ProcessListener> listeners) {
+    this.streams = streams;
+    this.settings = settings;
+    this.clock = clock;
+    this.listeners = listeners;
+    this.lease = new WorkerLease(streams, settings.types(), fromNow, restoredEvents);
+  }
+
+  abstract LogSession newSession();
+
+  /** Returns the lag for the listeners. */
+  abstract long lag(Notice.Progressed progress);
+
+  Worker newWorker() {
+    return new Worker(this, clock, ConcurrentHashMap.newKeySet());
+  }
+
+  @Override
+  public String label() {
+    return streams.label();
+  }
+
+  @Override
+  public Settings settings() {
+    return settings;
+  }
+
+  @Override
+  public EventLog log() {
+    return streams.log();
+  }
+
+  @Override
+  public Result.Observed observe() {
+    Result.Observed observed = lease.observe(WorkerClock.micros(clock.wall().instant()));
+    // The earlier releases record the types of a handler, but not those of a process manager.
+    boolean mayLackTypes =
+        streams.kind() == WorkerLog.Kind.PROCESS || !observed.types().containsAll(settings.types());
+    if (!hasWarned && mayLackTypes && lease.isFromEarlierRelease() && !observed.owner().isEmpty()) {
+      hasWarned = true;
+      logger()
+          .log(
+              Level.WARNING,
+              label()
+                  + " is active on an instance with Trimaran 0.4.0 or earlier. If that instance does"
+                  + " not follow all of "
+                  + settings.types()
+                  + ", it passes over those events:"
+                  + " stop it before you write events of an added type");
+    }
+    return observed;
+  }
+
+  @Override
+  public void announce() {
+    lease.announce();
+  }
+
+  @Override
+  public Adapter.@Nullable Session claim() {
+    return lease.claim() ? newSession() : null;
+  }
+
+  @Override
+  public void release() {
+    lease.release();
+  }
+
+  @Override
+  public void report(Notice notice) {
+    String name = streams.name();
+    if (notice instanceof Notice.Progressed progress && !listeners.isEmpty()) {
+      long lag = lag(progress);
+      notifyListeners(
+          listener -> listener.progressed(name, progress.events(), lag, progress.stuck()));
+    } else if (notice instanceof Notice.Failure failure) {
+      notifyListeners(listener -> listener.failed(name, failure.cause()));
+    } else if (notice instanceof Notice.Ended) {
+      notifyListeners(listener -> listener.ended(name));
+    }
+  }
+
+  @Override
+  public void reportHanging(List<HungCall> calls) {
+    notifyListeners(listener -> listener.hanging(streams.name(), calls));
+  }
+
+  private void notifyListeners(Consumer<ProcessListener> call) {
+    for (ProcessListener listener : listeners) {
+      try {
+        call.accept(listener);
+      } catch (RuntimeException | Error e) {
+        logger().log(Level.WARNING, "a listener of " + label() + " threw an exception", e);
+      }
+    }
+  }
+}

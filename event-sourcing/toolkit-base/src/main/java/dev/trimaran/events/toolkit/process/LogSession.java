@@ -1,0 +1,269 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.WorkerException;
+import dev.trimaran.events.toolkit.worker.Adapter;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.core.Checkpoint;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.Item;
+import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.Task;
+import dev.trimaran.events.toolkit.worker.core.WorkerInput;
+import dev.trimaran.events.toolkit.worker.history.History;
+import dev.trimaran.events.toolkit.worker.history.HistoryReader;
+import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One tenure of an event handler or a process manager: loads, verifies and saves its checkpoint.
+ */
+abstract class LogSession implements Adapter.CallingSession {
+  final WorkerLog streams;
+  final List<String> types;
+  final OwnWrites writes;
+  private final WorkerLease lease;
+  private final ProcessProgress claimed;
+  private final Read request;
+
+  // The load sets these fields. The lease's lane uses them only afterward.
+  private HistoryReader reader;
+  private long undoneFrom;
+  private long fallback;
+
+  /** The state that the log has, or null if that is unknown. */
+  private WorkerLog.@Nullable State savedState;
+
+  private long nextRequest;
+  private boolean hasLostLease;
+
+  LogSession(LogAdapter adapter) {
+    streams = adapter.streams;
+    types = adapter.settings().types();
+    writes = new OwnWrites(streams.log(), adapter.lease.lastWrite());
+    lease = adapter.lease;
+    claimed = lease.progress();
+    Read all = Read.matching(streams.inputs(types));
+    // A deadline fires because an event is absent, which a lagging node cannot prove.
+    request = streams.kind() == WorkerLog.Kind.PROCESS ? all.upToDate() : all;
+    reader = new HistoryReader(streams.log(), request, null);
+  }
+
+  /** Adds the inputs that an event causes. */
+  abstract void route(RecordedEvent event, CallMonitor monitor, List<Item> items);
+
+  /** Adds the pending deadlines, and the calls that the previous holder may not have finished. */
+  void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {}
+
+  @Override
+  public Result load(CallMonitor monitor) {
+    ProcessProgress progress = verified(claimed);
+    ProcessProgress.Details details = Objects.requireNonNull(progress.details());
+    savedState = streams.state();
+    List<Checkpoint.Aside> aside = WorkerLog.aside(progress, savedState);
+    long handledBefore =
+        aside.stream().mapToLong(Checkpoint.Aside::position).reduce(progress.position(), Math::min);
+    Coverage coverage =
+        new Coverage(progress.position(), details.types(), details.missed())
+            .adopt(types, handledBefore);
+    List<Item> timers = new ArrayList<>();
+    List<Item> unfinished = new ArrayList<>();
+    recover(progress, coverage.readFrom(), timers, unfinished);
+    Set<String> keys = aside.stream().map(Checkpoint.Aside::key).collect(Collectors.toSet());
+    timers.removeIf(item -> keys.contains(item.key()));
+    unfinished.removeIf(item -> keys.contains(item.key()));
+    undoneFrom = progress.undoneFrom();
+    fallback = progress.position();
+    boolean isChanged =
+        details.dueUs() == 0
+            || !aside.isEmpty()
+            || !details.types().equals(types)
+            || !details.hung().isEmpty()
+            || !progress.equals(claimed);
+    List<String> dropped = details.types().stream().filter(type -> !types.contains(type)).toList();
+    return new Result.Loaded(List.of(coverage), aside, timers, unfinished, isChanged, dropped);
+  }
+
+  /** Returns a checkpoint, moved back if the log lost its tail just before it was written. */
+  private ProcessProgress verified(ProcessProgress stored) {
+    ProcessProgress.Details details = Objects.requireNonNull(stored.details());
+    ProcessProgress.Evidence evidence = details.evidence();
+    if (evidence == null) {
+      return stored;
+    }
+    History history = evidence.history();
+    try {
+      new HistoryReader(streams.log(), Read.matching(streams.inputs(details.types())), null)
+          .verify(history);
+      if (evidence.lastWrite() == null || !writes.isReplaced(evidence.lastWrite())) {
+        reader =
+            new HistoryReader(
+                streams.log(),
+                request,
+                history == null || details.types().equals(types)
+                    ? history
+                    : history.forOtherQuery());
+        return stored;
+      }
+    } catch (LostHistoryException e) {
+      // The write was conditional on the previous checkpoint, so the log has kept that one.
+    }
+    long safe = evidence.fallback();
+    Map<String, Long> missed = new TreeMap<>(details.missed());
+    missed.replaceAll((type, from) -> Math.min(from, safe));
+    return new ProcessProgress(
+        stored.owner(),
+        safe,
+        0,
+        safe,
+        stored.stuck().stream().filter(each -> each.position() < safe).toList(),
+        new ProcessProgress.Details(
+            details.types(), missed, 0, -1, details.inputs(), details.resuming(), List.of(), null));
+  }
+
+  @Override
+  public Result fetch(Task.Fetch fetch, CallMonitor monitor) {
+    Page page;
+    try {
+      page = reader.read(fetch.from());
+    } catch (LostHistoryException e) {
+      throw stopped(e);
+    }
+    List<Item> items = new ArrayList<>(page.events().size());
+    for (RecordedEvent event : page.events()) {
+      if (streams.isAnnouncement(event)) {
+        var peer = WorkerLog.decode(event, WorkerLog.Announcement.class);
+        items.add(
+            Item.untimed(
+                "",
+                event.position(),
+                new Item.Peer(peer.instance(), peer.types(), event.position() > lease.joinedAt())));
+      } else {
+        route(event, monitor, items);
+      }
+    }
+    return monitor.fetched(items, page);
+  }
+
+  void verify() {
+    try {
+      reader.verify(reader.history());
+    } catch (LostHistoryException e) {
+      throw stopped(e);
+    }
+  }
+
+  private WorkerException stopped(LostHistoryException cause) {
+    return new WorkerException(
+        streams.label()
+            + " "
+            + cause.getMessage()
+            + ". It has stopped, because the log has lost events in a failover or a restore."
+            + " Restart the application to continue from the checkpoint that the log has kept");
+  }
+
+  /** A change is seen only once, and the task that sees it may fail and be repeated. */
+  private boolean holdsLease() {
+    hasLostLease |= !lease.refresh();
+    return !hasLostLease;
+  }
+
+  @Override
+  public Result poll(boolean readsRequests) {
+    if (!holdsLease()) {
+      verify();
+      return Result.REJECTED;
+    }
+    List<WorkerInput.Retry> requests = new ArrayList<>();
+    if (readsRequests) {
+      nextRequest = streams.readRequests(nextRequest, requests);
+    }
+    return new Result.Polled(requests);
+  }
+
+  @Override
+  public Result save(Task.Save save, List<HungCall> hung) {
+    String owner = Objects.requireNonNullElse(save.successor(), lease.id);
+    Checkpoint checkpoint = save.checkpoint();
+    // After a failover, another instance's lease can have the expected revision.
+    if (checkpoint == null) {
+      return holdsLease()
+              && lease.write(claimed.with(owner, Objects.requireNonNull(claimed.details())), null)
+          ? Result.OK
+          : Result.REJECTED;
+    }
+    List<OwnWrites.Write> written = writes.unsaved();
+    History history = reader.history();
+    verify();
+    if (!holdsLease() || !writes.areStored(written)) {
+      return Result.REJECTED;
+    }
+    undoneFrom = Math.max(undoneFrom, checkpoint.settledBefore());
+    List<Stuck> resuming =
+        checkpoint.aside().stream()
+            .filter(each -> each.reason() == null)
+            .map(each -> new Stuck(each.key(), each.position(), ProcessProgress.RESUMING))
+            .toList();
+    var state = new WorkerLog.State(types, WorkerLog.stuck(checkpoint.aside()), resuming);
+    var progress =
+        encode(
+            owner,
+            checkpoint,
+            state,
+            hung,
+            new ProcessProgress.Evidence(
+                history, written.isEmpty() ? null : written.getLast(), fallback));
+    WorkerLog.State changed = state.equals(savedState) ? null : state;
+    savedState = null;
+    // The conflict may be with an earlier write of this instance that has arrived late.
+    if (!lease.write(progress, changed) && !(holdsLease() && lease.write(progress, changed))) {
+      verify();
+      return Result.REJECTED;
+    }
+    savedState = state;
+    writes.saved(written, lease.lastWrite());
+    fallback = progress.position();
+    return Result.OK;
+  }
+
+  private ProcessProgress encode(
+      String owner,
+      Checkpoint checkpoint,
+      WorkerLog.State state,
+      List<HungCall> hung,
+      ProcessProgress.Evidence evidence) {
+    WorkerLog.State own = streams.kind() == WorkerLog.Kind.PROCESS ? state : WorkerLog.State.EMPTY;
+    Map<String, String> inputs = new TreeMap<>();
+    checkpoint.aside().stream()
+        .filter(each -> !each.input().isEmpty())
+        .forEach(each -> inputs.put(each.key(), each.input()));
+    var details =
+        new ProcessProgress.Details(
+            types,
+            checkpoint.coverage().missed(),
+            checkpoint.dueUs(),
+            checkpoint.aside().isEmpty() ? -1 : nextRequest,
+            inputs,
+            own.resuming().stream().map(Stuck::key).toList(),
+            hung,
+            evidence);
+    return new ProcessProgress(
+        owner,
+        checkpoint.coverage().position(),
+        checkpoint.timersFrom(),
+        undoneFrom,
+        Stream.concat(own.stuck().stream(), own.resuming().stream()).toList(),
+        details);
+  }
+}

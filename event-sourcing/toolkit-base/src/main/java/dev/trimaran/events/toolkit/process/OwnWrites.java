@@ -1,0 +1,120 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/**
+ * The steps and commands that a process manager has written since its last checkpoint. A failover
+ * can lose them while it keeps the events that caused them, and a checkpoint must then not pass
+ * those events. This class is thread-safe.
+ */
+final class OwnWrites {
+
+  /** Other events lie between the writes. A page reads at most this many events for each write. */
+  private static final int EVENTS_PER_WRITE = 8;
+
+  record Write(long position, UUID id) {}
+
+  private final EventLog log;
+  private final Set<Write> unsaved =
+      new ConcurrentSkipListSet<>(
+          Comparator.comparingLong(Write::position).thenComparing(Write::id));
+
+  /** The newest of each process's unsaved writes. */
+  private final Map<String, Write> newest = new ConcurrentHashMap<>();
+
+  /** The last write of the lease. As long as the log has it, the log has all earlier steps. */
+  private volatile Write lease;
+
+  OwnWrites(EventLog log, Write claim) {
+    this.log = log;
+    this.lease = claim;
+  }
+
+  void add(String process, long position, UUID id) {
+    var write = new Write(position, id);
+    unsaved.add(write);
+    newest.merge(process, write, (old, added) -> old.position() > position ? old : added);
+  }
+
+  void addLastEvent(String process, String stream) {
+    for (RecordedEvent event :
+        log.read(Read.stream(stream).upToDate().backwards().atMost(1)).events()) {
+      if (!stream.startsWith("$") && !event.type().startsWith("$")) {
+        add(process, event.position(), event.id());
+      }
+    }
+  }
+
+  /**
+   * Returns whether the log has lost a step or a command of a process that has just been read.
+   *
+   * @param confirmedBefore the position after the cached step that the read has found, or 0
+   */
+  boolean isLost(String process, long confirmedBefore) {
+    Write last = newest.get(process);
+    if (last == null) {
+      return confirmedBefore == 0 && !areStored(List.of(lease));
+    }
+    return last.position() >= confirmedBefore && !areStored(List.of(last));
+  }
+
+  /** Returns the writes in the order of the log. */
+  List<Write> unsaved() {
+    return List.copyOf(unsaved);
+  }
+
+  /** Discards writes that precede a checkpoint, because the log cannot lose them and keep that. */
+  void saved(List<Write> writes, Write checkpoint) {
+    lease = checkpoint;
+    writes.forEach(unsaved::remove);
+    newest.values().removeIf(write -> !unsaved.contains(write));
+  }
+
+  boolean areStored(List<Write> writes) {
+    Set<Write> found = new HashSet<>();
+    for (Write write : writes) {
+      if (!found.contains(write)) {
+        long span =
+            Math.min(
+                writes.getLast().position() + 1 - write.position(),
+                (long) EVENTS_PER_WRITE * writes.size());
+        read(write.position(), span)
+            .events()
+            .forEach(event -> found.add(new Write(event.position(), event.id())));
+        if (!found.contains(write)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Checks an older write, which a scavenge may have removed. */
+  boolean isReplaced(Write write) {
+    Page page = read(write.position(), 1);
+    return page.last() < write.position()
+        || page.events().stream()
+            .anyMatch(
+                event -> event.position() == write.position() && !event.id().equals(write.id()));
+  }
+
+  private Page read(long from, long events) {
+    return log.read(
+        Read.matching(EventQuery.ALL)
+            .upToDate()
+            .from(from)
+            .atMost(Math.clamp(events, 1, Read.MAX_EVENTS)));
+  }
+}

@@ -1,0 +1,71 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.log.EventLog;
+import java.util.List;
+
+/**
+ * Inspects and controls the workers of one kind. It needs neither their code nor a running
+ * instance. For projections, call {@code Projector.admin(dataSource)}.
+ *
+ * <pre>{@code
+ * WorkerAdmin admin = WorkerAdmin.processes(store.log());
+ * for (Stuck stuck : admin.status("payment").stuck()) {
+ *   admin.retry("payment", stuck.key());
+ * }
+ * }</pre>
+ *
+ * <p>Each method throws {@link IllegalArgumentException} if there is no worker with the given name.
+ * Applications should not implement this interface, because releases may add methods.
+ */
+public interface WorkerAdmin {
+
+  /** Returns an instance for the event handlers of a log. */
+  static WorkerAdmin handlers(EventLog log) {
+    return new LogAdmin(log, WorkerLog.Kind.HANDLER);
+  }
+
+  /** Returns an instance for the process managers that have run on a log since release 0.5.0. */
+  static WorkerAdmin processes(EventLog log) {
+    return new LogAdmin(log, WorkerLog.Kind.PROCESS);
+  }
+
+  /** Returns the status of every worker that has a checkpoint, ordered by name. */
+  List<WorkerStatus> list();
+
+  /** Returns the status of a worker. */
+  WorkerStatus status(String name);
+
+  /**
+   * Requests that a stuck stream or process be retried. The request is stored, and this method does
+   * not wait for the worker to execute it.
+   *
+   * @return the failure that is retried
+   * @throws IllegalArgumentException if the key is not stuck
+   */
+  Stuck retry(String name, String key);
+
+  /**
+   * Like {@link #retry}, but omits the failed event or deadline. If a command of a process has
+   * failed, the process keeps its decision, and the decision's remaining commands are omitted.
+   *
+   * @throws IllegalStateException if it is unknown which input has failed; a retry determines that
+   */
+  Stuck skip(String name, String key);
+
+  /**
+   * Makes a worker start again at the first event of the log, even if it is running or had started
+   * from now. A handler repeats its calls with the same idempotency keys. A projection's tables are
+   * deleted and filled again. A process keeps its state, and receives only inputs that are new to
+   * it.
+   */
+  void reset(String name);
+
+  /**
+   * Deletes the checkpoint of a worker that has been removed or renamed, and a projection's tables.
+   * The steps of processes stay in the log. A handler or process manager that is still running
+   * stops. If it is started again, it is a new worker.
+   *
+   * @throws IllegalStateException if a projection is still running, because it would start again
+   */
+  void delete(String name);
+}

@@ -1,0 +1,304 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.AppendResult;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.log.StreamAppend;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.worker.core.Checkpoint;
+import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.WorkerInput;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The streams of one event handler or process manager. See the module's {@code FORMATS.md}. */
+record WorkerLog(EventLog log, Kind kind, String name) {
+
+  enum Kind {
+    HANDLER("handler", "stream"),
+    PROCESS("process", "process");
+
+    /** The prefix of the streams, and the word for a worker in messages. */
+    final String word;
+
+    /** The word for a key in messages. */
+    final String key;
+
+    Kind(String word, String key) {
+      this.word = word;
+      this.key = key;
+    }
+
+    String registry() {
+      return word + ":";
+    }
+  }
+
+  /**
+   * The large part of a handler's checkpoint, which renewals of the lease need not repeat.
+   *
+   * @param stuck the streams whose next event has failed
+   * @param resuming the streams that were stuck and still have events to catch up on
+   */
+  record State(List<String> types, List<Stuck> stuck, List<Stuck> resuming) {
+    static final State EMPTY = new State(List.of(), List.of(), List.of());
+  }
+
+  /** The stored form of {@link WorkerInput.Retry}. */
+  record Request(String stream, long position, boolean skip, @Nullable String input) {}
+
+  record Registration(String name) {}
+
+  record Announcement(String stream, String instance, List<String> types) {}
+
+  private static final int MAX_COUNTED_LAG = 1_000;
+  private static final int MAX_REQUESTS = 10 * Settings.MAX_STUCK;
+  private static final int MAX_ANNOUNCEMENTS = 1_000;
+
+  private static final JsonEvents JSON =
+      JsonEvents.of(
+              ProcessProgress.class,
+              State.class,
+              Request.class,
+              Registration.class,
+              Announcement.class)
+          .named(State.class, "TrimaranHandlerState")
+          .named(Request.class, "TrimaranHandlerRequest")
+          .named(Registration.class, "TrimaranHandlerRegistration")
+          .named(Announcement.class, "TrimaranWorkerAnnouncement")
+          .tagged(Announcement.class, announcement -> List.of(announcement.stream()));
+
+  WorkerLog {
+    Checks.argument(
+        kind != Kind.HANDLER || name.matches("[\\p{L}\\p{N}_.$-]{1,200}"),
+        "the handler name \""
+            + name
+            + "\" is invalid: use 1 to 200 letters, digits, dots, hyphens and underscores");
+    // With a dash, the name would select the stream of one process.
+    Checks.argument(
+        kind != Kind.PROCESS || (!name.isEmpty() && !name.contains("-")),
+        "the process name must not be empty or contain dashes");
+  }
+
+  String label() {
+    return kind.word + " " + name;
+  }
+
+  String leaseStream() {
+    return kind.registry() + name;
+  }
+
+  private String stream(String part) {
+    return leaseStream() + ":" + part;
+  }
+
+  static EventQuery query(List<String> types) {
+    return new EventQuery(List.of(new EventQuery.Item(types, List.of())));
+  }
+
+  /** Returns the query for the followed events and the announcements. */
+  EventQuery inputs(List<String> types) {
+    return new EventQuery(
+        List.of(
+            new EventQuery.Item(types, List.of()),
+            new EventQuery.Item(List.of(), List.of(stream("instances")))));
+  }
+
+  static <T> T decode(RecordedEvent event, Class<T> type) {
+    return type.cast(JSON.read(event).getFirst());
+  }
+
+  // ---- registration
+
+  static List<String> names(EventLog log, Kind kind) {
+    List<String> names = new ArrayList<>();
+    read(log, kind.registry(), 0, event -> names.add(decode(event, Registration.class).name()));
+    return names.stream().distinct().sorted().toList();
+  }
+
+  /** Lists the worker and limits its streams, unless that has been done. */
+  void register() {
+    if (!names(log, kind).contains(name)) {
+      if (kind == Kind.HANDLER) {
+        log.append(Append.limit(stream("state"), 1));
+      }
+      log.append(Append.limit(stream("requests"), MAX_REQUESTS));
+      append(kind.registry(), new Registration(name));
+    }
+  }
+
+  /** Returns the announcement's position. */
+  long announce(String instance, List<String> types) {
+    String stream = stream("instances");
+    log.append(Append.limit(stream, MAX_ANNOUNCEMENTS));
+    return append(stream, new Announcement(stream, instance, types));
+  }
+
+  boolean isAnnouncement(RecordedEvent event) {
+    return !event.event().tags().isEmpty() && event.stream().equals(stream("instances"));
+  }
+
+  // ---- checkpoints
+
+  /** Returns the position after the last event of the log. */
+  long end() {
+    return log.read(Read.matching(EventQuery.ALL).upToDate().backwards().atMost(1)).last() + 1;
+  }
+
+  /** Returns a page with the current lease, if there is one. */
+  Page lease() {
+    return newest(leaseStream());
+  }
+
+  State state() {
+    List<RecordedEvent> events =
+        kind == Kind.HANDLER ? newest(stream("state")).events() : List.of();
+    return events.isEmpty() ? State.EMPTY : decode(events.getFirst(), State.class);
+  }
+
+  /** Returns the keys that are set aside. A handler's state must be read after its position. */
+  static List<Checkpoint.Aside> aside(ProcessProgress progress, State state) {
+    var details =
+        Objects.requireNonNullElse(
+            progress.details(), ProcessProgress.Details.of(List.of(), Map.of()));
+    List<Checkpoint.Aside> aside = new ArrayList<>();
+    state
+        .stuck()
+        .forEach(each ->
+            aside.add(new Checkpoint.Aside(each.key(), each.position(), each.reason(), "")));
+    state
+        .resuming()
+        .forEach(each -> aside.add(new Checkpoint.Aside(each.key(), each.position(), null, "")));
+    // The state is ahead of the position if the checkpoint was deleted in order to start again.
+    aside.removeIf(each -> each.position() >= progress.position());
+    for (Stuck each : progress.stuck()) {
+      String reason = details.resuming().contains(each.key()) ? null : each.reason();
+      aside.add(
+          new Checkpoint.Aside(
+              each.key(), each.position(), reason, details.inputs().getOrDefault(each.key(), "")));
+    }
+    return aside;
+  }
+
+  /** Returns the keys whose next input has failed. */
+  static List<Stuck> stuck(List<Checkpoint.Aside> aside) {
+    return aside.stream()
+        .filter(each -> each.reason() != null)
+        .map(each -> new Stuck(each.key(), each.position(), String.valueOf(each.reason())))
+        .toList();
+  }
+
+  /** Writes the lease, and with it a handler's state unless that is null. */
+  AppendResult writeLease(
+      UUID id, ExpectedRevision expected, ProcessProgress progress, @Nullable State state) {
+    List<StreamAppend> writes = new ArrayList<>();
+    writes.add(
+        new StreamAppend(
+            leaseStream(), expected, List.of(JSON.write(id, progress, EventContext.NONE))));
+    if (state != null && kind == Kind.HANDLER) {
+      writes.add(write(stream("state"), state));
+    }
+    return log.append(new Append(writes, null));
+  }
+
+  // ---- requests
+
+  void request(Request request) {
+    append(stream("requests"), request);
+  }
+
+  /** Adds the requests from a revision on to a list, and returns the revision to continue from. */
+  long readRequests(long from, List<WorkerInput.Retry> requests) {
+    // The log may have lost requests that were read, and then reuses their revisions.
+    return read(
+            log,
+            stream("requests"),
+            from,
+            event -> {
+              Request stored = decode(event, Request.class);
+              requests.add(
+                  new WorkerInput.Retry(
+                      stored.stream(),
+                      stored.position(),
+                      Objects.requireNonNullElse(stored.input(), ""),
+                      stored.skip()));
+            })
+        + 1;
+  }
+
+  /** An old request to skip an event must not apply when the event is delivered again. */
+  void discardRequests() {
+    long last = newest(stream("requests")).last();
+    if (last != Page.NONE) {
+      log.truncate(stream("requests"), last + 1);
+    }
+  }
+
+  boolean hasRequest(long revision) {
+    return newest(stream("requests")).last() >= revision;
+  }
+
+  // ---- reading
+
+  /** Returns the part of the {@linkplain HandlerStatus#lag lag} from a position on. */
+  long unread(List<String> types, long position) {
+    Page page = firstPage(Read.matching(query(types)).from(position).atMost(MAX_COUNTED_LAG));
+    return page.events().size() + (page.end() ? 0 : Math.max(0, page.last() + 1 - page.next()));
+  }
+
+  /** Returns the first page that has an event or reaches the end. */
+  Page firstPage(Read read) {
+    Page page = log.read(read);
+    while (page.events().isEmpty() && !page.end()) {
+      page = log.read(read.from(page.next()));
+    }
+    return page;
+  }
+
+  private Page newest(String stream) {
+    return firstPage(Read.stream(stream).upToDate().backwards().atMost(1));
+  }
+
+  private long append(String stream, Object value) {
+    if (log.append(new Append(List.of(write(stream, value)), null))
+        instanceof AppendResult.Written written) {
+      return written.position();
+    }
+    throw new EventLogException(
+        EventLogException.Kind.INVALID,
+        "the stream " + stream + " was permanently deleted: rename " + label());
+  }
+
+  private static StreamAppend write(String stream, Object value) {
+    return new StreamAppend(
+        stream,
+        ExpectedRevision.ANY,
+        List.of(JSON.write(UUID.randomUUID(), value, EventContext.NONE)));
+  }
+
+  /** Returns the stream's last revision. */
+  private static long read(
+      EventLog log, String stream, long from, Consumer<RecordedEvent> consumer) {
+    Page page;
+    long next = from;
+    do {
+      page = log.read(Read.stream(stream).upToDate().from(next));
+      page.events().forEach(consumer);
+      next = page.next();
+    } while (!page.end());
+    return page.last();
+  }
+}

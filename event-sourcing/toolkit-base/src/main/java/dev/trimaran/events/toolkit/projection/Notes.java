@@ -1,0 +1,89 @@
+package dev.trimaran.events.toolkit.projection;
+
+import dev.trimaran.events.toolkit.status.HungCall;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Accesses the table {@code trimaran_notes}, in which operators leave requests for a projection's
+ * owner, and the owner lists its hung calls.
+ */
+final class Notes {
+  private static final String INSERT = "INSERT INTO trimaran_notes VALUES (?, ?, ?, ?, ?)";
+
+  /** A request names the failed event's position, so executing it twice is harmless. */
+  record Request(String stream, long position, boolean skip) {
+    private String kind() {
+      return skip ? "skip" : "retry";
+    }
+  }
+
+  private Notes() {}
+
+  static List<Request> requests(Connection db, String projection) throws SQLException {
+    return Database.query(
+        db,
+        """
+        SELECT stream, event_position, kind FROM trimaran_notes
+        WHERE projection = ? AND kind IN ('retry', 'skip') ORDER BY since_ms\
+        """,
+        row ->
+            new Request(
+                Quarantine.decode(row.getString(1)),
+                row.getLong(2),
+                row.getString(3).equals("skip")),
+        projection);
+  }
+
+  static int add(Connection db, String projection, Request request) throws SQLException {
+    remove(db, projection, request);
+    return Database.update(
+        db,
+        INSERT,
+        projection,
+        request.kind(),
+        request.position(),
+        Quarantine.encode(request.stream()),
+        System.currentTimeMillis());
+  }
+
+  static int remove(Connection db, String projection, Request request) throws SQLException {
+    return Database.update(
+        db,
+        "DELETE FROM trimaran_notes WHERE projection = ? AND kind = ? AND event_position = ?",
+        projection,
+        request.kind(),
+        request.position());
+  }
+
+  static List<HungCall> hung(Connection db, String projection) throws SQLException {
+    return Database.query(
+        db,
+        "SELECT stream, event_position, since_ms FROM trimaran_notes"
+            + " WHERE projection = ? AND kind = 'hung'",
+        row ->
+            new HungCall(
+                Quarantine.decode(row.getString(1)),
+                row.getLong(2),
+                Instant.ofEpochMilli(row.getLong(3))),
+        projection);
+  }
+
+  static void replaceHung(Connection db, String projection, List<HungCall> calls)
+      throws SQLException {
+    Database.update(
+        db, "DELETE FROM trimaran_notes WHERE projection = ? AND kind = 'hung'", projection);
+    for (HungCall call : calls) {
+      Database.update(
+          db,
+          INSERT,
+          projection,
+          "hung",
+          call.position(),
+          Quarantine.encode(call.key()),
+          call.since().toEpochMilli());
+    }
+  }
+}

@@ -1,0 +1,223 @@
+package dev.trimaran.events.toolkit.projection;
+
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.worker.Adapter;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.Notice;
+import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.history.History;
+import dev.trimaran.events.toolkit.worker.history.HistoryReader;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The adapter of a projection with a checkpoint. Its lease is in the database. A former owner's
+ * transactions are fenced, so an instance can take the lease at any time without repeating an
+ * event.
+ */
+final class OwnedProjection extends ProjectionAdapter {
+
+  /**
+   * The number of partitions that stands for {@link Projector#inline}, which never waits for the
+   * lease.
+   */
+  static final int INLINE = 0;
+
+  final TableGenerations generations;
+  final int workers;
+
+  /** The quarantined streams of each partition, as of the last tenure. */
+  final Map<Integer, List<Quarantined>> quarantined = new ConcurrentHashMap<>();
+
+  private final String id = UUID.randomUUID().toString();
+  private final Lock lock = new ReentrantLock();
+  private boolean hasStaleTables;
+  private @Nullable Ownership acquired;
+  private boolean ownerLacksTypes;
+  private int legacyObservations;
+  private volatile boolean isReadable;
+  private volatile boolean isStandby;
+  private volatile List<CheckpointDetails.Row> verified = List.of();
+
+  /**
+   * Creates an adapter. Tables are stale if a test cluster has reset the store since they were
+   * built.
+   */
+  OwnedProjection(
+      ProjectionContext context,
+      TableGenerations generations,
+      Projection projection,
+      int workers,
+      boolean hasStaleTables) {
+    super(context, projection);
+    this.generations = generations;
+    this.workers = workers;
+    this.hasStaleTables = hasStaleTables;
+  }
+
+  void prepare() throws SQLException {
+    generations.prepare();
+    lock.lock();
+    try {
+      if (hasStaleTables) {
+        context
+            .database()
+            .transaction(db ->
+                TableGenerations.delete(db, context.database().dialect(db), projection.name()));
+        hasStaleTables = false;
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public Result.Observed observe() throws SQLException {
+    prepare();
+    Result.Observed observed =
+        workers == INLINE
+            ? new Result.Observed("", false, 0, false, settings().types())
+            : context.database().read(this::observe);
+    if (isStandby && !isReadable) {
+      Ownership current = generations.find(projection);
+      isReadable = current != null && generations.isReadable(current);
+    }
+    return observed;
+  }
+
+  private Result.Observed observe(Connection db) throws SQLException {
+    String owner = context.registry().holder(db, projection.name());
+    isStandby = !owner.isEmpty() && !owner.equals(id);
+    List<CheckpointDetails.Row> rows = currentCheckpoints(db);
+    CheckpointDetails details = rows.isEmpty() ? null : rows.getFirst().details();
+    // A new owner of this release records its types a moment after it has acquired the lease.
+    if (isStandby && details == null && ++legacyObservations == 10) {
+      logger()
+          .log(
+              Level.WARNING,
+              label()
+                  + " is active on an instance with Trimaran 0.4.0 or earlier. If that instance does"
+                  + " not handle all of "
+                  + settings().types()
+                  + ", rebuild the projection after the deployment");
+    }
+    List<String> types = details == null ? settings().types() : details.types();
+    ownerLacksTypes = !types.containsAll(settings().types());
+    return new Result.Observed(owner, owner.equals(id), 0, false, types);
+  }
+
+  /** Throws a {@link ProjectionException} if another version of the projection built the tables. */
+  private List<CheckpointDetails.Row> currentCheckpoints(Connection db) throws SQLException {
+    Ownership stored = ProjectionRegistry.find(db, projection.name());
+    if (stored == null || stored.generation() == 0) {
+      return List.of();
+    }
+    projection.requireVersion(stored.version());
+    return CheckpointDetails.read(db, stored);
+  }
+
+  @Override
+  public void announce() throws SQLException {
+    if (ownerLacksTypes) {
+      acquire(true);
+    }
+  }
+
+  @Override
+  public Adapter.@Nullable Session claim() throws SQLException {
+    return acquire(workers == INLINE);
+  }
+
+  private @Nullable ProjectionSession acquire(boolean force) throws SQLException {
+    try {
+      Ownership owner = generations.acquire(projection, id, force);
+      if (owner == null) {
+        return null;
+      }
+      acquired = owner;
+      List<String> dropped =
+          context
+              .database()
+              .transaction(db -> CheckpointDetails.adopt(db, owner, settings().types()));
+      isReadable = true;
+      isStandby = false;
+      lastFailure = null;
+      return new ProjectionSession(
+          this, new ProjectionTask(context, projection, owner, null), dropped);
+    } catch (FencedException e) {
+      return null;
+    }
+  }
+
+  @Override
+  public void release() throws SQLException {
+    if (acquired != null) {
+      generations.releaseIfOwned(acquired);
+      acquired = null;
+    }
+  }
+
+  /** Checks that a checkpoint belongs to this log. A checkpoint without a history is trusted. */
+  void verify(Coverage coverage, @Nullable History history) {
+    var query = new EventQuery(List.of(new EventQuery.Item(coverage.types(), List.of())));
+    verifying(() -> {
+      new HistoryReader(log(), Read.matching(query), null)
+          .verify(history == null ? History.reaching(coverage.position()) : history);
+      return true;
+    });
+  }
+
+  @Override
+  long storedPosition() {
+    try {
+      prepare();
+      List<String> types = settings().types();
+      List<CheckpointDetails.Row> rows = context.database().read(this::currentCheckpoints);
+      if (!rows.equals(verified) || hasLostHistory) {
+        rows.forEach(row -> verify(row.coverage(types), row.history()));
+        verified = rows;
+      }
+      lastFailure = null;
+      return rows.stream()
+          .mapToLong(row -> row.coverage(types).adopt(types, row.position()).readFrom())
+          .min()
+          .orElse(0);
+    } catch (SQLException | ProjectionException | EventLogException e) {
+      lastFailure = e;
+      return -1;
+    }
+  }
+
+  @Override
+  public void report(Notice notice) {
+    if (notice instanceof Notice.Progressed) {
+      lastFailure = null;
+    }
+    super.report(notice);
+  }
+
+  @Override
+  boolean isReadable() {
+    return isReadable;
+  }
+
+  @Override
+  boolean isStandby() {
+    return isStandby;
+  }
+
+  @Override
+  List<Quarantined> quarantined() {
+    return quarantined.values().stream().flatMap(List::stream).toList();
+  }
+}

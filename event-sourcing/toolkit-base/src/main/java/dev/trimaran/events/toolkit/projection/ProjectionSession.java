@@ -1,0 +1,205 @@
+package dev.trimaran.events.toolkit.projection;
+
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.worker.Adapter;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.Task;
+import dev.trimaran.events.toolkit.worker.history.HistoryReader;
+import java.lang.System.Logger.Level;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** One tenure as the owner of a projection. */
+final class ProjectionSession implements Adapter.CommittingSession {
+  private final OwnedProjection adapter;
+  private final ProjectionTask task;
+  private final ProjectionContext context;
+  private final List<String> dropped;
+
+  /** The idle writers by partition. A writer that has failed or is abandoned never returns. */
+  private final Map<Integer, ReadModelWriter> writers = new ConcurrentHashMap<>();
+
+  private volatile List<HistoryReader> readers = List.of();
+  private volatile long renewedNanos = System.nanoTime();
+  private volatile boolean isClosed;
+  private boolean hasStoredHung;
+
+  ProjectionSession(OwnedProjection adapter, ProjectionTask task, List<String> dropped) {
+    this.adapter = adapter;
+    this.task = task;
+    this.context = task.context();
+    this.dropped = dropped;
+  }
+
+  private boolean isInline() {
+    return adapter.workers == OwnedProjection.INLINE;
+  }
+
+  /** A request ends the tenure. The next load executes it, while no partition is running. */
+  @Override
+  public Result poll(boolean readsRequests) throws SQLException {
+    boolean continues =
+        isInline()
+            || context
+                .database()
+                .read(db ->
+                    task.owner().equals(ProjectionRegistry.find(db, name()))
+                        && Notes.requests(db, name()).isEmpty());
+    return continues ? new Result.Polled(List.of()) : Result.REJECTED;
+  }
+
+  private String name() {
+    return task.projection().name();
+  }
+
+  @Override
+  public Result save(Task.Save save, List<HungCall> hung) throws SQLException {
+    if (save.successor() != null) {
+      adapter.release();
+      return Result.OK;
+    }
+    try {
+      hasStoredHung |= !hung.isEmpty();
+      context
+          .database()
+          .transaction(db -> {
+            context.registry().renew(db, task.owner());
+            if (hasStoredHung) {
+              Notes.replaceHung(db, name(), hung);
+            }
+            return true;
+          });
+    } catch (FencedException e) {
+      return Result.REJECTED;
+    }
+    hasStoredHung = !hung.isEmpty();
+    renewedNanos = System.nanoTime();
+    return Result.OK;
+  }
+
+  @Override
+  public Result load(CallMonitor monitor) throws SQLException, InterruptedException {
+    try {
+      List<CheckpointDetails.Row> stored = adapter.generations.checkpoints(task.owner());
+      if (stored.isEmpty()) {
+        return Result.REJECTED;
+      }
+      stored.forEach(
+          row -> adapter.verify(row.coverage(adapter.settings().types()), row.history()));
+      executeRequests(monitor);
+      int parts =
+          adapter.generations.repartition(task, Math.max(1, adapter.workers), adapter.waits);
+      List<Coverage> partitions = new ArrayList<>();
+      List<HistoryReader> opened = new ArrayList<>();
+      adapter.quarantined.clear();
+      for (int part = 0; part < parts; part++) {
+        ReadModelWriter writer = newWriter(new Partition(part, parts));
+        keep(part, writer);
+        partitions.add(writer.coverage());
+        opened.add(writer.newReader());
+      }
+      readers = opened;
+      adapter.lastFailure = null;
+      if (isInline()) {
+        context.reporter().progressed(name(), 0, 0, adapter.quarantined().size());
+      }
+      return new Result.Loaded(partitions, List.of(), List.of(), List.of(), false, dropped);
+    } catch (FencedException e) {
+      return Result.REJECTED;
+    }
+  }
+
+  private void executeRequests(CallMonitor monitor) throws SQLException {
+    Database database = context.database();
+    for (Notes.Request request : database.read(db -> Notes.requests(db, name()))) {
+      if (Objects.equals(
+          adapter.generations.quarantinedPositions(task.owner()).get(request.stream()),
+          request.position())) {
+        try {
+          new QuarantineRetry(
+                  context, adapter.generations, task.projection(), request.stream(), monitor)
+              .run(task.owner(), request.skip());
+        } catch (ProjectionException e) {
+          adapter
+              .logger()
+              .log(
+                  Level.ERROR,
+                  adapter.label() + " cannot complete a requested retry: " + e.getMessage());
+          context.reporter().failed(name(), e);
+        }
+        monitor.pause();
+      }
+      database.transaction(db -> Notes.remove(db, name(), request));
+    }
+  }
+
+  private ReadModelWriter newWriter(Partition partition) throws SQLException {
+    return new ReadModelWriter(
+        task,
+        partition,
+        adapter.waits,
+        () -> isInline() || System.nanoTime() - renewedNanos < context.options().lease().toNanos());
+  }
+
+  private void keep(int part, ReadModelWriter writer) throws SQLException {
+    if (adapter.quarantined.getOrDefault(part, List.of()).size() != writer.quarantined().size()) {
+      adapter.quarantined.put(part, List.copyOf(writer.quarantined()));
+    }
+    ReadModelWriter previous = writers.put(part, writer);
+    if (previous != null) {
+      previous.close();
+    }
+    if (isClosed) {
+      close();
+    }
+  }
+
+  @Override
+  public Result fetch(Task.Fetch fetch, CallMonitor monitor) {
+    return adapter.fetch(
+        readers.get(fetch.partition()),
+        fetch.from(),
+        new Partition(fetch.partition(), readers.size()),
+        monitor);
+  }
+
+  @Override
+  public Result commit(Task.Commit commit, CallMonitor monitor)
+      throws SQLException, InterruptedException {
+    int part = commit.partition();
+    List<RecordedEvent> events =
+        commit.items().stream().map(item -> (RecordedEvent) item.payload()).toList();
+    ReadModelWriter writer = writers.remove(part);
+    try {
+      writer = writer == null ? newWriter(new Partition(part, readers.size())) : writer;
+      int count = writer.write(events, commit.next(), readers.get(part).history(), monitor);
+      keep(part, writer);
+      writer = null;
+      return new Result.Committed(count);
+    } catch (FencedException e) {
+      return Result.REJECTED;
+    } finally {
+      if (writer != null) {
+        writer.close();
+      }
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    isClosed = true;
+    for (Integer part : writers.keySet()) {
+      ReadModelWriter writer = writers.remove(part);
+      if (writer != null) {
+        writer.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package dev.trimaran.events.toolkit.worker;
+
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.WorkerException;
+import dev.trimaran.events.toolkit.worker.core.Notice;
+import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.Task;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a worker that depends on its kind. Each method executes the {@link Task} of the same
+ * name. An exception makes the worker repeat the task, except that a {@link WorkerException} stops
+ * the worker.
+ */
+public interface Adapter {
+
+  /** Returns the kind and the name, such as {@code handler mail}. */
+  String label();
+
+  Settings settings();
+
+  EventLog log();
+
+  System.Logger logger();
+
+  Result.Observed observe() throws Exception;
+
+  void announce() throws Exception;
+
+  /** Returns null if another instance was first. */
+  @Nullable Session claim() throws Exception;
+
+  void release() throws Exception;
+
+  /** Notifies the application's listeners. Calls never overlap, and are in order. */
+  void report(Notice notice);
+
+  /** Like {@link #report}, for the calls that hang now. */
+  void reportHanging(List<HungCall> calls);
+
+  /** The state of one tenure, so that a task that outlives its tenure cannot affect the next. */
+  interface Session {
+    Result poll(boolean readsRequests) throws Exception;
+
+    Result save(Task.Save save, List<HungCall> hung) throws Exception;
+
+    Result load(CallMonitor monitor) throws Exception;
+
+    Result fetch(Task.Fetch fetch, CallMonitor monitor) throws Exception;
+
+    default void close() throws Exception {}
+  }
+
+  /** A session whose checkpoint is saved after its calls. */
+  interface CallingSession extends Session {
+    Result fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor);
+
+    Result call(Task.Call call, CallMonitor monitor);
+  }
+
+  /** A session for {@link Settings.Mode#TRANSACTIONAL}. */
+  interface CommittingSession extends Session {
+    Result commit(Task.Commit commit, CallMonitor monitor) throws Exception;
+  }
+}

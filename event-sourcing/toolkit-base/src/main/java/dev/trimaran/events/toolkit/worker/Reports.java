@@ -1,0 +1,95 @@
+package dev.trimaran.events.toolkit.worker;
+
+import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.WorkerException;
+import dev.trimaran.events.toolkit.worker.core.Activity;
+import dev.trimaran.events.toolkit.worker.core.Notice;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Logs a worker's notices, and passes them on to its listeners. */
+record Reports(Adapter adapter, WorkerClock clock) {
+
+  /** Code whose failure must not affect the worker. */
+  interface Action {
+    void run() throws Exception;
+  }
+
+  void guard(Action action) {
+    try {
+      action.run();
+    } catch (Exception | Error e) {
+      log(Level.WARNING, "cannot complete a report or a cleanup: " + FailureText.of(e, 500), null);
+    }
+  }
+
+  void deliver(Notice notice) {
+    guard(() -> log(notice));
+    guard(() -> adapter.report(notice));
+  }
+
+  private void log(Notice notice) {
+    switch (notice) {
+      case Notice.Failed(Throwable cause, int count) ->
+          log(count % 100 == 1 ? Level.WARNING : Level.DEBUG, "failed and will be retried", cause);
+      case Notice.Stopped(Throwable cause) -> log(Level.ERROR, "has stopped", cause);
+      case Notice.SetAside(var aside, Throwable cause, int attempt, boolean isRetried) ->
+          log(
+              !isRetried ? Level.ERROR : attempt == 1 ? Level.WARNING : Level.DEBUG,
+              "failed at position %s (attempt %s), so %s is stuck %s"
+                  .formatted(
+                      aside.position(),
+                      attempt,
+                      aside.key(),
+                      isRetried ? "and will be retried" : "until you retry it or skip the input"),
+              cause);
+      case Notice.Hanging(var calls) -> {
+        List<HungCall> hung = describe(calls);
+        hung.forEach(call -> log(Level.WARNING, "hangs: " + call, null));
+        adapter.reportHanging(hung);
+      }
+      case Notice.PassingOver(var types) ->
+          log(
+              Level.WARNING,
+              "does not follow "
+                  + types
+                  + ", but another definition with its name does."
+                  + " Those events wait until an instance with that definition is active",
+              null);
+      case Notice.Interrupted() ->
+          log(
+              Level.WARNING,
+              "has interrupted a call that delayed its stop; the call will be repeated",
+              null);
+      case Notice.Ended() -> log(Level.DEBUG, "is not active on this instance", null);
+      case Notice.Progressed ignored -> {}
+    }
+  }
+
+  private void log(Level level, String text, @Nullable Throwable cause) {
+    adapter.logger().log(level, adapter.label() + " " + text, cause);
+  }
+
+  List<HungCall> describe(List<Activity> calls) {
+    return calls.stream()
+        .map(call ->
+            new HungCall(
+                call.key(),
+                call.position(),
+                clock.wall().instant().minusMillis(clock.nowMs() - call.sinceMs())))
+        .toList();
+  }
+
+  Optional<Throwable> hangFailure(List<Activity> calls) {
+    return describe(calls).stream()
+        .findFirst()
+        .map(call ->
+            new WorkerException(
+                adapter.label()
+                    + " hangs: "
+                    + call
+                    + "; check what it waits for, or set a call timeout"));
+  }
+}

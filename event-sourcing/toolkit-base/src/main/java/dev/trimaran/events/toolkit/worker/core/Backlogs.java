@@ -1,0 +1,163 @@
+package dev.trimaran.events.toolkit.worker.core;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys that are set aside. While a key has a backlog, only the {@link Retrier} delivers its
+ * inputs, which keeps them in order. A backlog is a range of positions, so it takes little memory.
+ */
+final class Backlogs {
+
+  /** The events of a key from position {@code from} through {@code last}, and its deadlines. */
+  static final class Backlog {
+    final String key;
+    long from;
+    long last;
+
+    /** Why the first input has failed, or null if it has not been tried. */
+    @Nullable String reason;
+
+    String input = "";
+    int attempts;
+
+    /** The time of the next turn on both clocks, or {@link Settings#NEVER}. */
+    long dueMs;
+
+    long dueUs;
+    boolean isRequested;
+    boolean skips;
+    @Nullable Object previous;
+    List<Item> timers = List.of();
+
+    Backlog(String key, long from, long last) {
+      this.key = key;
+      this.from = from;
+      this.last = last;
+    }
+
+    Checkpoint.Aside aside() {
+      return new Checkpoint.Aside(key, from, reason, input);
+    }
+
+    /** Requested retries come first, and then the most overdue. */
+    long turnMs() {
+      return isRequested ? Long.MIN_VALUE : dueMs;
+    }
+  }
+
+  private final Step step;
+  private final Map<String, Backlog> all = new LinkedHashMap<>();
+
+  /** No backlog is due before this time, which saves a search for each input. */
+  private long earliestMs = Long.MIN_VALUE;
+
+  Backlogs(Step step) {
+    this.step = step;
+  }
+
+  void restore(Checkpoint.Aside stored, long position) {
+    var backlog = new Backlog(stored.key(), stored.position(), position - 1);
+    backlog.reason = stored.reason();
+    backlog.input = stored.input();
+    all.put(backlog.key, backlog);
+    schedule(backlog, stored.reason() == null ? 0 : step.settings.retryDelayMs().applyAsLong(0));
+  }
+
+  @Nullable Backlog get(String key) {
+    return all.get(key);
+  }
+
+  Collection<Backlog> all() {
+    return all.values();
+  }
+
+  boolean isFull() {
+    return all.size() >= Settings.MAX_STUCK;
+  }
+
+  /** Adds an event to the key's backlog, and returns false if there is none. */
+  boolean defer(String key, long position) {
+    Backlog backlog = all.get(key);
+    if (backlog == null) {
+      return false;
+    }
+    backlog.last = Math.max(backlog.last, position);
+    if (position < backlog.from) {
+      // A missed event precedes the failed event, so a request to skip must not apply to it.
+      moveTo(backlog, position);
+      backlog.previous = null;
+    }
+    return true;
+  }
+
+  /** Records a failure, and returns whether the checkpoint has changed. */
+  boolean failed(String key, long from, long last, int attempt, Result.Threw failure) {
+    Backlog backlog = all.computeIfAbsent(key, unused -> new Backlog(key, from, last));
+    Checkpoint.Aside before = backlog.aside();
+    // A message that differs at each attempt must not cause a checkpoint each time.
+    if (backlog.reason == null || Integer.bitCount(attempt) == 1) {
+      backlog.reason = failure.reason();
+    }
+    backlog.skips &= backlog.input.equals(failure.input());
+    backlog.input = failure.input();
+    backlog.attempts = attempt;
+    backlog.previous = null;
+    schedule(backlog, step.settings.retryDelayMs().applyAsLong(attempt));
+    step.effects.add(
+        new Notice.SetAside(
+            backlog.aside(), failure.cause(), attempt, backlog.dueMs != Settings.NEVER));
+    return !before.equals(backlog.aside());
+  }
+
+  /** Continues a backlog with an input that has not failed. */
+  void moveTo(Backlog backlog, long position) {
+    backlog.from = position;
+    backlog.reason = null;
+    backlog.input = "";
+    backlog.attempts = 0;
+    backlog.isRequested = false;
+    backlog.skips = false;
+    schedule(backlog, 0);
+  }
+
+  void schedule(Backlog backlog, long delayMs) {
+    boolean never = delayMs == Settings.NEVER;
+    backlog.dueMs = never ? Settings.NEVER : step.nowMs + delayMs;
+    backlog.dueUs = never ? Settings.NEVER : step.wallUs + delayMs * 1_000;
+    earliestMs = Math.min(earliestMs, backlog.dueMs);
+  }
+
+  void request(WorkerInput.Retry request) {
+    Backlog backlog = all.get(request.key());
+    if (backlog != null
+        && backlog.from == request.position()
+        && backlog.input.equals(request.input())) {
+      backlog.isRequested = true;
+      backlog.skips |= request.skip();
+      backlog.dueUs = step.wallUs;
+      earliestMs = Long.MIN_VALUE;
+    }
+  }
+
+  /** Returns the backlog whose turn it is, other than those of the blocked keys. */
+  @Nullable Backlog due(Set<String> blocked) {
+    if (step.nowMs < earliestMs) {
+      return null;
+    }
+    earliestMs = all().stream().mapToLong(Backlog::turnMs).reduce(Settings.NEVER, Math::min);
+    return all().stream()
+        .filter(backlog -> backlog.turnMs() <= step.nowMs && !blocked.contains(backlog.key))
+        .min(Comparator.comparingLong(Backlog::turnMs))
+        .orElse(null);
+  }
+
+  void remove(Backlog backlog) {
+    all.remove(backlog.key);
+  }
+}

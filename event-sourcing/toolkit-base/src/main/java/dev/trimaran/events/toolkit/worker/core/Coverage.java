@@ -1,0 +1,68 @@
+package dev.trimaran.events.toolkit.worker.core;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The events that a worker has passed.
+ *
+ * @param position the first position that has not been passed
+ * @param types the event types that the worker follows
+ * @param missed for each type that only another definition followed, the position from which its
+ *     events were passed without being delivered
+ */
+public record Coverage(long position, List<String> types, Map<String, Long> missed) {
+
+  /** Returns the coverage of a worker that has missed nothing. */
+  public static Coverage at(long position, List<String> types) {
+    return new Coverage(position, types, Map.of());
+  }
+
+  /** Continues with another definition. The types that it omits are missed from {@code from} on. */
+  public Coverage adopt(List<String> followed, long from) {
+    Coverage adopted = new Coverage(position, followed, missed).missing(types, from);
+    return adopted.advance(adopted.readFrom());
+  }
+
+  /** Records that some other definition follows the given types from a position on. */
+  public Coverage missing(List<String> others, long from) {
+    Map<String, Long> all = new TreeMap<>(missed);
+    others.stream()
+        .filter(type -> !types.contains(type))
+        .forEach(type -> all.merge(type, from, Math::min));
+    return new Coverage(position, types, all);
+  }
+
+  /** Returns the position of the first event that may still have to be delivered. */
+  public long readFrom() {
+    return missed.isEmpty()
+        ? position
+        : types.stream()
+            .mapToLong(type -> missed.getOrDefault(type, position))
+            .reduce(position, Math::min);
+  }
+
+  /** Returns whether missed events of a followed type remain. */
+  public boolean isReplaying() {
+    return readFrom() < position;
+  }
+
+  /** Returns whether an event has yet to be delivered. */
+  public boolean isPending(String type, long at) {
+    return at >= position || at >= missed.getOrDefault(type, position);
+  }
+
+  /** Records that all pending events before a position have been delivered. */
+  public Coverage advance(long next) {
+    Map<String, Long> rest = missed;
+    if (!missed.isEmpty()) {
+      rest = new TreeMap<>(missed);
+      for (String type : types) {
+        rest.computeIfPresent(
+            type, (unused, from) -> next >= position ? null : Math.max(from, next));
+      }
+    }
+    return new Coverage(Math.max(position, next), types, rest);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.trimaran.events.toolkit.worker.core;
+
+import dev.trimaran.base.Checks;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one task at a time, and pauses after a failure. */
+final class Lane {
+  private static final long FIRST_PAUSE_MS = 20;
+
+  private final Step step;
+
+  /** The running task's ID, or 0. */
+  private long id;
+
+  /** The task that is running, or that has failed and must be repeated. */
+  private @Nullable Task task;
+
+  private long startedMs;
+  private boolean isPaused;
+  private long resumeMs;
+  private int failures;
+  private @Nullable Throwable failure;
+
+  Lane(Step step) {
+    this.step = step;
+  }
+
+  boolean isReady() {
+    return id == 0 && !isPaused;
+  }
+
+  boolean isRunning() {
+    return id != 0;
+  }
+
+  boolean runs(long other) {
+    return id == other;
+  }
+
+  boolean hasUnfinishedCall() {
+    return task instanceof Task.Call || task instanceof Task.Commit;
+  }
+
+  @Nullable Task task() {
+    return task;
+  }
+
+  long startedMs() {
+    return startedMs;
+  }
+
+  @Nullable Throwable failure() {
+    return failure;
+  }
+
+  void start(Task next) {
+    Checks.that(id == 0, "a lane runs one task at a time");
+    id = ++step.lastTask;
+    task = next;
+    startedMs = step.nowMs;
+    step.effects.add(new WorkerEffect.Start(id, next));
+  }
+
+  /** Frees the lane, and returns the task that has ended. */
+  Task finish() {
+    Task ended = Objects.requireNonNull(task);
+    id = 0;
+    task = null;
+    return ended;
+  }
+
+  void recovered() {
+    failures = 0;
+    failure = null;
+  }
+
+  void failed(Throwable cause) {
+    id = 0;
+    failure = cause;
+    pause(FIRST_PAUSE_MS << Math.min(failures, 10));
+    step.effects.add(new Notice.Failed(cause, ++failures));
+  }
+
+  void pause(long delayMs) {
+    isPaused = true;
+    resumeMs = step.nowMs + Math.min(delayMs, step.settings.maxPauseMs());
+  }
+
+  /** Only a tick ends a pause, so that a shell without threads returns after a failure. */
+  void tick(boolean isForced) {
+    isPaused &= !isForced && step.nowMs < resumeMs;
+  }
+
+  void cancel() {
+    if (id != 0) {
+      step.effects.add(new WorkerEffect.Cancel(id));
+      finish();
+    }
+  }
+}

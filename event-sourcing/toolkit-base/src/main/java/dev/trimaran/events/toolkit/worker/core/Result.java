@@ -1,0 +1,81 @@
+package dev.trimaran.events.toolkit.worker.core;
+
+import java.util.List;
+
+/** The result of a {@link Task}. */
+public sealed interface Result {
+
+  /** A task without a value has succeeded. */
+  Result OK = new Ok();
+
+  /** The lease or the checkpoint has changed, so the state in memory is void. */
+  Result REJECTED = new Rejected();
+
+  record Ok() implements Result {}
+
+  record Rejected() implements Result {}
+
+  /** The log or the database has failed. */
+  record Failed(Throwable cause, Recovery recovery) implements Result {}
+
+  /** How to continue after a failure. */
+  enum Recovery {
+    REPEAT,
+    /** The failure may affect only this instance, so another instance gets a chance. */
+    RESIGN,
+    STOP
+  }
+
+  /**
+   * The lease as a standby sees it.
+   *
+   * @param owner the holder's ID, or empty if the lease is free
+   * @param version changes with each write of the lease
+   * @param hasWork whether a running holder would soon write the lease
+   * @param types the event types that the holder follows
+   */
+  record Observed(String owner, boolean isOwn, long version, boolean hasWork, List<String> types)
+      implements Result {}
+
+  record Polled(List<WorkerInput.Retry> requests) implements Result {}
+
+  /**
+   * The stored state, adopted for this instance's event types.
+   *
+   * @param unfinished calls that the previous holder may have left incomplete
+   * @param isChanged whether the adoption must be saved
+   * @param dropped the types that the previous holder followed, and this instance does not
+   */
+  record Loaded(
+      List<Coverage> partitions,
+      List<Checkpoint.Aside> aside,
+      List<Item> timers,
+      List<Item> unfinished,
+      boolean isChanged,
+      List<String> dropped)
+      implements Result {}
+
+  /**
+   * A page of inputs, in the order of the log.
+   *
+   * @param events the number of events from which the items come; an event may have no item
+   * @param end the position that follows the log's last event
+   * @param beganUs a time before the read began
+   */
+  record Fetched(List<Item> items, int events, long next, long end, long beganUs)
+      implements Result {}
+
+  /**
+   * A call has succeeded.
+   *
+   * @param timers all pending deadlines of the key
+   * @param settledBefore the position that follows the key's last step
+   */
+  record Called(List<Item> timers, long settledBefore) implements Result {}
+
+  /** A call has failed for a reason that concerns only its key. */
+  record Threw(Throwable cause, String reason, String input) implements Result {}
+
+  /** The first items have been applied or set aside. */
+  record Committed(int items) implements Result {}
+}

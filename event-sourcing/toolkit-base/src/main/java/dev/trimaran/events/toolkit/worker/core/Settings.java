@@ -1,0 +1,57 @@
+package dev.trimaran.events.toolkit.worker.core;
+
+import java.util.List;
+import java.util.function.IntToLongFunction;
+
+/**
+ * The settings of a worker.
+ *
+ * @param types the followed event types
+ * @param callTimeoutMs how long the application's code may take for one input
+ * @param closeTimeoutMs how long to wait for running calls before giving up the lease
+ * @param retryDelayMs the delay after a number of failed attempts, or {@link #NEVER}
+ */
+public record Settings(
+    Mode mode,
+    List<String> types,
+    long leaseMs,
+    long callTimeoutMs,
+    long closeTimeoutMs,
+    IntToLongFunction retryDelayMs) {
+
+  /** A time or delay that is never reached. */
+  public static final long NEVER = Long.MAX_VALUE;
+
+  /** With this many backlogs, the failures probably share a cause, so new events wait. */
+  public static final int MAX_STUCK = 1_000;
+
+  /** How calls are made. */
+  public enum Mode {
+    /** Each call has one input. A retry may overlap a call for another key. */
+    OVERLAPPING,
+    /** Each call has one input, and calls never overlap. */
+    SERIAL,
+    /**
+     * A call commits a batch together with the checkpoint and any failed stream. The database
+     * fences such calls, and renewing its lease adds no data, so the lease never lapses.
+     */
+    TRANSACTIONAL
+  }
+
+  public boolean isTransactional() {
+    return mode == Mode.TRANSACTIONAL;
+  }
+
+  long renewalMs() {
+    return Math.max(1, leaseMs / 3);
+  }
+
+  long pollMs(boolean isUrgent) {
+    return Math.min(isUrgent ? 250 : 1_000, leaseMs / 6);
+  }
+
+  /** A longer pause would let the lease expire although the log is available again. */
+  long maxPauseMs() {
+    return Math.min(2_500, leaseMs / 4);
+  }
+}

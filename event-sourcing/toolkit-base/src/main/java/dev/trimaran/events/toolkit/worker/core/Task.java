@@ -1,0 +1,60 @@
+package dev.trimaran.events.toolkit.worker.core;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Work that may block. Any task may end with {@link Result.Failed}. */
+public sealed interface Task {
+
+  /** Reads the lease as a standby. Ends with {@link Result.Observed}. */
+  record Observe() implements Task {}
+
+  /** Notifies the lease holder of this instance and its event types. */
+  record Announce() implements Task {}
+
+  /** Acquires the lease, unless it has changed since it was observed. */
+  record Claim() implements Task {}
+
+  /** Checks that this instance still holds the lease. Ends with {@link Result.Polled}. */
+  record Poll(boolean readsRequests) implements Task {}
+
+  /**
+   * Saves a checkpoint and renews the lease.
+   *
+   * @param checkpoint null to keep the stored checkpoint
+   * @param successor null to keep the lease; otherwise the next holder, or empty for any instance
+   */
+  record Save(@Nullable Checkpoint checkpoint, List<Activity> hung, @Nullable String successor)
+      implements Task {}
+
+  /** Frees the lease if it names this instance, and keeps the stored checkpoint. */
+  record Release() implements Task {}
+
+  /** Loads the checkpoint. Ends with {@link Result.Loaded}. */
+  record Load() implements Task {}
+
+  /** Reads a page of new events without waiting. Ends with {@link Result.Fetched}. */
+  record Fetch(int partition, long from) implements Task {}
+
+  /** Waits until the log has an event at a position. */
+  record Await(long position, long timeoutMs) implements Task {}
+
+  /**
+   * Reads the next inputs of a backlog, which ends at {@code last}. Ends with {@link
+   * Result.Fetched}.
+   *
+   * @param previous the payload of the last successful call since the failure, if any
+   */
+  record FetchBacklog(Checkpoint.Aside aside, long last, boolean skip, @Nullable Object previous)
+      implements Task {}
+
+  /** Calls the application. Ends with {@link Result.Called} or {@link Result.Threw}. */
+  record Call(Item item, int attempt) implements Task {}
+
+  /**
+   * Commits the first items of a page with the checkpoint. Ends with {@link Result.Committed}.
+   *
+   * @param next the position that follows the page
+   */
+  record Commit(int partition, List<Item> items, long next) implements Task {}
+}

@@ -1,0 +1,42 @@
+package dev.trimaran.events.toolkit.worker.core;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The pending deadlines of all keys that have no backlog, ordered by due time. */
+final class Timers {
+  static final Comparator<Item> ORDER =
+      Comparator.comparingLong(Item::timeUs).thenComparing(Item::key).thenComparing(Item::type);
+
+  private final TreeSet<Item> ordered = new TreeSet<>(ORDER);
+  private final Map<String, List<Item>> byKey = new HashMap<>();
+
+  void replace(String key, List<Item> pending) {
+    List<Item> old = pending.isEmpty() ? byKey.remove(key) : byKey.put(key, pending);
+    if (old != null) {
+      old.forEach(ordered::remove);
+    }
+    ordered.addAll(pending);
+  }
+
+  /** Returns the earliest deadline if it is due at or before the given time. */
+  @Nullable Item due(long timeUs) {
+    return ordered.isEmpty() || earliestUs() > timeUs ? null : ordered.getFirst();
+  }
+
+  long earliestUs() {
+    return ordered.isEmpty() ? Settings.NEVER : ordered.getFirst().timeUs();
+  }
+
+  /**
+   * Returns the position of the oldest step with a pending deadline, or {@code max} if that is
+   * lower.
+   */
+  long oldestPosition(long max) {
+    return ordered.stream().mapToLong(Item::position).reduce(max, Math::min);
+  }
+}

@@ -1,0 +1,28 @@
+/**
+ * The decisions that projections, process managers and event handlers share. This package is not
+ * public API. It does no I/O and reads no clock: it asks for <em>tasks</em>, and each task's result
+ * is another input.
+ *
+ * <pre>
+ *   WorkerCore --- Standby      when to claim the lease
+ *       |
+ *    Tenure                     the state of one period as the lease holder
+ *       +--- Cursor             reads and delivers new events, one for each partition
+ *       +--- Retrier            delivers the Backlogs of the keys that have failed
+ *       +--- Timers             pending deadlines
+ * </pre>
+ *
+ * <p>A <em>key</em> is the unit of order and of failure: a stream, or a process. The lease, each
+ * cursor and the retrier have a {@code Lane}, which runs one task at a time. A slow call therefore
+ * never delays a renewal.
+ *
+ * <p><b>Invariant:</b> every followed event before a checkpoint's position has been handled or
+ * skipped, is in its key's backlog, or has a type that the checkpoint lists as missed.
+ *
+ * <p>Times that end in {@code Ms} are from a monotonic clock. Times that end in {@code Us} are
+ * microseconds since 1970. See {@code docs/internals/toolkit.md} for the rules and their reasons.
+ */
+@NullMarked
+package dev.trimaran.events.toolkit.worker.core;
+
+import org.jspecify.annotations.NullMarked;

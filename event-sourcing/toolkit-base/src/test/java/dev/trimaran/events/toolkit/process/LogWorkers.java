@@ -1,0 +1,27 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.decider.CommandHandler;
+import dev.trimaran.events.toolkit.decider.RetryPolicy;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.worker.Worker;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
+import java.util.List;
+
+/** Gives the simulation the production workers without their threads. */
+public final class LogWorkers {
+
+  private LogWorkers() {}
+
+  public static Worker of(HandlerBuilder handler, WorkerClock clock) {
+    return new HandlerAdapter(handler.definition(), clock, 0).newWorker();
+  }
+
+  public static <S, E> Worker of(
+      ProcessDefinition<S, E> definition, EventLog log, EventSerializer events, WorkerClock clock) {
+    var commands = new CommandHandler(log, events, RetryPolicy.NONE);
+    var setup =
+        new ProcessAdapter.Setup<>(definition, log, events, commands, List.of(), stuck -> {});
+    return new ProcessAdapter<>(setup, clock, 0).newWorker();
+  }
+}
