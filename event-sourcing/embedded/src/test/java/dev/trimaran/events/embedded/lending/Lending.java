@@ -1,0 +1,127 @@
+package dev.trimaran.events.embedded.lending;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.events.toolkit.process.Action;
+import dev.trimaran.events.toolkit.process.HandlerCall;
+import dev.trimaran.events.toolkit.process.Input;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
+import dev.trimaran.events.toolkit.projection.Options;
+import dev.trimaran.events.toolkit.projection.Projection;
+import dev.trimaran.events.toolkit.projection.Projector;
+import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import javax.sql.DataSource;
+
+/**
+ * A library that fines late returns. It uses only the API of release 0.4.0, and also runs on its
+ * jars.
+ */
+final class Lending {
+  static final Duration PERIOD = Duration.ofSeconds(2);
+  private static final Duration LEASE = Duration.ofSeconds(2);
+
+  sealed interface Event {
+    String loan();
+  }
+
+  record Lent(String loan) implements Event {}
+
+  record Returned(String loan) implements Event {}
+
+  record Fined(String loan) implements Event {}
+
+  private Lending() {}
+
+  /** Opens the log at a JDBC URL or at the addresses of a cluster. */
+  static EventStore open(String log) {
+    return EventStore.over(
+        log.startsWith("jdbc:") ? PostgresEventLog.open(pool(log)) : RemoteEventLog.connect(log),
+        JsonEvents.of(Event.class));
+  }
+
+  private static DataSource pool(String url) {
+    var pool = new HikariDataSource();
+    pool.setJdbcUrl(url);
+    pool.setMinimumIdle(1);
+    return pool;
+  }
+
+  /** Takes the log and the database's URL, and runs until its standard input is closed. */
+  public static void main(String[] args) throws IOException {
+    DataSource database = pool(args[1]);
+    EventStore store = open(args[0]);
+    var projector =
+        Projector.of(
+            store.log(),
+            store.events(),
+            database,
+            Options.DEFAULT.withLease(LEASE),
+            InstantSource.system());
+    var loans =
+        Projection.named("loans")
+            .schema("CREATE TABLE {loans} (arrival SERIAL, loan TEXT, event TEXT)")
+            .on(
+                Event.class,
+                (event, db) ->
+                    db.update(
+                        "INSERT INTO {loans} (loan, event) VALUES (?, ?)",
+                        event.loan(),
+                        event.toString()));
+    store
+        .handler("mail")
+        .lease(LEASE)
+        .on(Event.class, (event, call) -> mail(database, event, call))
+        .start();
+    try (store;
+        var unusedLoans = projector.async(loans, 2);
+        var unusedFines = store.worker(fines()).start()) {
+      System.out.println("started");
+      System.in.readAllBytes();
+    }
+  }
+
+  /** Some calls fail at first, so that the instances also hand stuck streams to each other. */
+  private static void mail(DataSource database, Event event, HandlerCall call) throws SQLException {
+    if (event.loan().endsWith("7") && call.attempt() < 4) {
+      throw new SQLException("the mail server is down");
+    }
+    try (var db = database.getConnection();
+        var insert =
+            db.prepareStatement(
+                "INSERT INTO mails (key, loan, event) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")) {
+      insert.setObject(1, call.idempotencyKey());
+      insert.setString(2, event.loan());
+      insert.setString(3, event.toString());
+      insert.execute();
+    }
+  }
+
+  private static ProcessDefinition<Integer, Event> fines() {
+    Decider<Input<Event>, Integer, Action> decider =
+        Decider.of(
+            0,
+            (input, state) ->
+                switch (input) {
+                  case Input.Happened(Lent lent) -> List.of(new Action.Remind("due", PERIOD));
+                  case Input.Expired(String loan, String deadline) ->
+                      List.of(new Action.Send(loan, new Fined(loan)));
+                  default -> List.of(new Action.End());
+                },
+            (state, action) -> state);
+    return ProcessDefinition.of("fines", decider)
+        .lease(LEASE)
+        .follows(Event.class, Event::loan)
+        .commands(
+            Fined.class,
+            Decider.<Fined, Integer, Event>of(
+                0, (fine, state) -> List.of(fine), (state, event) -> state));
+  }
+}

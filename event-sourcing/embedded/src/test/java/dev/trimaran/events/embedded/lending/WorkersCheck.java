@@ -1,0 +1,211 @@
+package dev.trimaran.events.embedded.lending;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.projection.JdbcDatabase;
+import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.ChildJvm;
+import dev.trimaran.testsupport.PostgresServer;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Runs two instances of {@link Lending} through kills, a rollback to an earlier release and a
+ * deployment from it. After each phase, it checks every fine, row and handler call.
+ */
+final class WorkersCheck implements AutoCloseable {
+  private static final int KILLS = 4;
+
+  /**
+   * An event can commit this long after its timestamp, so a deadline in between may overtake it.
+   */
+  private static final Duration MAX_COMMIT_DELAY = Duration.ofMillis(500);
+
+  private final String log;
+  private final JdbcDatabase database;
+  private final Path directory;
+  private final EventStore store;
+  private final Deque<Process> instances = new ArrayDeque<>();
+  private int loans;
+  private int checked;
+
+  private WorkersCheck(String log, String url, Path directory) throws SQLException {
+    this.log = log;
+    this.database = new JdbcDatabase(url);
+    this.directory = directory;
+    this.store = Lending.open(log);
+    try (var db = database.getConnection();
+        var statement = db.createStatement()) {
+      statement.execute(
+          "CREATE TABLE mails (arrival SERIAL, key UUID UNIQUE, loan TEXT, event TEXT)");
+    }
+  }
+
+  /** Takes an empty directory, the addresses of a cluster, and the earlier release's class path. */
+  public static void main(String[] args) throws Exception {
+    Path directory = Path.of(args[0]);
+    try (var server = PostgresServer.start(directory, FreePorts.pick())) {
+      for (boolean usesCluster : List.of(false, true)) {
+        String url = server.newDatabase();
+        System.out.println(usesCluster ? "three nodes" : "PostgreSQL");
+        try (var check = new WorkersCheck(usesCluster ? args[1] : url, url, directory)) {
+          check.run(args[2] + File.pathSeparator);
+        }
+      }
+    }
+  }
+
+  private void run(String earlierJars) throws Exception {
+    start(earlierJars);
+    start(earlierJars);
+    replaceBoth("");
+    check("deployment");
+    for (int i = 0; i < KILLS; i++) {
+      lend(30);
+      instances.remove().destroyForcibly().waitFor();
+      start("");
+    }
+    check(KILLS + " kills");
+    replaceBoth(earlierJars);
+    check("rollback");
+    assertThat(isEarlierReleaseActive(Long.MAX_VALUE)).isTrue();
+  }
+
+  private void replaceBoth(String jars) throws Exception {
+    for (int i = 0; i < 2; i++) {
+      lend(20);
+      Process old = instances.remove();
+      old.getOutputStream().close();
+      Await.until("the instance has stopped", () -> !old.isAlive());
+      assertThat(old.exitValue()).isZero();
+      start(jars);
+    }
+    lend(20);
+  }
+
+  private void start(String jars) throws IOException {
+    List<String> command = new ArrayList<>(ChildJvm.java(Lending.class.getName(), "256m"));
+    int classPath = command.indexOf("-cp") + 1;
+    command.set(classPath, jars + command.get(classPath));
+    command.addAll(List.of(log, database.url()));
+    Path output = Files.createTempFile(directory, "instance", ".log");
+    instances.add(
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start());
+    Await.until(
+        "the instance has started; see " + output,
+        () -> {
+          lend(1);
+          return Files.readAllLines(output).contains("started");
+        });
+  }
+
+  /** Two of three items are returned, about a second after they were lent. */
+  private void lend(int count) {
+    for (int i = 0; i < count; i++, loans++) {
+      store.append(
+          "loan-" + loans, ExpectedRevision.ANY, List.of(new Lending.Lent("loan-" + loans)));
+      if (loans - 8 >= checked && loans % 3 != 0) {
+        String loan = "loan-" + (loans - 8);
+        store.append(loan, ExpectedRevision.ANY, List.of(new Lending.Returned(loan)));
+      }
+      Await.pause(Duration.ofMillis(100));
+    }
+  }
+
+  private void check(String phase) throws SQLException {
+    int first = checked;
+    int fines = 0;
+    int wrongFines = 0;
+    try (Connection db = database.getConnection()) {
+      for (; checked < loans; checked++) {
+        String loan = "loan-" + checked;
+        List<RecordedEvent> events = store.log().read(Read.stream(loan).upToDate()).events();
+        Instant due = events.getFirst().created().plus(Lending.PERIOD);
+        Instant returned =
+            events.stream()
+                .filter(event -> event.type().equals("Returned"))
+                .map(RecordedEvent::created)
+                .findFirst()
+                .orElse(Instant.MAX);
+        // The second step is that of the return or of the deadline.
+        Await.until(
+            loan + " is decided",
+            () -> store.log().read(Read.stream("process:fines-" + loan).upToDate()).last() >= 1);
+        var fine = new Lending.Fined(loan);
+        Await.until(
+            loan + " is fined", () -> returned.isBefore(due) || store.read(loan).contains(fine));
+        Await.asserted(() -> {
+          List<String> expected = store.read(loan).stream().map(Object::toString).toList();
+          assertThat(rows(db, "loans", loan)).isEqualTo(expected).doesNotHaveDuplicates();
+          assertThat(rows(db, "mails", loan)).isEqualTo(expected);
+        });
+        boolean isFined = store.read(loan).contains(fine);
+        fines += isFined ? 1 : 0;
+        if (isFined && returned.isBefore(due.minus(MAX_COMMIT_DELAY))) {
+          long decided =
+              store.log().read(Read.stream("process:fines-" + loan)).events().get(1).position();
+          assertThat(isEarlierReleaseActive(decided))
+              .as("%s was returned in time, and only release 0.4.0 may fine that", loan)
+              .isTrue();
+          wrongFines++;
+        }
+      }
+    }
+    System.out.printf(
+        "  %s: %s loans, %s fines, %s of them wrongly by 0.4.0%n",
+        phase, loans - first, fines, wrongFines);
+  }
+
+  private boolean isEarlierReleaseActive(long position) {
+    var query = new EventQuery(List.of(new EventQuery.Item(List.of("ProcessProgress"), List.of())));
+    RecordedEvent lease =
+        store
+            .log()
+            .read(Read.matching(query).upToDate().backwards().from(position))
+            .events()
+            .stream()
+            .filter(event -> event.stream().equals("process:fines"))
+            .findFirst()
+            .orElseThrow();
+    return !JsonMapper.shared().readTree(lease.event().data()).has("details");
+  }
+
+  private static List<String> rows(Connection db, String table, String loan) throws SQLException {
+    List<String> events = new ArrayList<>();
+    try (var query =
+        db.prepareStatement("SELECT event FROM " + table + " WHERE loan = ? ORDER BY arrival")) {
+      query.setString(1, loan);
+      for (ResultSet rows = query.executeQuery(); rows.next(); ) {
+        events.add(rows.getString(1));
+      }
+    }
+    return events;
+  }
+
+  @Override
+  public void close() {
+    instances.forEach(Process::destroyForcibly);
+    store.close();
+  }
+}
