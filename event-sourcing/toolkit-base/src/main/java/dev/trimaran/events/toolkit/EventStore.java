@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.decider.CommandHandler;
 import dev.trimaran.events.toolkit.decider.Decider;
@@ -9,10 +10,12 @@ import dev.trimaran.events.toolkit.decider.RetryPolicy;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerGroup;
 import dev.trimaran.events.toolkit.process.HandlerListener;
@@ -21,10 +24,13 @@ import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +58,8 @@ public final class EventStore implements AutoCloseable {
       List<ProcessListener> processListeners,
       List<HandlerListener> handlerListeners,
       EventSerializer writer,
-      @Nullable HandlerGroup handlers) {}
+      @Nullable HandlerGroup handlers,
+      TagAudit tags) {}
 
   private EventStore(
       EventLog log,
@@ -78,7 +85,8 @@ public final class EventStore implements AutoCloseable {
         events,
         RetryPolicy.DEFAULT,
         Snapshots.NONE,
-        new Extensions(List.of(), List.of(), events, new HandlerGroup(log, events)));
+        new Extensions(
+            List.of(), List.of(), events, new HandlerGroup(log, events), new TagAudit(events)));
   }
 
   /** Returns a store that uses the same log and retries conflicts according to the given policy. */
@@ -137,7 +145,7 @@ public final class EventStore implements AutoCloseable {
         events,
         retries,
         Snapshots.NONE,
-        new Extensions(List.of(), List.of(), extensions.writer(), null));
+        new Extensions(List.of(), List.of(), extensions.writer(), null, extensions.tags()));
   }
 
   private EventStore with(
@@ -149,7 +157,8 @@ public final class EventStore implements AutoCloseable {
         events,
         retries,
         snapshots,
-        new Extensions(processListeners, handlerListeners, writer, extensions.handlers()));
+        new Extensions(
+            processListeners, handlerListeners, writer, extensions.handlers(), extensions.tags()));
   }
 
   /**
@@ -178,11 +187,112 @@ public final class EventStore implements AutoCloseable {
    * are appended only if no other matching event has been written since the matching events were
    * read.
    *
+   * <p>The decision also sees events that were written before their tag was declared. Such events
+   * are detected at once if one of them is among the first 10,000 tagged events, or the first 100
+   * of its type. Each further decision examines 1,000 more events.
+   *
    * @throws dev.trimaran.events.toolkit.decider.ConflictException if every attempt conflicted with
    *     a concurrent write
    */
   public <C, S, E> Decision<S, E> decide(Query query, Decider<C, S, E> decider, C command) {
-    return handler.handle(query.in(events), decider, command, null);
+    return decide(query.in(events), decider, command, null);
+  }
+
+  /**
+   * Handles a command like {@link #decide(Query, Decider, Object)}, but idempotently. If a command
+   * with the same ID has already written events, the decider is not called again.
+   *
+   * @throws IllegalArgumentException if the command's first event does not match the query, because
+   *     a repeated command is recognized by that event
+   */
+  public <C, S, E> Decision<S, E> decide(
+      Query query, Decider<C, S, E> decider, C command, UUID id) {
+    EventQuery boundary = query.in(events);
+    Decider<C, S, E> recognizable =
+        Decider.of(
+            decider.initial(),
+            (given, state) -> {
+              List<E> decided = decider.decide(given, state);
+              Checks.argument(
+                  decided.isEmpty()
+                      || boundary.matches(events.write(id, decided.getFirst(), EventContext.NONE)),
+                  "a command with an ID is recognized by its first event, which the query does not"
+                      + " match: add that event's tag or class to the query");
+              return decided;
+            },
+            decider::evolve);
+    return decide(boundary, recognizable, command, Objects.requireNonNull(id, "id"));
+  }
+
+  private <C, S, E> Decision<S, E> decide(
+      EventQuery query, Decider<C, S, E> decider, C command, @Nullable UUID id) {
+    return new CommandHandler(extensions.tags().complete(log, query), extensions.writer(), retries)
+        .handle(query, decider, command, id);
+  }
+
+  /**
+   * Returns the state on which a {@linkplain #decide(Query, Decider, Object) decision} would rest
+   * now.
+   */
+  public <S, E> S state(Query query, Decider<?, S, E> decider) {
+    return decide(
+            query,
+            Decider.<Query, S, E>of(
+                decider.initial(), (unused, state) -> List.of(), decider::evolve),
+            query)
+        .state();
+  }
+
+  /**
+   * Returns the state of a stream after the event with the given revision. The first revision is 0.
+   *
+   * @throws IllegalArgumentException if the stream has no such revision
+   * @throws IllegalStateException if the necessary events have been truncated
+   */
+  public <S, E> S stateAt(String stream, Decider<?, S, E> decider, long revision) {
+    long last = log.read(Read.stream(stream).upToDate().backwards().atMost(1)).last();
+    Checks.argument(
+        revision >= 0 && revision <= last && last != Page.ENDED,
+        "stream " + stream + " has no revision " + revision);
+    return stateWhile(stream, decider, event -> event.revision() <= revision);
+  }
+
+  /**
+   * Returns the state of a stream before its first event that was recorded after the given time.
+   *
+   * @throws IllegalStateException if the necessary events have been truncated
+   */
+  public <S, E> S stateAt(String stream, Decider<?, S, E> decider, Instant time) {
+    return stateWhile(stream, decider, event -> !event.created().isAfter(time));
+  }
+
+  @SuppressWarnings("unchecked") // The stream contains only this decider's events.
+  private <S, E> S stateWhile(
+      String stream, Decider<?, S, E> decider, Predicate<RecordedEvent> isIncluded) {
+    S state = decider.initial();
+    Page page = log.read(Read.stream(stream).upToDate());
+    // A truncated stream normally begins with a summary, but it may rely on a snapshot instead.
+    if (page.events().isEmpty()
+        ? page.last() != Page.NONE
+        : page.events().getFirst().revision() > 0
+            && !(isIncluded.test(page.events().getFirst()) && snapshots.equals(Snapshots.NONE))) {
+      throw new IllegalStateException(
+          "the first events of stream " + stream + " were removed, so that state is unknown");
+    }
+    while (true) {
+      for (RecordedEvent event : page.events()) {
+        if (!isIncluded.test(event)) {
+          return state;
+        }
+        for (Object value : events.read(event)) {
+          state = decider.evolve(state, (E) value);
+        }
+      }
+      if (page.end()) {
+        return state;
+      }
+      page = log.read(Read.stream(stream).upToDate().from(page.next()));
+    }
   }
 
   /**

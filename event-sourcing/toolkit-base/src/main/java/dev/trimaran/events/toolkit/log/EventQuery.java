@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * A query that selects events by type and tags. It matches the events that match any of its items,
  * or all events if it has no items. It never returns system events, whose type or stream name
- * starts with {@code $}.
+ * starts with {@code $}. The toolkit's checkpoints, process steps and snapshots are ordinary
+ * events, which {@code JsonEvents.read} skips.
  *
  * <p>A query can contain up to {@link #MAX_TERMS} types and tags.
  *

@@ -33,4 +33,12 @@ public interface EventSerializer {
 
   /** Returns the stored type names for an event class, or for all records of a sealed interface. */
   List<String> typesOf(Class<?> events);
+
+  /**
+   * Returns the stored type names of the events that can have tags. Decisions examine these events
+   * for tags that were declared after the event was written.
+   */
+  default List<String> taggedTypes() {
+    return List.of();
+  }
 }

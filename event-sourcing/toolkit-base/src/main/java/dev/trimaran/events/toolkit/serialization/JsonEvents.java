@@ -250,7 +250,7 @@ public final class JsonEvents implements EventSerializer {
   @Override
   public List<Object> read(RecordedEvent event) {
     String type = upcasters.currentName(event.type());
-    if (upcasters.isRemoved(type)) {
+    if (upcasters.isRemoved(type) || isToolkitRecord(event)) {
       return List.of();
     }
     if (Shredded.is(event)) {
@@ -276,6 +276,19 @@ public final class JsonEvents implements EventSerializer {
           "%s cannot be read as %s: %s".formatted(location(event), type, e.getOriginalMessage()),
           e);
     }
+  }
+
+  /** A query for all events also returns the toolkit's checkpoints, steps and snapshots. */
+  private boolean isToolkitRecord(RecordedEvent event) {
+    String stream = event.stream();
+    String type = event.type();
+    boolean isOfWorker =
+        (stream.startsWith("handler:") || stream.startsWith("process:"))
+            && (type.startsWith("Trimaran")
+                || type.equals("ProcessProgress")
+                || type.equals("ProcessStep"));
+    return (isOfWorker || (type.equals("Snapshot") && stream.startsWith("snapshot-")))
+        && !knows(type);
   }
 
   /**
@@ -407,6 +420,15 @@ older version of your event, supply the missing fields with JsonEvents.changed\
     return types.namesOf(events).stream()
         .flatMap(type -> upcasters.sourceTypes(type).stream())
         .distinct()
+        .toList();
+  }
+
+  @Override
+  public List<String> taggedTypes() {
+    return tags.keySet().stream()
+        .flatMap(type -> typesOf(type).stream())
+        .distinct()
+        .sorted()
         .toList();
   }
 }

@@ -55,12 +55,26 @@ public final class Snapshots {
    *     snapshots automatically
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
-    List<TypeSettings> updated = new ArrayList<>(kinds);
+
     String key = state.getSimpleName() + "." + StateSchema.hash(state, version);
-    TypeSettings settings =
+    return and(
         PlainJson.wasExact(state)
             ? new TypeSettings(state, key, null, policy)
-            : new TypeSettings(state, key + "." + PlainJson.VERSION, key, policy);
+            : new TypeSettings(state, key + "." + PlainJson.VERSION, key, policy));
+  }
+
+  /** Returns a copy that also has all settings of another instance, which take precedence. */
+  public Snapshots and(Snapshots other) {
+    Snapshots combined = this;
+    for (TypeSettings settings : other.kinds) {
+      combined = combined.and(settings);
+    }
+    return combined;
+  }
+
+  private Snapshots and(TypeSettings settings) {
+    Class<?> state = settings.type();
+    List<TypeSettings> updated = new ArrayList<>(kinds);
     List<Class<?>> earlier = kinds.stream().<Class<?>>map(TypeSettings::type).toList();
     HiddenTypes.warnIfHidden("Snapshots.and", state, earlier);
     // The first matching entry applies to a state, so a replacement keeps its position.
