@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>dev.trimaran.spring</module.name>
-    <javadoc.sources>.+</javadoc.sources>
+    <javadoc.sources>(?!spring.lifecycle).+</javadoc.sources>
   </properties>
 
   <!-- The application supplies Spring Boot and the Trimaran libraries that it uses. -->

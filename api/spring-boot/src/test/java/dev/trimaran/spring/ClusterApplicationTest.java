@@ -333,6 +333,9 @@ class ClusterApplicationTest {
         .run(context -> {
           SlowJob job = context.getBean(SlowJob.class);
           Await.until("the job has started", () -> job.runs.get() > 0);
+          assertThat(Thread.getAllStackTraces().keySet())
+              .anyMatch(
+                  thread -> thread.getName().equals("trimaran-keep-alive") && !thread.isDaemon());
           var finishedBeforeStop = new CompletableFuture<Boolean>();
           context
               .getBean("trimaranRunningJobs", SmartLifecycle.class)
@@ -375,7 +378,7 @@ class ClusterApplicationTest {
           .getBean(EventLog.class)
           .isSameAs(context.getBean(Trimaran.class).events());
       assertThat(context.getBeansOfType(HealthIndicator.class).values())
-          .hasSize(2)
+          .hasSize(3)
           .allSatisfy(indicator ->
               assertThat(indicator.health()).hasFieldOrPropertyWithValue("status", Status.UP));
     });

@@ -1,5 +1,6 @@
 package dev.trimaran.spring.events;
 
+import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerCall;
 import dev.trimaran.events.toolkit.process.HandlerWorker;
 import java.lang.annotation.Documented;
@@ -38,4 +39,11 @@ public @interface EventHandler {
    * handler must have the same value.
    */
   boolean fromNow() default false;
+
+  /**
+   * How long a call may take, such as {@code 30s} or a <code>${...}</code> placeholder. By default,
+   * there is no limit. All methods of a handler must have the same value. See {@link
+   * HandlerBuilder#callTimeout}.
+   */
+  String callTimeout() default "";
 }

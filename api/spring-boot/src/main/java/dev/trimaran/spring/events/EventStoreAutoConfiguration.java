@@ -11,6 +11,7 @@ import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import java.nio.file.Path;
 import java.util.Set;
 import javax.sql.DataSource;
@@ -88,8 +89,13 @@ class EventStoreAutoConfiguration {
   @ConditionalOnSingleCandidate(EventLog.class)
   @ConditionalOnBean(EventSerializer.class)
   EventStore eventStore(
-      EventLog log, EventSerializer events, ObjectProvider<ProcessListener> listeners) {
-    EventStore store = EventStore.over(log, events);
+      EventLog log,
+      EventSerializer events,
+      ObjectProvider<ProcessListener> listeners,
+      ObjectProvider<Snapshots> snapshots) {
+    EventStore store =
+        EventStore.over(log, events)
+            .keeping(snapshots.orderedStream().reduce(Snapshots::and).orElse(Snapshots.NONE));
     for (ProcessListener listener : listeners.orderedStream().toList()) {
       if (!(listener instanceof HandlerListener)) {
         store = store.reportingTo(listener);

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.ResolvableType;
@@ -63,12 +64,21 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
             "fromNow differs from "
                 + first
                 + ", which has the same handler name; use the same value");
+        Checks.argument(
+            first.annotation.callTimeout().equals(each.annotation.callTimeout()),
+            "callTimeout differs from "
+                + first
+                + ", which has the same handler name; use the same value");
         each.validate(beans);
         Checks.argument(
             !store.events().typesOf(each.eventClass()).isEmpty(),
             "its first parameter matches no events; add the class to the JsonEvents bean");
-        each.addTo(
-            handlers.computeIfAbsent(name, store::handler), beans.getBean(each.beanName), started);
+        HandlerBuilder handler = handlers.computeIfAbsent(name, store::handler);
+        String timeout = beans.resolveEmbeddedValue(each.annotation.callTimeout());
+        if (timeout != null && !timeout.isEmpty()) {
+          handler.callTimeout(DurationStyle.detectAndParse(timeout));
+        }
+        each.addTo(handler, beans.getBean(each.beanName), started);
       } catch (IllegalArgumentException | IllegalStateException | SerializationException e) {
         throw new IllegalStateException(
             "cannot start the @EventHandler method " + each + ": " + e.getMessage(), e);

@@ -3,10 +3,16 @@ package dev.trimaran.spring.events;
 import dev.trimaran.events.toolkit.process.HandlerListener;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
+import dev.trimaran.events.toolkit.status.HungCall;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -36,6 +42,7 @@ final class ProgressMeters {
 
     private final Counter events;
     private final Counter failures;
+    private final MultiGauge hung;
     private volatile double behind = Double.NaN;
     private volatile double stuck = Double.NaN;
 
@@ -50,6 +57,12 @@ final class ProgressMeters {
       failures =
           Counter.builder(prefix + ".failures")
               .description("Number of failed attempts")
+              .tags(tags)
+              .register(registry);
+      hung =
+          MultiGauge.builder(prefix + ".hung")
+              .description("Age of a call that has run for longer than the lease")
+              .baseUnit("seconds")
               .tags(tags)
               .register(registry);
       Gauge.builder(prefix + ".behind", this, meters -> meters.behind)
@@ -74,6 +87,17 @@ final class ProgressMeters {
     entry.stuck = stuck;
   }
 
+  private void hanging(String name, List<HungCall> calls) {
+    List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    for (HungCall call : calls) {
+      rows.add(
+          MultiGauge.Row.of(
+              Tags.of("key", call.key()),
+              () -> Duration.between(call.since(), Instant.now()).toMillis() / 1e3));
+    }
+    metersFor(name).hung.register(rows, true);
+  }
+
   private void ended(String name) {
     Meters entry = metersFor(name);
     entry.behind = Double.NaN;
@@ -96,6 +120,11 @@ final class ProgressMeters {
       @Override
       public void ended(String projection) {
         meters.ended(projection);
+      }
+
+      @Override
+      public void hanging(String projection, List<HungCall> calls) {
+        meters.hanging(projection, calls);
       }
     };
   }
@@ -134,6 +163,11 @@ final class ProgressMeters {
     @Override
     public void ended(String process) {
       meters.ended(process);
+    }
+
+    @Override
+    public void hanging(String process, List<HungCall> calls) {
+      meters.hanging(process, calls);
     }
   }
 }

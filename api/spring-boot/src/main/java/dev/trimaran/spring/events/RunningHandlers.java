@@ -56,6 +56,13 @@ public final class RunningHandlers implements SmartLifecycle {
           }
         });
     started.countDown();
+    if (beans.getBeanNamesForType(HandlerWorker.class, false, false).length > 0) {
+      runs.keepAlive();
+    }
+  }
+
+  Map<String, HandlerWorker> all() {
+    return runs.all();
   }
 
   @Override

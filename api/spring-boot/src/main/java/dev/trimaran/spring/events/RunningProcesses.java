@@ -4,6 +4,7 @@ import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import java.util.List;
+import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
@@ -69,10 +70,17 @@ public final class RunningProcesses implements SmartLifecycle {
         toStart,
         ProcessDefinition::name,
         definition -> stores.getObject().worker(definition).start());
+    if (workers.stream().anyMatch(ProcessWorker::isStarted)) {
+      runs.keepAlive();
+    }
   }
 
   private boolean shouldStart(ProcessDefinition<?, ?> definition) {
     return workers.stream().noneMatch(worker -> worker.name().equals(definition.name()));
+  }
+
+  Map<String, ProcessWorker<?, ?>> all() {
+    return runs.all();
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
@@ -73,6 +74,10 @@ public final class RunningProjections implements SmartLifecycle {
   private boolean shouldStart(Projection projection) {
     return managed.contains(projection.name())
         || projectors.stream().noneMatch(projector -> projector.hasStarted(projection));
+  }
+
+  Map<String, RunningProjection> all() {
+    return runs.all();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.trimaran.spring.events;
 
+import dev.trimaran.spring.lifecycle.KeepAlive;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class Runs<R> {
   private final String kind;
   private final Consumer<R> close;
   private final Map<String, R> runs = new ConcurrentHashMap<>();
+  private final KeepAlive keepAlive = new KeepAlive();
   private volatile boolean running;
 
   /**
@@ -66,6 +68,9 @@ final class Runs<R> {
         }
       }
       running = true;
+      if (!runs.isEmpty()) {
+        keepAlive.hold();
+      }
     } finally {
       if (!running) {
         stop();
@@ -90,7 +95,17 @@ final class Runs<R> {
           .join();
     } finally {
       runs.clear();
+      keepAlive.release();
     }
+  }
+
+  /** Keeps the application alive for a worker that it has started itself, until {@link #stop}. */
+  void keepAlive() {
+    keepAlive.hold();
+  }
+
+  Map<String, R> all() {
+    return runs;
   }
 
   boolean isRunning() {

@@ -2,6 +2,7 @@ package dev.trimaran.spring.job;
 
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.api.Job;
+import dev.trimaran.spring.lifecycle.KeepAlive;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,6 +43,7 @@ final class RunningJobs implements SmartLifecycle {
   private final ObjectProvider<Trimaran> client;
   private final Map<String, Definition> definitions = new LinkedHashMap<>();
   private final List<Started> started = new ArrayList<>();
+  private final KeepAlive keepAlive = new KeepAlive();
   private boolean running;
 
   /** The client is found late, because the bean that defines it may itself have a job. */
@@ -80,6 +82,7 @@ final class RunningJobs implements SmartLifecycle {
         new Started(
             client.getObject().schedule(name, definition.timing().startingAt(Instant.now()), task),
             busy));
+    keepAlive.hold();
   }
 
   @Override
@@ -108,6 +111,7 @@ final class RunningJobs implements SmartLifecycle {
             .map(job -> CompletableFuture.runAsync(job::closeWhenIdle, THREADS))
             .toArray(CompletableFuture<?>[]::new);
     started.clear();
+    keepAlive.release();
     return CompletableFuture.allOf(stops);
   }
 
