@@ -21,8 +21,8 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
-import dev.trimaran.cli.projection.HandlerCommand;
 import dev.trimaran.cli.projection.ProjectionCommand;
+import dev.trimaran.cli.projection.WorkerCommands;
 import dev.trimaran.cli.ring.RingCommand;
 import dev.trimaran.cli.status.StatusCommand;
 import dev.trimaran.cli.stream.StreamCommand;
@@ -69,7 +69,8 @@ final class Cli {
             StreamCommand.tree(),
             SubscriptionCommand.tree(),
             ProjectionCommand.tree(),
-            HandlerCommand.tree(),
+            WorkerCommands.handlers(),
+            WorkerCommands.processes(),
             MemberCommand.tree(),
             CertCommand.tree(),
             Subcommand.leaf("completion", () -> new CompletionCommand(this::withAllSubcommands)),

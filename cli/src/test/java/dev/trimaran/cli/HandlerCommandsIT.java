@@ -3,10 +3,18 @@ package dev.trimaran.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.events.toolkit.process.Action;
+import dev.trimaran.events.toolkit.process.Input;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
+import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
+import dev.trimaran.events.toolkit.projection.Projection;
+import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
@@ -16,13 +24,14 @@ import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code trimaran handler} against a running handler, on both kinds of server. */
+/** The subcommands that control running workers, on both kinds of server. */
 class HandlerCommandsIT {
 
   record Opened(String owner) {}
@@ -48,6 +57,9 @@ class HandlerCommandsIT {
       server.execute(Invocation.of("stream schema --schema bank").success());
       var database = new JdbcDatabase(server.url());
       manage(PostgresEventLog.builder(database).schema("bank").createSchema(false).open(), target);
+      manageProjection(
+          database,
+          " --db postgresql://test@127.0.0.1:" + server.port() + "/postgres?schema=public");
       server.kill();
       Invocation.of("handler list --timeout 0.1 --db " + server.url())
           .assertFails(3, "cannot reach");
@@ -93,6 +105,61 @@ class HandlerCommandsIT {
       store.append("c", ExpectedRevision.ANY, List.of(new Opened("cy")));
       assertThat(Invocation.of("handler list -o json" + target).success())
           .contains("\"lag\":1,\"leased\":false");
+      Invocation.of("handler reset mail --yes" + target).success();
+      assertThat(Invocation.of("handler list -o json" + target).success()).contains("\"lag\":4");
+      Invocation.of("handler delete mail --yes" + target).success();
+      assertThat(Invocation.of("handler list" + target).success()).doesNotContain("mail");
+      manageProcess(store, target);
     }
+  }
+
+  private static void manageProcess(EventStore store, String target) throws Exception {
+    Decider<Input<Opened>, Integer, Action> failing =
+        Decider.of(
+            0,
+            (input, state) -> {
+              throw new IllegalStateException("no address");
+            },
+            (state, action) -> state);
+    try (var worker =
+        store.worker(
+            ProcessDefinition.of("welcome", failing).follows(Opened.class, Opened::owner))) {
+      worker.runOnce(Duration.ZERO);
+      assertThat(Invocation.of("process list" + target).success())
+          .containsPattern("welcome +\\d+ +0 +4");
+      assertThat(Invocation.of("process explain welcome" + target).success())
+          .containsPattern("\nann .*no address");
+      Invocation.of("process skip welcome ann" + target).success();
+      worker.runOnce(Duration.ZERO);
+      assertThat(worker.stuck()).extracting(Stuck::key).containsExactly("bad", "bob", "cy");
+    }
+    Invocation.of("process delete welcome-ann --yes" + target).assertFails(4, "dashes");
+  }
+
+  /**
+   * The CLI cannot reach this log. PostgreSQL rejects both the event's text and its stream's name.
+   */
+  private static void manageProjection(JdbcDatabase database, String target) throws Exception {
+    var store = EventStore.over(new MemoryEventLog(), JsonEvents.of(Opened.class));
+    store.append("a\0", ExpectedRevision.ANY, List.of(new Opened("ann\0")));
+    var owners =
+        Projection.named("owners")
+            .schema("CREATE TABLE {owners} (name TEXT)")
+            .on(
+                Opened.class,
+                (event, db) -> db.update("INSERT INTO {owners} VALUES (?)", event.owner()));
+    try (var running = Projector.of(store.log(), store.events(), database).async(owners)) {
+      assertThat(running.await(0, Await.TIMEOUT)).isTrue();
+      assertThat(Invocation.of("proj explain owners" + target).success())
+          .contains("streams in quarantine");
+      Invocation.of("proj retry owners b" + target).assertFails(4, "not stuck");
+      Invocation.of("proj skip owners a\0" + target).success();
+      Await.until(
+          "the event is skipped",
+          () -> Projector.list(database).getFirst().quarantined().isEmpty());
+      Invocation.of("proj delete owners --yes" + target).assertFails(4, "is running");
+    }
+    Invocation.of("proj delete owners --yes" + target).success();
+    assertThat(Projector.list(database)).isEmpty();
   }
 }

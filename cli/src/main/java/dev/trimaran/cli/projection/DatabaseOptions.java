@@ -1,17 +1,24 @@
 package dev.trimaran.cli.projection;
 
+import dev.trimaran.admin.migration.model.PostgresSource;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.ProjectionState;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.Quarantined;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -36,12 +43,37 @@ final class DatabaseOptions {
       paramLabel = "URL",
       required = true,
       description =
-          "JDBC URL of the database: jdbc:sqlite:FILE, jdbc:h2:FILE or"
-              + " jdbc:postgresql://HOST/DATABASE?user=NAME&password=PASSWORD.")
+          "Database of the read models: postgresql://USER@HOST:PORT/DATABASE?schema=NAME,"
+              + " jdbc:sqlite:FILE or jdbc:h2:FILE. For PostgreSQL, the password is read from"
+              + " $PGPASSWORD or ~/.pgpass, and a JDBC URL works too.")
   String url = "";
 
   DataSource source() {
-    return new JdbcDatabase(url);
+    if (!PostgresSource.hasScheme(url)) {
+      return new JdbcDatabase(url);
+    }
+    // A JDBC URL may have any parameter of the driver.
+    String jdbc =
+        url.startsWith("jdbc:")
+            ? url
+            : PostgresSource.parse(url, Map.of(), Duration.ZERO).jdbcUrl();
+    jdbc = jdbc.replaceFirst("(?<=[?&])schema=", "currentSchema=");
+    String password = System.getenv("PGPASSWORD");
+    return new JdbcDatabase(
+        password == null || PASSWORD.matcher(jdbc).find()
+            ? jdbc
+            : jdbc
+                + (jdbc.contains("?") ? "&" : "?")
+                + "password="
+                + URLEncoder.encode(password, StandardCharsets.UTF_8));
+  }
+
+  <T> T admin(Function<WorkerAdmin, T> work) {
+    requireFile();
+    return translateErrors(() ->
+        WorkerOutput.found(
+            () -> work.apply(Projector.admin(source())),
+            "trimaran proj list --db " + withoutPassword(url)));
   }
 
   List<ProjectionState> states() {

@@ -2,6 +2,7 @@ package dev.trimaran.cli.projection;
 
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
+import dev.trimaran.events.toolkit.process.WorkerStatus;
 import dev.trimaran.events.toolkit.projection.ProjectionState;
 import dev.trimaran.events.toolkit.projection.Quarantined;
 import java.io.PrintStream;
@@ -26,7 +27,16 @@ final class ExplainCommand extends ConsoleCommand {
   @Override
   public void run() {
     ProjectionState state = projection.state();
-    output().result(data(state), out -> print(out, state));
+    WorkerStatus status = projection.database.admin(admin -> admin.status(state.name()));
+    Map<String, Object> data = data(state);
+    WorkerOutput.addProblems(data, "stream", status);
+    output()
+        .result(
+            data,
+            out -> {
+              print(out, state);
+              WorkerOutput.printProblems(out, status);
+            });
   }
 
   static Map<String, Object> data(ProjectionState state) {
@@ -67,9 +77,13 @@ final class ExplainCommand extends ConsoleCommand {
     var table = new Table("    STREAM", "REVISION", "ERROR");
     state
         .quarantined()
-        .forEach(each -> table.row("    " + each.stream(), each.revision(), each.error()));
+        .forEach(each ->
+            table.row(
+                "    " + WorkerOutput.oneLine(each.stream()),
+                each.revision(),
+                WorkerOutput.oneLine(each.error())));
     table.print(out);
     out.println(
-        "  next: trimaran proj retry FILE STREAM (add --skip to skip the event that failed)");
+        "  next: trimaran proj retry NAME STREAM (or proj skip, to omit the event that failed)");
   }
 }

@@ -39,7 +39,9 @@ public final class ProjectionCommand {
             Subcommand.leaf("explain", () -> new ExplainCommand()),
             Subcommand.leaf("run", () -> new RunCommand()),
             Subcommand.leaf("rebuild", () -> new RebuildCommand()),
-            Subcommand.leaf("retry", () -> new RetryCommand()),
-            Subcommand.leaf("reset", () -> new ResetCommand())));
+            Subcommand.leaf("retry", () -> new RetryCommand.Retry()),
+            Subcommand.leaf("skip", () -> new RetryCommand.Skip()),
+            Subcommand.leaf("reset", () -> new ResetCommand()),
+            Subcommand.leaf("delete", () -> new DeleteCommand())));
   }
 }

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.net.URL;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.sql.Connection;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The location of an event log in PostgreSQL. The application supplies the JDBC driver. */
@@ -142,6 +145,14 @@ public final class PostgresSource {
   /** Returns the URL's parameter {@code schema}, if it has one. */
   public Optional<String> schema() {
     return Optional.ofNullable(properties.getProperty("schema"));
+  }
+
+  /** Returns the equivalent JDBC URL, with the parameters that were given in the URL. */
+  public String jdbcUrl() {
+    return Stream.concat(PARAMETERS.stream(), Stream.of("pemKeyAlgorithm", "ApplicationName"))
+        .filter(properties::containsKey)
+        .map(name -> name + "=" + URLEncoder.encode(properties.getProperty(name), UTF_8))
+        .collect(Collectors.joining("&", "jdbc:postgresql://" + location + "?", ""));
   }
 
   /** Opens a new connection. */

@@ -6,7 +6,6 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
-import dev.trimaran.events.toolkit.process.HandlerAdmin;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,11 +21,11 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Selects the log that holds the handlers' checkpoints: a Trimaran store, or PostgreSQL. */
-final class HandlerOptions {
+/** Selects the log that holds the workers' checkpoints: a Trimaran store, or PostgreSQL. */
+final class LogOptions {
 
   private static final Set<String> ALLOWED_WITH_DATABASE =
-      Set.of("--db", "--timeout", "--output", "--skip");
+      Set.of("--db", "--timeout", "--output", "--skip", "--yes");
 
   @Mixin private final EventOptions store = new EventOptions();
 
@@ -42,18 +41,18 @@ final class HandlerOptions {
               + " $PGPASSWORD or ~/.pgpass.")
   @Nullable String url;
 
-  <T> T call(Function<HandlerAdmin, T> work) {
+  <T> T call(Function<EventLog, T> work) {
     if (url != null) {
       return callPostgres(url, work);
     }
     return DatabaseOptions.translateErrors(() -> {
       try (EventLog log = store.connect().log()) {
-        return work.apply(HandlerAdmin.of(log));
+        return work.apply(log);
       }
     });
   }
 
-  private <T> T callPostgres(String location, Function<HandlerAdmin, T> work) {
+  private <T> T callPostgres(String location, Function<EventLog, T> work) {
     CommandSpec spec = Objects.requireNonNull(command);
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
       if (!ALLOWED_WITH_DATABASE.contains(option.longestName())) {
@@ -68,7 +67,7 @@ final class HandlerOptions {
         PostgresSource.parse(
             location, password == null ? Map.of() : Map.of("password", password), timeout);
     try (EventLog log = builder(source, timeout).open()) {
-      return work.apply(HandlerAdmin.of(log));
+      return work.apply(log);
     } catch (EventLogException e) {
       String message = String.valueOf(e.getMessage());
       if (e.kind() == EventLogException.Kind.INDEFINITE) {

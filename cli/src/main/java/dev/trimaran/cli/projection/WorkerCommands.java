@@ -1,0 +1,293 @@
+package dev.trimaran.cli.projection;
+
+import dev.trimaran.cli.model.Subcommand;
+import dev.trimaran.cli.output.Confirmation;
+import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.cli.output.Table;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.process.Stuck;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
+import dev.trimaran.events.toolkit.process.WorkerStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trimaran handler} and {@code trimaran process}, which have the same subcommands. */
+public final class WorkerCommands {
+  private static final String EXAMPLE = "  trimaran ${PARENT-COMMAND-NAME} ";
+  private static final String EMBEDDED =
+      "The CLI cannot open an embedded log; use WorkerAdmin in the application.";
+  private static final String STORED =
+      "The request is stored in the log, and the application executes it when it runs.";
+
+  /** The command's name, the JSON field of its list, and the word for what can be stuck. */
+  private record Kind(
+      String name, String plural, String key, Function<EventLog, WorkerAdmin> admin) {}
+
+  private WorkerCommands() {}
+
+  @Command(
+      name = "handler",
+      description = {
+        "Shows the lag and failures of an application's event handlers, and controls them.",
+        EMBEDDED
+      },
+      synopsisSubcommandLabel = "COMMAND",
+      footer = {
+        "",
+        "Examples:",
+        "  trimaran handler list",
+        "  trimaran handler list --db postgresql://app@localhost/bank"
+      })
+  static final class Handlers {}
+
+  @Command(
+      name = "process",
+      description = {
+        "Shows the lag and failures of an application's process managers, and controls them.",
+        EMBEDDED
+      },
+      synopsisSubcommandLabel = "COMMAND",
+      footer = {
+        "",
+        "Examples:",
+        "  trimaran process list",
+        "  trimaran process list --db postgresql://app@localhost/bank"
+      })
+  static final class Processes {}
+
+  public static Subcommand handlers() {
+    return new Subcommand(
+        "handler",
+        () -> new Handlers(),
+        leaves(() -> new Kind("handler", "handlers", "stream", WorkerAdmin::handlers)));
+  }
+
+  public static Subcommand processes() {
+    return new Subcommand(
+        "process",
+        () -> new Processes(),
+        leaves(() -> new Kind("process", "processes", "process", WorkerAdmin::processes)));
+  }
+
+  /** The kind is created late, so that other subcommands do not load the toolkit. */
+  private static List<Subcommand> leaves(Supplier<Kind> kind) {
+    return List.of(
+        Subcommand.leaf("list", () -> new ListWorkers().of(kind)),
+        Subcommand.leaf("explain", () -> new Explain().of(kind)),
+        Subcommand.leaf("retry", () -> new Retry().of(kind)),
+        Subcommand.leaf("skip", () -> new Skip().of(kind)),
+        Subcommand.leaf("reset", () -> new Reset().of(kind)),
+        Subcommand.leaf("delete", () -> new Delete().of(kind)));
+  }
+
+  abstract static class OnLog extends ConsoleCommand {
+    @Mixin private final LogOptions connection = new LogOptions();
+    private @Nullable Kind kind;
+
+    OnLog of(Supplier<Kind> given) {
+      kind = given.get();
+      return this;
+    }
+
+    Kind kind() {
+      return Objects.requireNonNull(kind);
+    }
+
+    <T> T call(Function<WorkerAdmin, T> work) {
+      return connection.call(log -> work.apply(kind().admin().apply(log)));
+    }
+
+    Map<String, Object> data(WorkerStatus worker) {
+      Map<String, Object> data = new LinkedHashMap<>();
+      data.put("name", worker.name());
+      data.put("position", worker.position());
+      worker.lag().ifPresent(lag -> data.put("lag", lag));
+      data.put("leased", worker.leased());
+      data.put("updated", worker.updated().orElseThrow().toString());
+      data.put(
+          "stuck",
+          worker.stuck().stream().map(stuck -> WorkerOutput.data(kind().key(), stuck)).toList());
+      WorkerOutput.addProblems(data, kind().key(), worker);
+      return data;
+    }
+  }
+
+  abstract static class OnWorker extends OnLog {
+    @Parameters(
+        index = "0",
+        paramLabel = "NAME",
+        description = "Name of the handler or process manager.")
+    String name = "";
+
+    WorkerStatus status(WorkerAdmin admin) {
+      return WorkerOutput.found(() -> admin.status(name), "trimaran " + kind().name() + " list");
+    }
+  }
+
+  @Command(
+      name = "list",
+      description = {
+        "Lists the workers with their lag, and the numbers of stuck inputs and hung calls.",
+        "An idle worker writes no checkpoint. An old checkpoint together with a lag means that the"
+            + " application has stopped or cannot reach the log."
+      },
+      footer = {"", "Example:", EXAMPLE + "list"})
+  static final class ListWorkers extends OnLog {
+    @Override
+    public void run() {
+      List<WorkerStatus> workers = call(WorkerAdmin::list);
+      output()
+          .result(
+              Map.of(kind().plural(), workers.stream().map(this::data).toList()),
+              table(workers)::print);
+    }
+  }
+
+  @Command(
+      name = "explain",
+      description = "Shows the stuck streams or processes with their errors, and any hung call.",
+      footer = {"", "Example:", EXAMPLE + "explain billing"})
+  static final class Explain extends OnWorker {
+    @Override
+    public void run() {
+      WorkerStatus worker = call(this::status);
+      output()
+          .result(
+              data(worker),
+              out -> {
+                table(List.of(worker)).print(out);
+                WorkerOutput.printProblems(out, worker);
+                if (!worker.stuck().isEmpty()) {
+                  var keys = new Table(kind().key().toUpperCase(Locale.ROOT), "POSITION", "ERROR");
+                  worker
+                      .stuck()
+                      .forEach(stuck ->
+                          keys.row(
+                              WorkerOutput.oneLine(stuck.key()),
+                              stuck.position(),
+                              WorkerOutput.oneLine(stuck.reason())));
+                  out.println();
+                  keys.print(out);
+                }
+              });
+    }
+  }
+
+  abstract static class OnStuck extends OnWorker {
+    @Parameters(
+        index = "1",
+        paramLabel = "KEY",
+        description = "Name of the stuck stream, or ID of the stuck process.")
+    String key = "";
+
+    void request(boolean skip) {
+      Stuck stuck =
+          call(
+              admin -> WorkerOutput.request(admin, status(admin).name(), key, skip, kind().name()));
+      WorkerOutput.printRequest(output(), name, kind().key(), stuck, skip);
+    }
+  }
+
+  @Command(
+      name = "retry",
+      description = {"Requests that a stuck stream or process be retried now.", STORED},
+      footer = {"", "Example:", EXAMPLE + "retry billing order-7"})
+  static final class Retry extends OnStuck {
+    @Option(names = "--skip", description = "Skip the input that failed, like the subcommand skip.")
+    boolean skip;
+
+    @Override
+    public void run() {
+      request(skip);
+    }
+  }
+
+  @Command(
+      name = "skip",
+      description = {
+        "Requests that a stuck stream or process continue without the input that failed.",
+        STORED
+      },
+      footer = {"", "Example:", EXAMPLE + "skip billing order-7"})
+  static final class Skip extends OnStuck {
+    @Override
+    public void run() {
+      request(true);
+    }
+  }
+
+  abstract static class Confirmed extends OnWorker {
+    @Mixin private final Confirmation confirmation = new Confirmation();
+
+    void change(String field, String loss, BiConsumer<WorkerAdmin, String> action) {
+      call(admin -> {
+        confirmation.require(console(), status(admin).name() + loss);
+        action.accept(admin, name);
+        return true;
+      });
+      output().result(Map.of(kind().name(), name, field, true), "OK");
+    }
+  }
+
+  @Command(
+      name = "reset",
+      description = {
+        "Makes a worker start again at the first event of the log.",
+        "A handler repeats its calls. A process keeps its state, and receives only new inputs."
+      },
+      footer = {"", "Example:", EXAMPLE + "reset billing"})
+  static final class Reset extends Confirmed {
+    @Override
+    public void run() {
+      change(
+          "reset",
+          " will act on all events in the log, even those from before its first start.",
+          WorkerAdmin::reset);
+    }
+  }
+
+  @Command(
+      name = "delete",
+      description = {
+        "Deletes the checkpoint of a worker that you have removed or renamed.",
+        "A running instance stops. If the worker is started again, it is a new worker."
+      },
+      footer = {"", "Example:", EXAMPLE + "delete billing"})
+  static final class Delete extends Confirmed {
+    @Override
+    public void run() {
+      change(
+          "removed", " will lose its position and its list of stuck inputs.", WorkerAdmin::delete);
+    }
+  }
+
+  private static Table table(List<WorkerStatus> workers) {
+    var table = new Table("NAME", "POSITION", "LAG", "STUCK", "LEASE", "CHECKPOINT", "HUNG");
+    for (WorkerStatus worker : workers) {
+      long ageSeconds =
+          Math.max(0, Duration.between(worker.updated().orElseThrow(), Instant.now()).toSeconds());
+      table.row(
+          WorkerOutput.oneLine(worker.name()),
+          worker.position(),
+          worker.lag().isPresent() ? worker.lag().getAsLong() : "unknown",
+          worker.stuck().size(),
+          worker.leased() ? "held" : "free",
+          ageSeconds + "s ago",
+          worker.hung().size());
+    }
+    return table;
+  }
+}
