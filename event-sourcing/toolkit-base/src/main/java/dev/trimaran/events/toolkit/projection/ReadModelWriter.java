@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +58,13 @@ final class ReadModelWriter implements AutoCloseable {
   private final List<String> tables;
   private final Map<String, Quarantined> quarantined = new LinkedHashMap<>();
   private final Set<Quarantine.Skipped> skipped = new HashSet<>();
+
+  /**
+   * The events that have timed out, by position, so that the bisection does not wait for them
+   * again.
+   */
+  private final Map<Long, CallTimeoutException> timedOut = new HashMap<>();
+
   private Coverage coverage;
   private @Nullable History history;
   private int maxEvents = Read.MAX_EVENTS;
@@ -191,6 +199,7 @@ final class ReadModelWriter implements AutoCloseable {
       throw new SQLTransientException("cannot quarantine " + entry, insertFailure);
     }
     quarantined.put(event.stream(), entry);
+    timedOut.remove(event.position());
     task.context().reporter().quarantined(task.projection().name(), entry, failure);
   }
 
@@ -265,7 +274,7 @@ final class ReadModelWriter implements AutoCloseable {
     int applied = 0;
     for (RecordedEvent event : events) {
       if (!isOmitted(event)) {
-        if (monitor.begin(event.stream(), event.position()) > endMs && applied > 0) {
+        if (begin(event, monitor) > endMs && applied > 0) {
           Coverage reached = coverage.advance(event.position());
           moveCheckpoint(rows, after, reached);
           after = reached;
@@ -279,6 +288,19 @@ final class ReadModelWriter implements AutoCloseable {
     rows.flush();
     CheckpointDetails.of(after, history).write(db, task.owner(), partition.number());
     return after;
+  }
+
+  private long begin(RecordedEvent event, CallMonitor monitor) {
+    CallTimeoutException earlier = timedOut.isEmpty() ? null : timedOut.get(event.position());
+    if (earlier != null) {
+      throw earlier;
+    }
+    try {
+      return monitor.begin(event.stream(), event.position());
+    } catch (CallTimeoutException e) {
+      timedOut.put(event.position(), e);
+      throw e;
+    }
   }
 
   private void moveCheckpoint(ReadModel rows, Coverage from, Coverage to) throws SQLException {
