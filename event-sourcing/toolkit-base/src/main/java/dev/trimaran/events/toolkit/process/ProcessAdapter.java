@@ -40,7 +40,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   /** An interrupted call is repeated without any effect, so a stop need not wait long. */
   private static final long CLOSE_TIMEOUT_MS = 2_000;
 
-  /** What a process manager is run with. */
+  /** The definition and dependencies of a process manager. */
   record Setup<S, E>(
       ProcessDefinition<S, E> definition,
       EventLog log,

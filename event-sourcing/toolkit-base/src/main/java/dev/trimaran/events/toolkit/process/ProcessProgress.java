@@ -62,7 +62,7 @@ record ProcessProgress(
   }
 
   /**
-   * What the checkpoint relies on. The log can lose it between its verification and the write.
+   * The basis of the checkpoint. The log can lose it between its verification and the write.
    *
    * @param lastWrite the newest step or command
    * @param fallback a position from which it is safe to continue in that case

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a worker's jobs: on the threads that wait for it, or after {@link #start} in the background.
- * Those are platform threads, because a client that pins virtual threads must not delay renewals.
+ * The runner uses platform threads, because a client that pins virtual threads must not delay
+ * renewals.
  */
 public final class WorkerRunner {
   private static final long MAX_TICK_MS = 50;
