@@ -72,7 +72,7 @@
     <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- Generated code rejects a protobuf runtime that is older than protoc, and applications supply their own runtime.
-         This version matches Spring Boot 4.1.0, the oldest supported release. -->
+         This version matches Spring Boot 4.1.0, the oldest supported release that selects one. -->
     <protoc.version>4.34.2</protoc.version>
     <commonmark.version>0.33.0</commonmark.version>
     <spring-boot.version>4.1.0</spring-boot.version>
@@ -208,17 +208,17 @@
         <artifactId>picocli</artifactId>
         <version>4.7.7</version>
       </dependency>
-      <!-- JSON. The toolkit uses only features of Jackson 3.1, the version in Spring Boot 4.1. -->
+      <!-- JSON. Jackson 3.2 needs a newer jackson-annotations than Spring Boot 3.5 selects. -->
       <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
-        <version>3.2.4</version>
+        <version>3.1.8</version>
       </dependency>
-      <!-- Configuration files. This is the latest version that could be downloaded. -->
+      <!-- Configuration files -->
       <dependency>
         <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-toml</artifactId>
-        <version>3.2.0</version>
+        <version>3.1.8</version>
       </dependency>
       <!-- Prometheus metrics at /metrics -->
       <dependency>
@@ -367,7 +367,7 @@
         <artifactId>spring-data-redis</artifactId>
         <version>4.2.0</version>
       </dependency>
-      <!-- The Spring Boot starter and its tests. This is the oldest supported version. -->
+      <!-- The Spring Boot starter and its tests. This is the oldest supported version of Spring Boot 4. -->
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-autoconfigure</artifactId>
@@ -388,7 +388,7 @@
         <artifactId>spring-boot-test</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
-      <!-- The starter's metrics. The version matches the oldest supported Spring Boot. -->
+      <!-- The starter's metrics. This is the version in Spring Boot 4.1.0. -->
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-core</artifactId>

@@ -40,7 +40,11 @@ record Generation(
     String fingerprint = sources.fingerprint();
     Optional<Identity> server = read(sources.identity());
     Optional<Identity> client = sources.dialling().isEmpty() ? server : read(sources.dialling());
-    Trust trust = readTrust(sources);
+    TlsKeys given = sources.inMemory();
+    if (given.identity().isPresent()) {
+      client = Optional.of(new Identity(given.identity().get().getPrivateKey(), given.chain()));
+    }
+    Trust trust = readTrust(sources, given.trusted());
     if (!fingerprint.equals(sources.fingerprint())) {
       throw new IOException("the TLS files changed while they were being read; try again");
     }
@@ -59,10 +63,14 @@ record Generation(
         : Optional.of(PemFile.identity(files.get().certificate(), files.get().key()));
   }
 
-  private static Trust readTrust(Sources sources) throws IOException {
+  private static Trust readTrust(Sources sources, List<X509Certificate> given) throws IOException {
     Optional<Path> file = sources.authorities();
     List<X509Certificate> authorities = List.of();
-    if (file.isPresent()) {
+    String source = file.map(Path::toString).orElse("the JVM's trust store");
+    if (!given.isEmpty()) {
+      authorities = given;
+      source = "the configured trust store";
+    } else if (file.isPresent()) {
       authorities = List.copyOf(PemFile.certificates(file.get()));
     } else if (sources.verifies()) {
       authorities = Trust.jvmAuthorities();
@@ -71,7 +79,6 @@ record Generation(
     if (sources.revocations().isPresent()) {
       revocations = Optional.of(Revocations.read(sources.revocations().get(), authorities));
     }
-    String source = file.map(Path::toString).orElse("the JVM's trust store");
     return new Trust(source, authorities, revocations, sources.allowedNames());
   }
 
@@ -109,7 +116,7 @@ record Generation(
     }
     List<X509Certificate> chain = identity(side).get().chain();
     X509Certificate leaf = chain.getFirst();
-    String name = "the certificate in " + sources.keyFiles(side).orElseThrow().certificate();
+    String name = sources.certificateName(side);
     List<Check> checks = new ArrayList<>();
     checks.add(() -> Trust.checkValidity(leaf, name, now));
     checks.add(() -> Trust.checkUsage(List.of(leaf), side, name));
@@ -137,7 +144,7 @@ record Generation(
     for (Side side : Side.values()) {
       Optional<X509Certificate> old = previous.identity(side).map(own -> own.chain().getFirst());
       if (old.isPresent() && Trust.isValidAt(old.get(), now)) {
-        String name = "the certificate in " + sources.keyFiles(side).orElseThrow().certificate();
+        String name = sources.certificateName(side);
         try {
           Trust.checkValidity(identity(side).orElseThrow().chain().getFirst(), name, now);
         } catch (Rejection e) {

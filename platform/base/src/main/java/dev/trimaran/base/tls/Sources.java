@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param dialling the certificate for outgoing connections, if it differs from {@code identity}
  * @param verifies whether the other side's certificate is verified
+ * @param keys a client's certificates in memory, which take precedence over the files
  */
 record Sources(
     Optional<KeyFiles> identity,
@@ -22,13 +24,25 @@ record Sources(
     Optional<Path> authorities,
     Optional<Path> revocations,
     List<String> allowedNames,
-    boolean verifies) {
+    boolean verifies,
+    Supplier<TlsKeys> keys) {
 
   /** A certificate file and its key file. */
   record KeyFiles(Path certificate, Path key) {}
 
-  Optional<KeyFiles> keyFiles(Side side) {
-    return side == Side.CLIENT && dialling.isPresent() ? dialling : identity;
+  /** Names this side's certificate in a message. */
+  String certificateName(Side side) {
+    return (side == Side.CLIENT && dialling.isPresent() ? dialling : identity)
+        .map(files -> "the certificate in " + files.certificate())
+        .orElse("the certificate in the key store");
+  }
+
+  TlsKeys inMemory() throws IOException {
+    try {
+      return keys.get();
+    } catch (RuntimeException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   /**
@@ -42,7 +56,7 @@ record Sources(
     }
     authorities.ifPresent(files::add);
     revocations.ifPresent(files::add);
-    StringBuilder hashes = new StringBuilder();
+    StringBuilder hashes = new StringBuilder(inMemory().fingerprint());
     for (Path file : files) {
       if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
         throw new IOException(

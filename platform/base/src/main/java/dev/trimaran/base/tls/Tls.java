@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -342,7 +343,13 @@ public final class Tls {
     private Optional<Duration> autoReload = Optional.empty();
     private InstantSource clock = InstantSource.system();
 
+    private Supplier<TlsKeys> keys = () -> TlsKeys.NONE;
+
     private Builder() {}
+
+    void keys(Supplier<TlsKeys> current) {
+      keys = current;
+    }
 
     /**
      * Sets this side's certificate, followed by any intermediate CAs, and its unencrypted private
@@ -458,7 +465,7 @@ public final class Tls {
       }
       Protocols protocols = Protocols.of(min, max, cipherSuites);
       Sources sources =
-          new Sources(identity, dialling, authorities, revocations, allowedNames, verifies);
+          new Sources(identity, dialling, authorities, revocations, allowedNames, verifies, keys);
       SharedState state = new SharedState(sources, clock, serverName, autoReload);
       protocols.checkSupportedBy(state.current().context());
       return new Tls(

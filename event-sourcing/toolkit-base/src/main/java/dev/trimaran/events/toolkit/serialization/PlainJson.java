@@ -1,10 +1,13 @@
 package dev.trimaran.events.toolkit.serialization;
 
+import dev.trimaran.base.reflect.JacksonVersion;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.PackageVersion;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -19,6 +22,11 @@ public final class PlainJson {
    * that any stored number can be read.
    */
   private static final int MAX_DIGITS = 1 << 24;
+
+  static {
+    JacksonVersion.check(
+        JacksonAnnotationIntrospector.class, PackageVersion.VERSION.getMinorVersion());
+  }
 
   public static final JsonMapper MAPPER =
       JsonMapper.builder(

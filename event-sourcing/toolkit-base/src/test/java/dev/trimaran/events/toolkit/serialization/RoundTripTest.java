@@ -254,10 +254,10 @@ class RoundTripTest {
         List.of(5L, new BigDecimal("4.90"), Instant.EPOCH, new Sku("a"), Map.of("b", 1.5f))) {
       assertThatThrownBy(() -> write(json, new Loose(value, Map.of())))
           .isInstanceOf(SerializationException.class)
-          .hasMessageStartingWith("Loose.value was the ")
+          .hasMessageStartingWith("Loose.value")
           .hasMessageContaining("give that component a more specific type");
       assertThatThrownBy(() -> write(json, new Loose("", Map.of("a", value))))
-          .hasMessageStartingWith("Loose.more was the ");
+          .hasMessageStartingWith("Loose.more[a]");
       assertThatThrownBy(() -> write(json, new Box<>(value))).hasMessageStartingWith("Box.content");
     }
   }
