@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.base.value.KeyValueCache;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.node.execution.DirectReads;
 import dev.trimaran.cache.node.execution.DirectReads.Hit;
@@ -56,7 +57,7 @@ import java.util.function.UnaryOperator;
  * thread count for eviction, for the hit statistics and for hot keys, but they are not counted as
  * commands and do not appear in the slow log.
  */
-public final class Cache<K, V> implements AutoCloseable {
+public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
   private static final byte[] SET = ascii("SET");
@@ -121,7 +122,7 @@ public final class Cache<K, V> implements AutoCloseable {
    *     be used
    */
   public static <K, V> Cache<K, V> start(CacheSettings<K, V> settings) throws IOException {
-    checkNettyVersion();
+
     CacheNode node =
         CacheNode.inside(
             settings.config(),
@@ -130,21 +131,6 @@ public final class Cache<K, V> implements AutoCloseable {
                 new SeededRandomness(new SecureRandom().nextLong()),
                 settings.disk().orElse(null)));
     return on(node, settings);
-  }
-
-  /**
-   * The application chooses Netty's version, and loading {@link CacheNode} would fail with an older
-   * one.
-   */
-  private static void checkNettyVersion() {
-    try {
-      Class.forName("io.netty.channel.IoHandler");
-    } catch (ClassNotFoundException e) {
-      throw new IllegalStateException(
-          "the cache needs Netty 4.2, but the application has an older version; import"
-              + " version 4.2 of io.netty:netty-bom before other BOMs",
-          e);
-    }
   }
 
   /** Returns database 0 of a running embedded node. */
@@ -180,9 +166,18 @@ public final class Cache<K, V> implements AutoCloseable {
     return new Cache<>(databaseSettings, node, number, deliveries);
   }
 
+  /** Opens another database with any codecs. See {@link #database(int, Codec, Codec)}. */
+  public <L, W> Cache<L, W> database(
+      int number,
+      dev.trimaran.base.value.Codec<L> keyCodec,
+      dev.trimaran.base.value.Codec<W> valueCodec) {
+    return database(number, new ForwardingCodec<>(keyCodec), new ForwardingCodec<>(valueCodec));
+  }
+
   // Single-key operations.
 
   /** Returns the value of a key, or an empty optional if the key does not exist. */
+  @Override
   public Optional<V> get(K key) {
     byte[] name = keys.encode(key);
     Hit hit = directReads.read(database, name, Kind.VALUE);
@@ -204,6 +199,7 @@ public final class Cache<K, V> implements AutoCloseable {
    * @throws IllegalStateException if the load would deadlock because the loader requests its own
    *     key, directly or through other loaders
    */
+  @Override
   public V getOrLoad(K key, Function<? super K, ? extends V> loader) {
     return load(key, Optional.empty(), loader);
   }
@@ -211,6 +207,7 @@ public final class Cache<K, V> implements AutoCloseable {
   /**
    * Works like {@link #getOrLoad(Object, Function)}, but a loaded value expires after {@code ttl}.
    */
+  @Override
   public V getOrLoad(K key, Duration ttl, Function<? super K, ? extends V> loader) {
     return load(key, Optional.of(ttl), loader);
   }
@@ -223,6 +220,7 @@ public final class Cache<K, V> implements AutoCloseable {
    *
    * @param softTtl the soft TTL, which must be shorter than {@code ttl}
    */
+  @Override
   public V getOrRefresh(
       K key, Duration softTtl, Duration ttl, Function<? super K, ? extends V> loader) {
     if (softTtl.compareTo(ttl) >= 0) {
@@ -245,11 +243,13 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /** Stores a value that does not expire. */
+  @Override
   public void put(K key, V value) {
     ReplyReader.simple(execute(set(key, value, Optional.empty(), false)));
   }
 
   /** Stores a value that expires after {@code ttl}. */
+  @Override
   public void put(K key, V value, Duration ttl) {
     ReplyReader.simple(execute(set(key, value, Optional.of(ttl), false)));
   }
@@ -257,11 +257,13 @@ public final class Cache<K, V> implements AutoCloseable {
   /**
    * Stores a value without a TTL if the key does not exist. Returns whether the value was stored.
    */
+  @Override
   public boolean putIfAbsent(K key, V value) {
     return !ReplyReader.isNull(execute(set(key, value, Optional.empty(), true)));
   }
 
   /** Stores a value with a TTL if the key does not exist. Returns whether the value was stored. */
+  @Override
   public boolean putIfAbsent(K key, V value, Duration ttl) {
     return !ReplyReader.isNull(execute(set(key, value, Optional.of(ttl), true)));
   }
@@ -281,6 +283,7 @@ public final class Cache<K, V> implements AutoCloseable {
    * empty optional to remove the key. The function is called again if another thread or client
    * modifies the key concurrently. The new value has no TTL.
    */
+  @Override
   public Optional<V> compute(K key, UnaryOperator<Optional<V>> change) {
     return compute(key, Optional.empty(), change);
   }
@@ -289,6 +292,7 @@ public final class Cache<K, V> implements AutoCloseable {
    * Works like {@link #compute(Object, UnaryOperator)}, but the new value expires after {@code
    * ttl}.
    */
+  @Override
   public Optional<V> compute(K key, Duration ttl, UnaryOperator<Optional<V>> change) {
     return compute(key, Optional.of(ttl), change);
   }
@@ -313,11 +317,13 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /** Removes a key. Returns whether the key existed. */
+  @Override
   public boolean remove(K key) {
     return ReplyReader.integer(execute(DEL, keys.encode(key))) == 1;
   }
 
   /** Returns whether a key exists, regardless of the type of its value. */
+  @Override
   public boolean contains(K key) {
     byte[] name = keys.encode(key);
     return directReads.read(database, name, Kind.TTL) != null
@@ -325,6 +331,7 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /** Sets the TTL of a key. Returns whether the key exists. */
+  @Override
   public boolean expire(K key, Duration ttl) {
     return ReplyReader.integer(execute(ascii("PEXPIRE"), keys.encode(key), TtlArgument.ms(ttl)))
         == 1;
@@ -334,6 +341,7 @@ public final class Cache<K, V> implements AutoCloseable {
    * Returns the remaining TTL of a key, or an empty optional if the key has no TTL or does not
    * exist.
    */
+  @Override
   public Optional<Duration> timeToLive(K key) {
     byte[] name = keys.encode(key);
     Hit hit = directReads.read(database, name, Kind.TTL);
@@ -347,6 +355,7 @@ public final class Cache<K, V> implements AutoCloseable {
    * Atomically reads several keys. The result omits missing keys and iterates in the order of the
    * given keys.
    */
+  @Override
   public Map<K, V> getAll(Collection<? extends K> all) {
     Map<K, V> found = new LinkedHashMap<>();
     if (all.isEmpty()) {
@@ -373,6 +382,7 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /** Atomically stores all entries, without a TTL. */
+  @Override
   public void putAll(Map<? extends K, ? extends V> all) {
     if (all.isEmpty()) {
       return;
@@ -386,6 +396,7 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /** Atomically stores all entries with the given TTL. */
+  @Override
   public void putAll(Map<? extends K, ? extends V> all, Duration ttl) {
     List<Arguments> requests = new ArrayList<>(List.of(Arguments.of(ascii("MULTI"))));
     all.forEach((key, value) -> requests.add(set(key, value, Optional.of(ttl), false)));
@@ -396,11 +407,13 @@ public final class Cache<K, V> implements AutoCloseable {
   }
 
   /** Removes all keys from this database. */
+  @Override
   public void clear() {
     ReplyReader.simple(execute(ascii("FLUSHDB")));
   }
 
   /** Returns the number of keys in this database. */
+  @Override
   public long size() {
     return ReplyReader.integer(execute(ascii("DBSIZE")));
   }

@@ -16,13 +16,13 @@ import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.ClientLimits;
 import dev.trimaran.cache.node.listener.HeapShare;
-import dev.trimaran.cache.node.listener.SocketLoop;
 import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.cache.node.shell.EngineLoop;
 import dev.trimaran.cache.node.shell.TcpBusPort;
 import dev.trimaran.io.tls.TlsAcceptor;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -65,7 +65,7 @@ public final class CacheNode implements AutoCloseable {
     private static final Encryption FROM_CONFIG = new Encryption(null, null);
   }
 
-  private final SocketLoop loop;
+  private final EventLoop loop;
   private final EngineLoop execution;
   private final CacheListener listener;
   private final @Nullable DirectReads directReads;
@@ -143,7 +143,7 @@ public final class CacheNode implements AutoCloseable {
     }
   }
 
-  private static void stopLoop(SocketLoop loop) {
+  private static void stopLoop(EventLoop loop) {
     loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 

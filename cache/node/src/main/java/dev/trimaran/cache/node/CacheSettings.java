@@ -61,6 +61,12 @@ public record CacheSettings<K, V>(
         DEFAULT_EVENT_QUEUE);
   }
 
+  /** Returns default settings with any codecs, such as the client's JSON codecs. */
+  public static <K, V> CacheSettings<K, V> of(
+      dev.trimaran.base.value.Codec<K> keys, dev.trimaran.base.value.Codec<V> values) {
+    return of(new ForwardingCodec<>(keys), new ForwardingCodec<>(values));
+  }
+
   /** Returns default settings for string keys and values. */
   public static CacheSettings<String, String> ofStrings() {
     return of(Codec.strings(), Codec.strings());

@@ -2,15 +2,12 @@ package dev.trimaran.cache.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.codec.Utf8;
 import java.nio.ByteBuffer;
 
-/**
- * Converts keys or values to and from bytes. Implementations must be thread-safe, and equal keys
- * must encode to equal bytes.
- */
-public interface Codec<T> {
-
-  /** Encodes a key or value. */
+/** Creates {@linkplain dev.trimaran.base.value.Codec codecs} that need no JSON library. */
+public interface Codec<T> extends dev.trimaran.base.value.Codec<T> {
+  @Override
   byte[] encode(T value);
 
   /**
@@ -18,14 +15,15 @@ public interface Codec<T> {
    * data. Any exception that this method throws is propagated to the code that called the {@link
    * Cache} method.
    */
+  @Override
   T decode(byte[] bytes);
 
-  /** Returns a codec for strings, encoded as UTF-8. */
+  /** Returns a codec for strings, encoded as UTF-8. It rejects an unpaired surrogate. */
   static Codec<String> strings() {
     return new Codec<>() {
       @Override
       public byte[] encode(String text) {
-        return text.getBytes(UTF_8);
+        return Utf8.encode(text);
       }
 
       @Override

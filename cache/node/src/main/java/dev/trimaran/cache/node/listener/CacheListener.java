@@ -339,12 +339,12 @@ public final class CacheListener {
 
   /** Returns whether the event loop is currently iterating over ready sockets. */
   boolean isReading() {
-    return loop instanceof SocketLoop sockets && sockets.isReading();
+    return loop instanceof ReentrantLoop sockets && sockets.isReading();
   }
 
   /** Returns whether the event loop serves real sockets, and is currently running a task. */
   boolean isRunningTask() {
-    return loop instanceof SocketLoop sockets && !sockets.isReading();
+    return loop instanceof ReentrantLoop sockets && !sockets.isReading();
   }
 
   /** Resumes a connection after the event loop has read all ready sockets. */
@@ -361,7 +361,7 @@ public final class CacheListener {
   public void serveOtherClients() {
     boolean wasCatchingUp = catchingUp;
     catchingUp = false;
-    ((SocketLoop) loop).runNestedIteration();
+    ((ReentrantLoop) loop).runNestedIteration();
     catchUp();
     catchingUp = wasCatchingUp;
   }

@@ -1,11 +1,14 @@
 package dev.trimaran.cache.node.listener;
 
 import dev.trimaran.base.hosting.Hosting;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
@@ -15,7 +18,10 @@ import io.netty.channel.uring.IoUring;
 import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.Locale;
+import java.util.concurrent.ThreadFactory;
 
 /** The I/O mechanism used to serve sockets. */
 public enum Transport {
@@ -24,6 +30,16 @@ public enum Transport {
   EPOLL,
   IO_URING,
   NIO;
+
+  /**
+   * The stack size of a loop's thread. It is large because Lua scripts run on this stack. The
+   * operating system commits only the pages that are used.
+   */
+  private static final long STACK_BYTES = 32L << 20;
+
+  /** An application that embeds the cache chooses Netty's version, and Spring Boot 3.5 has 4.1. */
+  private static final boolean HAS_NETTY_4_2 =
+      EventLoop.class.getResource("IoHandler.class") != null;
 
   /** Returns the transport with the given configuration name. */
   public static Transport named(String name) {
@@ -35,7 +51,7 @@ public enum Transport {
     if (this != AUTO) {
       return this;
     }
-    return !Hosting.isGuest() && Epoll.isAvailable() ? EPOLL : NIO;
+    return HAS_NETTY_4_2 && !Hosting.isGuest() && Epoll.isAvailable() ? EPOLL : NIO;
   }
 
   /**
@@ -44,6 +60,9 @@ public enum Transport {
   public String unavailableReason() {
     if (Hosting.isGuest() && resolved() != NIO) {
       return "a server inside another program supports only nio";
+    }
+    if (!HAS_NETTY_4_2 && resolved() != NIO) {
+      return "it needs Netty 4.2, but the application has an older version";
     }
     Throwable cause =
         switch (resolved()) {
@@ -60,14 +79,27 @@ public enum Transport {
    * @param name the name of the event loop's thread
    * @param daemon whether the thread is a daemon thread
    */
-  public SocketLoop loop(String name, boolean daemon) {
+  @SuppressWarnings("deprecation") // Netty 4.1 has only this group.
+  public EventLoop loop(String name, boolean daemon) {
+    ThreadFactory threads =
+        new DefaultThreadFactory(name, daemon || Hosting.isGuest()) {
+          @Override
+          protected Thread newThread(Runnable work, String numbered) {
+            return new FastThreadLocalThread(threadGroup, work, numbered, STACK_BYTES);
+          }
+        };
+    if (!HAS_NETTY_4_2) {
+      // Only the interface's method has the same return type in both versions.
+      EventLoopGroup group = new NioEventLoopGroup(1, threads);
+      return group.next();
+    }
     IoHandlerFactory factory =
         switch (resolved()) {
           case EPOLL -> EpollIoHandler.newFactory(0, BusyPolling.factory());
           case IO_URING -> IoUringIoHandler.newFactory();
           case AUTO, NIO -> NioIoHandler.newFactory();
         };
-    return new SocketLoop(factory, name, daemon || Hosting.isGuest());
+    return SocketLoop.create(factory, threads);
   }
 
   public Class<? extends SocketChannel> channel() {

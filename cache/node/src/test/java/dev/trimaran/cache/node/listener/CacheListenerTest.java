@@ -8,6 +8,7 @@ import dev.trimaran.cache.core.protocol.resp.RequestLimits;
 import dev.trimaran.testsupport.Await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
@@ -27,7 +28,7 @@ final class CacheListenerTest {
 
   private final EchoHandler commands = new EchoHandler();
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-  private SocketLoop loop = Transport.AUTO.loop("test-cache", false);
+  private EventLoop loop = Transport.AUTO.loop("test-cache", false);
   private CacheListener listener = listener(Transport.AUTO);
 
   private CacheListener listener(Transport transport) {
