@@ -3,14 +3,33 @@ package dev.trimaran.raft.typed;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.reflect.Comparison;
+import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.raft.typed.encoding.ValueCodec;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
-/** A machine's class, with the codecs for its state, commands and results. */
+/**
+ * A machine's class, with the codecs for its state, commands and results.
+ *
+ * <p>Release 0.4.0 gave insertion order to an {@code EnumMap} or {@code EnumSet} in the initial
+ * state, and its logs must be replayed with that order. For such a machine, later releases append a
+ * mark to each command, and the first command of the log selects the initial state.
+ *
+ * @param marksCommands whether the initial state differs from that of release 0.4.0
+ */
 record MachineType<M extends TypedMachine<C, R>, C, R>(
-    Class<M> type, ValueCodec<M> states, ValueCodec<C> commands, ValueCodec<R> results) {
+    Class<M> type,
+    ValueCodec<M> states,
+    ValueCodec<C> commands,
+    ValueCodec<R> results,
+    boolean marksCommands) {
+  /** White space after the JSON, which every release ignores when it decodes. */
+  private static final byte MARK = ' ';
 
   static <M extends TypedMachine<C, R>, C, R> MachineType<M, C, R> of(Class<M> type) {
     Checks.argument(
@@ -20,11 +39,15 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
       if (parent instanceof ParameterizedType generic
           && generic.getRawType() == TypedMachine.class) {
         Type[] arguments = generic.getActualTypeArguments();
+        var states = new ValueCodec<M>(type, "the state machine");
+        M created = ValueCodec.newInstance(type);
         return new MachineType<>(
             type,
-            new ValueCodec<M>(type, "the state machine"),
+            states,
             new ValueCodec<C>(arguments[0], "the command"),
-            new ValueCodec<R>(arguments[1], "the result"));
+            new ValueCodec<R>(arguments[1], "the result"),
+            !Arrays.equals(
+                states.encode(created), ValueCodec.withUnsortedEnums(type).encode(created)));
       }
     }
     throw new IllegalArgumentException(
@@ -38,13 +61,41 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
     return states.decode(states.encode(ValueCodec.newInstance(type)));
   }
 
+  /** Returns the encoded initial state for a log whose first command has no mark. */
+  byte[] unmarkedInitial() {
+    return ValueCodec.withUnsortedEnums(type).encode(ValueCodec.newInstance(type));
+  }
+
+  /** Describes how the initial state differs from the result of the constructor, if it does. */
+  @Nullable String initialProblem() {
+    M created = ValueCodec.newInstance(type);
+    return states.restoreProblem(created, states.encode(created), true);
+  }
+
+  byte[] mark(byte[] encoded) {
+    return marksCommands
+        ? ByteBuffer.allocate(encoded.length + 1).put(encoded).put(MARK).array()
+        : encoded;
+  }
+
+  static boolean isMarked(byte[] encoded) {
+    return encoded[encoded.length - 1] == MARK;
+  }
+
   /**
    * Encodes a command and decodes it again, because an unreadable log entry would stop every node.
    */
   byte[] encodeCommand(C command) {
     byte[] encoded = commands.encode(requireNonNull(command, "the command must not be null"));
-    commands.decode(encoded);
-    return encoded;
+    Difference difference =
+        Comparison.between(command, commands.decode(encoded), Comparison.Rules.DEFAULT);
+    if (difference != null) {
+      throw new IllegalArgumentException(
+          "the command cannot be stored: "
+              + difference
+              + "; let its constructors keep their arguments unchanged");
+    }
+    return mark(encoded);
   }
 
   /**

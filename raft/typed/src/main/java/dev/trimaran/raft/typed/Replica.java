@@ -48,11 +48,29 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   /** False while a command runs, and forever if an error has left the state partly changed. */
   private boolean consistent = true;
 
+  /** Whether the log has had no command yet. A snapshot records this with a mark. */
+  private boolean isInitial = true;
+
+  private long snapshots;
+  private boolean hasWarned;
+
   Replica(MachineType<M, C, R> type, Listener<M> listener) {
     this.type = type;
     this.listener = listener;
     state = type.initial();
     checkpoint = type.states().encode(state);
+    warn(type.initialProblem());
+  }
+
+  /**
+   * A state is encoded after its commands have committed, so rejecting it would stop every node.
+   */
+  private void warn(@Nullable String problem) {
+    if (problem != null) {
+      hasWarned = true;
+      LOG.warn(
+          "The state of {} does not survive a snapshot: {}", type.type().getSimpleName(), problem);
+    }
   }
 
   @Override
@@ -67,6 +85,11 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     lock.lock();
     try {
       consistent = false;
+      if (isInitial && type.marksCommands() && !MachineType.isMarked(encoded)) {
+        setCheckpoint(type.unmarkedInitial());
+        state = type.states().decode(checkpoint);
+      }
+      isInitial = false;
       Outcome outcome = applyOrUndo(index, command, encoded);
       consistent = true;
       if (journalBytes > Math.max(MIN_JOURNAL_BYTES, checkpoint.length)) {
@@ -150,7 +173,11 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     try {
       Checks.that(consistent, "a partly changed state must not be stored");
       setCheckpoint(type.states().encode(state));
-      return new Chunks(ByteBuffer.wrap(checkpoint));
+      // The check costs more than the snapshot, so the intervals between checks double.
+      if (!hasWarned && Long.bitCount(++snapshots) == 1) {
+        warn(type.states().restoreProblem(state, checkpoint, true));
+      }
+      return new Chunks(ByteBuffer.wrap(isInitial ? type.mark(checkpoint) : checkpoint));
     } finally {
       lock.unlock();
     }
@@ -163,6 +190,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     try {
       state = type.states().decode(encoded);
       setCheckpoint(encoded);
+      isInitial = MachineType.isMarked(encoded);
     } catch (IllegalArgumentException e) {
       throw new IOException(unreadable("the snapshot", e), e);
     } finally {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The runs of {@link MachineSimulator} for one seed. */
 record Scenario<M extends TypedMachine<C, R>, C, R>(
@@ -27,6 +28,7 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
 
   /** Runs without a cluster, where a difference between two runs has only one possible cause. */
   void runAlone() {
+    checkRestorable(type.initialProblem());
     List<String> expected = observe(UnaryOperator.identity());
     compareRuns(
         expected,
@@ -58,12 +60,19 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
   }
 
   private String inspect(M state, byte[] result) {
-    type.states().encode(state); // reports cycles, which canonicalText does not always detect
+    // Encoding also reports cycles, which canonicalText does not always detect.
+    checkRestorable(type.states().restoreProblem(state, type.states().encode(state), false));
     invariant.accept(state);
     return "result "
         + type.results().canonicalText(type.results().decode(result))
         + ", state "
         + type.states().canonicalText(state);
+  }
+
+  private static void checkRestorable(@Nullable String problem) {
+    if (problem != null) {
+      throw new AssertionError("the state does not survive a snapshot: " + problem);
+    }
   }
 
   private String label(int position) {

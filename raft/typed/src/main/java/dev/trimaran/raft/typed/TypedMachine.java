@@ -11,7 +11,8 @@ package dev.trimaran.raft.typed;
  *   <li>records, enums and sealed interfaces, without type parameters
  *   <li>final classes that have a constructor without parameters and no superclass
  *   <li>{@code List}, {@code Set}, {@code Map}, {@code Deque} and {@code Optional}. Sorted sets and
- *       maps must use the natural order. Other sets and maps are restored with insertion order.
+ *       maps must use the natural order, as {@code EnumSet} and {@code EnumMap} do. Other sets and
+ *       maps are restored with insertion order.
  *   <li>primitives and their wrappers, {@code String}, {@code byte[]}, {@code BigDecimal}, {@code
  *       BigInteger}, {@code UUID}, {@code Duration}, {@code Instant}, {@code LocalDate}, {@code
  *       LocalTime}, {@code LocalDateTime} and {@code OffsetDateTime}

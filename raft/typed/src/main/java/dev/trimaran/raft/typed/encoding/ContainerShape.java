@@ -2,10 +2,13 @@ package dev.trimaran.raft.typed.encoding;
 
 import static java.util.Objects.requireNonNull;
 
+import java.lang.reflect.ParameterizedType;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,8 +33,12 @@ import tools.jackson.core.JsonToken;
  * A collection, map or optional, as an array of its elements. The elements of a map are pairs. A
  * sorted container is wrapped in {@code {"sorted": ...}}, because a {@code TreeMap} must remain
  * sorted even if it is declared as a {@code Map}.
+ *
+ * @param declared the declared type
+ * @param sortsEnums whether an {@code EnumMap} or {@code EnumSet} counts as sorted
  */
-record ContainerShape(Kind kind, Shape element) implements Shape {
+record ContainerShape(Kind kind, Shape element, ParameterizedType declared, boolean sortsEnums)
+    implements Shape {
 
   enum Kind {
     OPTIONAL,
@@ -53,6 +60,8 @@ record ContainerShape(Kind kind, Shape element) implements Shape {
           Map.entry(TreeSet.class, Kind.SET),
           Map.entry(HashSet.class, Kind.SET),
           Map.entry(LinkedHashSet.class, Kind.SET),
+          Map.entry(EnumSet.class, Kind.SET),
+          Map.entry(EnumMap.class, Kind.MAP),
           Map.entry(Map.class, Kind.MAP),
           Map.entry(SortedMap.class, Kind.MAP),
           Map.entry(NavigableMap.class, Kind.MAP),
@@ -68,7 +77,8 @@ record ContainerShape(Kind kind, Shape element) implements Shape {
           case LIST, DEQUE, SET -> (Collection<?>) value;
           case MAP -> ((Map<?, ?>) value).entrySet();
         };
-    boolean sorted = isSorted(value);
+    boolean sorted =
+        isSorted(value) || (sortsEnums && (value instanceof EnumMap || value instanceof EnumSet));
     if (sorted) {
       out.writeStartObject().writeName("sorted");
     }
@@ -113,9 +123,13 @@ record ContainerShape(Kind kind, Shape element) implements Shape {
       case OPTIONAL -> elements.stream().findFirst();
       case LIST -> elements;
       case DEQUE -> new LinkedList<>(elements);
-      case SET -> sorted ? new TreeSet<>(elements) : new LinkedHashSet<>(elements);
+      case SET -> {
+        Set<@Nullable Object> set = newSet(sorted);
+        set.addAll(elements);
+        yield set;
+      }
       case MAP -> {
-        Map<Object, Object> map = sorted ? new TreeMap<>() : new LinkedHashMap<>();
+        Map<Object, Object> map = newMap(sorted);
         for (Object each : elements) {
           var entry = (Map.Entry<?, ?>) requireNonNull(each);
           map.put(entry.getKey(), entry.getValue());
@@ -123,6 +137,22 @@ record ContainerShape(Kind kind, Shape element) implements Shape {
         yield map;
       }
     };
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // The type argument of an EnumSet is an enum.
+  private Set<@Nullable Object> newSet(boolean sorted) {
+    if (declared.getRawType() == EnumSet.class) {
+      return EnumSet.noneOf((Class) declared.getActualTypeArguments()[0]);
+    }
+    return sorted ? new TreeSet<>() : new LinkedHashSet<>();
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // The first type argument of an EnumMap is an enum.
+  private Map<Object, Object> newMap(boolean sorted) {
+    if (declared.getRawType() == EnumMap.class) {
+      return new EnumMap((Class) declared.getActualTypeArguments()[0]);
+    }
+    return sorted ? new TreeMap<>() : new LinkedHashMap<>();
   }
 
   /** An entry of a map, as {@code [key, value]}, so that a key can have any supported type. */

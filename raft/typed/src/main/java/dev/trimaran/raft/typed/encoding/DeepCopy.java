@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -49,6 +51,8 @@ public final class DeepCopy {
     return switch (value) {
       case null -> null;
       case Enum<?> constant -> constant;
+      case EnumSet<?> constants -> constants.clone();
+      case EnumMap<?, ?> map -> copyEnumMap(map, next);
       case byte[] bytes -> bytes.clone();
       case Optional<?> optional -> optional.map(content -> copy(content, next));
       case Map.Entry<?, ?> entry ->
@@ -80,6 +84,16 @@ public final class DeepCopy {
           default -> new ArrayList<>();
         };
     collection.forEach(element -> copy.add(copy(element, depth)));
+    return copy;
+  }
+
+  @SuppressWarnings({
+    "unchecked",
+    "NullAway"
+  }) // the copied values have the types of the original values
+  private static <V> Object copyEnumMap(EnumMap<?, V> map, int depth) {
+    EnumMap<?, V> copy = map.clone();
+    copy.replaceAll((key, value) -> (V) copy(value, depth));
     return copy;
   }
 

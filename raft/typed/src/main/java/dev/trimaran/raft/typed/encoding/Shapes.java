@@ -16,6 +16,12 @@ final class Shapes {
   /** A shape is registered before its parts are derived, which allows recursive types. */
   private final Map<Class<?>, Shape> known = new HashMap<>();
 
+  private final boolean sortsEnums;
+
+  Shapes(boolean sortsEnums) {
+    this.sortsEnums = sortsEnums;
+  }
+
   /** Returns the shape of a type. Errors name {@code place} as the type's user. */
   Shape of(Type type, String place) {
     if (type instanceof ParameterizedType generic) {
@@ -25,9 +31,9 @@ final class Shapes {
         Shape first = of(arguments[0], place);
         return new ContainerShape(
             kind,
-            arguments.length == 1
-                ? first
-                : new ContainerShape.Pair(first, of(arguments[1], place)));
+            arguments.length == 1 ? first : new ContainerShape.Pair(first, of(arguments[1], place)),
+            generic,
+            sortsEnums);
       }
     } else if (type instanceof Class<?> plain) {
       Shape shape = known.get(plain);

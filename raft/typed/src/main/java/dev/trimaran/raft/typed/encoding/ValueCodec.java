@@ -48,7 +48,30 @@ public final class ValueCodec<T> {
    * Checks a type and all types that it contains. Errors refer to the value by its {@code role}.
    */
   public ValueCodec(Type type, String role) {
-    shape = new Shapes().of(type, role);
+    this(new Shapes(true).of(type, role));
+  }
+
+  private ValueCodec(Shape shape) {
+    this.shape = shape;
+  }
+
+  /** Returns the codec of release 0.4.0, which restores enum maps and sets with insertion order. */
+  public static <T> ValueCodec<T> withUnsortedEnums(Class<T> type) {
+    return new ValueCodec<>(new Shapes(false).of(type, type.getName()));
+  }
+
+  /**
+   * Describes how a value differs from the value that its bytes restore, or returns null if it does
+   * not.
+   *
+   * @param reportsSharing whether a mutable object that is referenced twice counts as a difference
+   */
+  public @Nullable String restoreProblem(T value, byte[] encoded, boolean reportsSharing) {
+    try {
+      return new RestoreRules(reportsSharing).problem(value, decode(encoded));
+    } catch (RuntimeException e) {
+      return e.toString();
+    }
   }
 
   /** Calls the constructor of a plain class. */

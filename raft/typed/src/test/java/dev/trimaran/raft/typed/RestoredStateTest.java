@@ -1,0 +1,106 @@
+package dev.trimaran.raft.typed;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.DayOfWeek;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A machine answers the same before and after a snapshot, or the difference is reported. */
+class RestoredStateTest {
+  static final class Days implements TypedMachine<DayOfWeek, String> {
+    final Map<DayOfWeek, Integer> initial = new EnumMap<>(DayOfWeek.class);
+    final EnumSet<DayOfWeek> declared = EnumSet.noneOf(DayOfWeek.class);
+    final Map<Integer, Set<DayOfWeek>> later = new TreeMap<>();
+
+    @Override
+    public String apply(DayOfWeek day) {
+      initial.put(day, 1);
+      declared.add(day);
+      later.computeIfAbsent(0, key -> EnumSet.noneOf(DayOfWeek.class)).add(day);
+      return "";
+    }
+  }
+
+  private final MachineType<Days, DayOfWeek, String> type = MachineType.of(Days.class);
+
+  private List<DayOfWeek> firstDays(boolean restarts, Function<DayOfWeek, byte[]> firstEncoder)
+      throws IOException {
+    var replica = new Replica<>(type, (index, state, outcome) -> {});
+    for (byte[] command :
+        List.of(firstEncoder.apply(DayOfWeek.FRIDAY), type.encodeCommand(DayOfWeek.MONDAY))) {
+      if (restarts) {
+        byte[] snapshot = replica.snapshot().next();
+        replica = new Replica<>(type, (index, state, outcome) -> {});
+        replica.restore(new ByteArrayInputStream(snapshot));
+      }
+      replica.apply(1, 1, command);
+    }
+    Days days = replica.query(state -> state);
+    return Stream.<Set<DayOfWeek>>of(
+            days.initial.keySet(), days.declared, requireNonNull(days.later.get(0)))
+        .map(set -> set.iterator().next())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void enumCollectionsKeepTheirOrder(boolean restarts) throws IOException {
+    assertThat(firstDays(restarts, type::encodeCommand)).containsOnly(DayOfWeek.MONDAY);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLogThatTheLastReleaseStartedKeepsItsInitialState(boolean restarts) throws IOException {
+    assertThat(firstDays(restarts, type.commands()::encode))
+        .containsExactly(DayOfWeek.FRIDAY, DayOfWeek.MONDAY, DayOfWeek.MONDAY);
+  }
+
+  static final class Recent implements TypedMachine<String, Integer> {
+    Map<String, Integer> used = new TreeMap<>();
+
+    @Override
+    public Integer apply(String key) {
+      used = new LinkedHashMap<>(16, 0.75f, true);
+      return used.size();
+    }
+  }
+
+  static final class Shared implements TypedMachine<String, Boolean> {
+    final List<String> first = new ArrayList<>();
+    final List<String> second = first;
+
+    @Override
+    public Boolean apply(String word) {
+      return second.add(word);
+    }
+  }
+
+  @Test
+  void theSimulatorReportsWhatANodeOnlyWarnsAbout() throws IOException {
+    var recent = MachineType.of(Recent.class);
+    byte[] command = recent.encodeCommand("a");
+    assertThatThrownBy(new Scenario<>(recent, List.of(command), state -> {})::runAlone)
+        .hasMessageContaining("Recent.used is a");
+    var replica = new Replica<>(recent, (index, state, outcome) -> {});
+    assertThat(replica.apply(1, 1, command)).isInstanceOf(Outcome.Returned.class);
+    assertThat(replica.snapshot().next()).isNotEmpty();
+    assertThat(MachineType.of(Shared.class).initialProblem())
+        .startsWith("Shared.second is referenced twice");
+  }
+}
