@@ -55,5 +55,19 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Tests: the contract of ConcurrentMap -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava-testlib</artifactId>
+      <version>33.6.0-jre</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Tests: Guava's suites are written for JUnit 3 and 4. EPL 1.0; never distributed. -->
+    <dependency>
+      <groupId>junit</groupId>
+      <artifactId>junit</artifactId>
+      <version>4.13.2</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

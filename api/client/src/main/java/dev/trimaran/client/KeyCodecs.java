@@ -35,6 +35,9 @@ final class KeyCodecs {
     if (!(type instanceof Class<?> raw) || !seen.add(raw)) {
       return false;
     }
+    if (raw.isInterface() && raw.isSealed() && raw.getAnnotations().length == 0) {
+      return Stream.of(raw.getPermittedSubclasses()).anyMatch(each -> isUnordered(each, seen));
+    }
     if (raw.isRecord()) {
       return Stream.of(raw.getRecordComponents())
           .anyMatch(each -> isUnordered(each.getGenericType(), seen));

@@ -48,6 +48,12 @@ public interface Trimaran extends AutoCloseable {
   /** Returns the map with a name. A map that was never written to is empty. */
   <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values);
 
+  /** Returns the map with a name, using any codecs. */
+  default <K, V> DistributedMap<K, V> map(
+      String name, dev.trimaran.base.value.Codec<K> keys, dev.trimaran.base.value.Codec<V> values) {
+    return map(name, adapt(keys), adapt(values));
+  }
+
   /** Returns the cache with a name, using the default codecs and options. */
   default <K, V> DistributedCache<K, V> cache(String name, Class<K> keys, Class<V> values) {
     return cache(name, keys, values, CacheOptions.defaults());
@@ -70,6 +76,25 @@ public interface Trimaran extends AutoCloseable {
    */
   <K, V> DistributedCache<K, V> cache(
       String name, Codec<K> keys, Codec<V> values, CacheOptions options);
+
+  /** Returns the cache with a name, using any codecs and the default options. */
+  default <K, V> DistributedCache<K, V> cache(
+      String name, dev.trimaran.base.value.Codec<K> keys, dev.trimaran.base.value.Codec<V> values) {
+    return cache(name, keys, values, CacheOptions.defaults());
+  }
+
+  /** Returns the cache with a name, using any codecs. */
+  default <K, V> DistributedCache<K, V> cache(
+      String name,
+      dev.trimaran.base.value.Codec<K> keys,
+      dev.trimaran.base.value.Codec<V> values,
+      CacheOptions options) {
+    return cache(name, adapt(keys), adapt(values), options);
+  }
+
+  private static <T> Codec<T> adapt(dev.trimaran.base.value.Codec<T> codec) {
+    return codec instanceof Codec<T> same ? same : Codec.of(codec::encode, codec::decode);
+  }
 
   /** Returns the lock with a name. As with etcd's clients, the namespace does not apply to it. */
   FencedLock lock(String name);

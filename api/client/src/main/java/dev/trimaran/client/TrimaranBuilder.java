@@ -1,6 +1,8 @@
 package dev.trimaran.client;
 
+import dev.trimaran.base.codec.Utf8;
 import dev.trimaran.base.tls.ClientTls;
+import dev.trimaran.base.tls.TlsKeys;
 import dev.trimaran.client.config.ClusterConfig;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.CredentialsFile;
@@ -11,7 +13,6 @@ import dev.trimaran.client.discovery.Clusters;
 import dev.trimaran.client.discovery.Locator;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.session.Session;
-import dev.trimaran.client.text.Names;
 import dev.trimaran.client.transport.ClientConfigs;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -157,6 +159,15 @@ public final class TrimaranBuilder {
     return this;
   }
 
+  /**
+   * Enables TLS with certificates and keys that are held in memory. New connections use the
+   * supplier's latest certificates.
+   */
+  public TrimaranBuilder tlsKeys(Supplier<TlsKeys> keys) {
+    credentials = credentials.withTls(credentials.tls().orElse(ClientTls.DEFAULT).withKeys(keys));
+    return this;
+  }
+
   /** Authenticates as this user with every system whose own URI contains no password. */
   public TrimaranBuilder login(String user, String password) {
     require(
@@ -173,7 +184,7 @@ public final class TrimaranBuilder {
    */
   public TrimaranBuilder namespace(String prefix) {
     require(
-        Names.isWellFormed(prefix),
+        Utf8.isWellFormed(prefix),
         "the namespace is not valid Unicode",
         "choose a prefix such as billing/");
     namespace = prefix;

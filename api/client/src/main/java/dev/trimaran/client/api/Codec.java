@@ -6,21 +6,22 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Converts keys or values to bytes and back. An implementation must be thread-safe. A codec for
- * keys must give equal keys the same bytes in every process.
+ * Creates {@linkplain dev.trimaran.base.value.Codec codecs}, for maps and for both kinds of cache.
  */
-public interface Codec<T> {
-
-  /** Returns the bytes to store. */
+public interface Codec<T> extends dev.trimaran.base.value.Codec<T> {
+  @Override
   byte[] encode(T value);
 
-  /** Returns the value of stored bytes, or throws an unchecked exception if they are invalid. */
+  @Override
   T decode(byte[] bytes);
 
   /**
    * Returns the default codec of a class. Strings are stored as UTF-8, byte arrays unchanged, UUIDs
    * and enum constants as plain text, and everything else, including numbers, as JSON. Unknown JSON
    * properties are ignored. No class is ever loaded by a name in the data.
+   *
+   * <p>A value that would not be read back equal is rejected with the code {@code CANNOT_ENCODE},
+   * unless {@code transient} or one of Jackson's annotations asks for the difference.
    */
   static <T> Codec<T> of(Class<T> type) {
     return of((Type) type);
@@ -30,10 +31,8 @@ public interface Codec<T> {
    * Like {@link #of(Class)}, for a generic type such as {@code List<Invoice>}, which must be {@code
    * T}.
    */
-  @SuppressWarnings("unchecked")
   static <T> Codec<T> of(Type type) {
-    Encoding encoding = Encoding.of(type);
-    return of(encoding::encode, bytes -> (T) encoding.decode(bytes));
+    return new DefaultCodec<>(Encoding.of(type));
   }
 
   /** Returns a codec that consists of two functions. */

@@ -1,5 +1,6 @@
 package dev.trimaran.client.api;
 
+import dev.trimaran.base.value.KeyValueCache;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -25,9 +26,10 @@ import java.util.function.UnaryOperator;
  * and those nodes forward its requests. In a call with many keys, the timeout applies to each batch
  * of up to 512 keys.
  */
-public interface DistributedCache<K, V> {
+public interface DistributedCache<K, V> extends KeyValueCache<K, V> {
 
   /** Returns the value of a key, or an empty optional if the key does not exist. */
+  @Override
   Optional<V> get(K key);
 
   /**
@@ -44,11 +46,13 @@ public interface DistributedCache<K, V> {
    * @throws IllegalStateException if the loader requests its own key, directly or through other
    *     loaders
    */
+  @Override
   V getOrLoad(K key, Function<? super K, ? extends V> loader);
 
   /**
    * Works like {@link #getOrLoad(Object, Function)}, but a loaded value expires after {@code ttl}.
    */
+  @Override
   V getOrLoad(K key, Duration ttl, Function<? super K, ? extends V> loader);
 
   /**
@@ -59,76 +63,93 @@ public interface DistributedCache<K, V> {
    *
    * @param softTtl the soft TTL, which must be shorter than {@code ttl}
    */
+  @Override
   V getOrRefresh(K key, Duration softTtl, Duration ttl, Function<? super K, ? extends V> loader);
 
   /** Stores a value that does not expire. */
+  @Override
   void put(K key, V value);
 
   /** Stores a value that expires after {@code ttl}. */
+  @Override
   void put(K key, V value, Duration ttl);
 
   /**
    * Stores a value without a TTL if the key does not exist. Returns whether the value was stored.
    */
+  @Override
   boolean putIfAbsent(K key, V value);
 
   /** Stores a value with a TTL if the key does not exist. Returns whether the value was stored. */
+  @Override
   boolean putIfAbsent(K key, V value, Duration ttl);
 
   /**
    * Atomically replaces the value of a key with the result of a function, and returns the new
    * value, which has no TTL. An empty optional stands for a missing key. The function is called
    * again if the value changes concurrently, until the client's timeout. Other servers need at
-   * least Valkey 9 or Redis 8.4.
+   * least Valkey 9 or Redis 8.4. Unknown JSON properties are kept, as in {@link
+   * DistributedMap#compute}.
    */
+  @Override
   Optional<V> compute(K key, UnaryOperator<Optional<V>> change);
 
   /**
    * Works like {@link #compute(Object, UnaryOperator)}, but the new value expires after {@code
    * ttl}.
    */
+  @Override
   Optional<V> compute(K key, Duration ttl, UnaryOperator<Optional<V>> change);
 
   /** Removes a key. Returns whether the key existed. */
+  @Override
   boolean remove(K key);
 
   /** Returns whether a key exists on the server. */
+  @Override
   boolean contains(K key);
 
   /** Sets the TTL of a key. Returns whether the key exists. */
+  @Override
   boolean expire(K key, Duration ttl);
 
   /**
    * Returns the remaining TTL of a key, or an empty optional if the key has no TTL or does not
    * exist.
    */
+  @Override
   Optional<Duration> timeToLive(K key);
 
   /**
    * Reads several keys, not atomically. The result omits missing keys and has the order of the
    * given keys.
    */
+  @Override
   Map<K, V> getAll(Collection<? extends K> keys);
 
   /**
    * Stores all entries without a TTL. This is not atomic: after any failure, some entries may be
    * stored.
    */
+  @Override
   void putAll(Map<? extends K, ? extends V> entries);
 
   /** Works like {@link #putAll(Map)}, but the entries expire after {@code ttl}. */
+  @Override
   void putAll(Map<? extends K, ? extends V> entries, Duration ttl);
 
   /**
    * Removes the keys of this cache, by scanning the keys of all caches. Keys that are being written
    * or loaded during the call may remain.
    */
+  @Override
   void clear();
 
   /**
    * Counts the keys of this cache, by scanning the keys of all caches. Concurrent changes make it
    * an estimate.
    */
+  @Override
   long size();
 
   /** Returns this client's statistics for the cache's name, without a request. */

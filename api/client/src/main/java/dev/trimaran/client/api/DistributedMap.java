@@ -3,6 +3,7 @@ package dev.trimaran.client.api;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
    * Atomically replaces a value with the result of a function, and returns the result. As in {@link
    * Map#compute}, null stands for an absent entry. The function runs again if another writer was
    * faster, so it must have no side effects.
+   *
+   * <p>This method and {@link #replace} keep the stored JSON properties that the value's class does
+   * not have, except inside a list or set that has changed. {@link #put} replaces the whole value.
    */
   Optional<V> compute(K key, BiFunction<? super K, @Nullable V, @Nullable V> function);
 
@@ -81,4 +85,21 @@ public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
    * further changes from the store's history when the listener has caught up.
    */
   MapWatch watch(Consumer<MapChange<K, V>> listener);
+
+  /**
+   * Returns a view with the JDK's interface. Each call sends requests, and returns copies of the
+   * values. Operations on one key and {@code clear} are atomic, and functions may be called more
+   * than once. Iterators behave like {@link #iterator}, and also support removal.
+   */
+  default ConcurrentMap<K, V> asMap() {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement asMap");
+  }
+
+  /**
+   * Starts to keep all entries in this process. This method returns at once, even if the cluster is
+   * unavailable. Each copy has its own watch and thread, so create one and share it.
+   */
+  default LocalCopy<K, V> localCopy() {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement localCopy");
+  }
 }

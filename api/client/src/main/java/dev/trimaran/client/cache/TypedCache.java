@@ -3,6 +3,7 @@ package dev.trimaran.client.cache;
 import dev.trimaran.client.api.CacheStatistics;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.DistributedCache;
+import dev.trimaran.client.codec.Codecs;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import java.time.Duration;
@@ -40,7 +41,11 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
   }
 
   private Key key(K key) {
-    return new Key(keys.encode(Objects.requireNonNull(key, "the key must not be null")));
+    return new Key(Codecs.forLookup(keys, Objects.requireNonNull(key, "the key must not be null")));
+  }
+
+  private Key newKey(K key) {
+    return new Key(Codecs.forNewKey(keys, Objects.requireNonNull(key, "the key must not be null")));
   }
 
   private byte[] encode(V value) {
@@ -66,12 +71,16 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
 
   @Override
   public Optional<V> get(K key) {
-    V near = near(key);
-    return near != null ? Optional.of(near) : counted(entries.fetch(List.of(key(key))).getFirst());
+    return lookup(key(key));
   }
 
-  private @Nullable V near(K key) {
-    V value = entries.near == null ? null : entries.near.get(key(key), values);
+  private Optional<V> lookup(Key key) {
+    V near = near(key);
+    return near != null ? Optional.of(near) : counted(entries.fetch(List.of(key)).getFirst());
+  }
+
+  private @Nullable V near(Key key) {
+    V value = entries.near == null ? null : entries.near.get(key, values);
     if (value != null) {
       region.nearHits.increment();
     }
@@ -95,7 +104,9 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
 
   private V readThrough(K key, List<?> expiry, Function<? super K, ? extends V> loader) {
     Objects.requireNonNull(loader, "loader");
-    return get(key).orElseGet(() -> values.decode(load(key, expiry, loader).getOrLoad()));
+    // A key that could collide is rejected even if the other key's value is cached.
+    Key checked = newKey(key);
+    return lookup(checked).orElseGet(() -> values.decode(load(key, expiry, loader).getOrLoad()));
   }
 
   @Override
@@ -115,7 +126,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     return new Load(
         caches,
         entries,
-        key(key),
+        newKey(key),
         expiry,
         () -> {
           region.loads.increment();
@@ -126,22 +137,22 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
 
   @Override
   public void put(K key, V value) {
-    set(key(key), List.of(encode(value)), NONE);
+    set(newKey(key), List.of(encode(value)), NONE);
   }
 
   @Override
   public void put(K key, V value, Duration ttl) {
-    set(key(key), List.of(encode(value)), expiry(ttl));
+    set(newKey(key), List.of(encode(value)), expiry(ttl));
   }
 
   @Override
   public boolean putIfAbsent(K key, V value) {
-    return set(key(key), List.of(encode(value), "NX"), NONE);
+    return set(newKey(key), List.of(encode(value), "NX"), NONE);
   }
 
   @Override
   public boolean putIfAbsent(K key, V value, Duration ttl) {
-    return set(key(key), List.of(encode(value), "NX"), expiry(ttl));
+    return set(newKey(key), List.of(encode(value), "NX"), expiry(ttl));
   }
 
   private boolean set(Key key, List<?> arguments, List<?> expiry) {
@@ -152,20 +163,22 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
 
   @Override
   public Optional<V> compute(K key, UnaryOperator<Optional<V>> change) {
-    return update(key(key), NONE, change);
+    return update(key, NONE, change);
   }
 
   @Override
   public Optional<V> compute(K key, Duration ttl, UnaryOperator<Optional<V>> change) {
-    return update(key(key), expiry(ttl), change);
+    return update(key, expiry(ttl), change);
   }
 
-  private Optional<V> update(Key key, List<?> expiry, UnaryOperator<Optional<V>> change) {
+  private Optional<V> update(K typedKey, List<?> expiry, UnaryOperator<Optional<V>> change) {
+    Key key = key(typedKey);
     long deadline = System.nanoTime() + caches.nodes.config().timeout().toNanos();
     for (var backoff = new Backoff(); ; backoff.pause()) {
       byte[] old = entries.read("GET", region.name(key)) instanceof byte[] bytes ? bytes : null;
       Optional<V> next = change.apply(old == null ? Optional.empty() : decode(old.clone()));
-      if (replace(key, old, next.map(this::encode).orElse(null), expiry)) {
+      byte[] encoded = next.map(value -> Codecs.forUpdate(values, old, value)).orElse(null);
+      if (replace(encoded == null ? key : newKey(typedKey), old, encoded, expiry)) {
         return next;
       }
       if (deadline - System.nanoTime() <= 0) {
@@ -235,7 +248,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     Map<K, Optional<V>> results = new LinkedHashMap<>();
     Map<Key, List<K>> missing = new HashMap<>();
     for (K key : all) {
-      if (results.computeIfAbsent(key, each -> Optional.ofNullable(near(each))).isEmpty()) {
+      if (results.computeIfAbsent(key, each -> Optional.ofNullable(near(key(each)))).isEmpty()) {
         missing.computeIfAbsent(key(key), unused -> new ArrayList<>(1)).add(key);
       }
     }
@@ -264,7 +277,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
   private void setAll(Map<? extends K, ? extends V> all, List<?> expiry) {
     Map<Key, byte[]> commands = new HashMap<>();
     all.forEach((key, value) -> {
-      Key encoded = key(key);
+      Key encoded = newKey(key);
       commands.put(encoded, entries.command("SET", encoded, List.of(encode(value)), expiry));
     });
     for (List<Key> page : entries.pages(commands.keySet())) {

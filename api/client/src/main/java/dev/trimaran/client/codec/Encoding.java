@@ -1,108 +1,83 @@
 package dev.trimaran.client.codec;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.text.Names;
 import java.lang.reflect.Type;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The default encoding of one declared type. Jackson is loaded only for a type that needs it. */
-public final class Encoding {
-  private static final Map<Type, Function<String, Object>> PARSERS =
-      Map.of(
-          String.class,
-          text -> text,
-          UUID.class,
-          UUID::fromString,
-          Long.class,
-          Long::valueOf,
-          long.class,
-          Long::valueOf,
-          Integer.class,
-          Integer::valueOf,
-          int.class,
-          Integer::valueOf);
+public abstract class Encoding {
+  /** A codec that uses the default encoding. */
+  public interface Source {
+    Encoding encoding();
+  }
 
-  private final Type type;
-  private final Function<Object, byte[]> encoder;
-  private final Function<byte[], Object> decoder;
+  final Type type;
 
-  Encoding(Type type, Function<Object, byte[]> encoder, Function<byte[], Object> decoder) {
+  Encoding(Type type) {
     this.type = type;
-    this.encoder = encoder;
-    this.decoder = decoder;
   }
 
   public static Encoding of(Type type) {
-    Function<String, Object> parser = PARSERS.get(Objects.requireNonNull(type, "type"));
-    if (parser != null) {
-      return text(type, Object::toString, parser);
-    }
-    if (type.equals(byte[].class)) {
-      return new Encoding(type, value -> ((byte[]) value).clone(), byte[]::clone);
-    }
-    if (type instanceof Class<?> declared && declared.isEnum()) {
-      return text(type, value -> ((Enum<?>) value).name(), name -> constant(declared, name));
-    }
-    return JsonEncoding.of(type);
+    Encoding plain = PlainEncoding.find(requireNonNull(type, "type"));
+    return plain != null ? plain : JsonEncoding.create(type);
   }
 
-  private static Object constant(Class<?> type, String name) {
-    return Stream.of(type.getEnumConstants())
-        .filter(each -> ((Enum<?>) each).name().equals(name))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("there is no constant " + name));
+  /** Returns the class of the values, or its wrapper class. */
+  abstract Class<?> valueClass();
+
+  abstract byte[] write(Object value);
+
+  abstract Object read(byte[] bytes);
+
+  /** Rejects a value that would not be read back equal from its bytes. */
+  void checkValue(Object value, byte[] bytes) {}
+
+  /** Rejects a key whose bytes could also be those of another key. */
+  void checkKey(Object key, byte[] bytes) {}
+
+  /** Returns {@code next} together with the parts of {@code stored} that the type does not know. */
+  byte[] keepUnknown(byte[] stored, byte[] next) {
+    return next;
   }
 
-  private static Encoding text(
-      Type type, Function<Object, String> printer, Function<String, Object> parser) {
-    return new Encoding(
-        type, value -> utf8(printer.apply(value)), bytes -> parser.apply(string(bytes)));
+  /** Encodes a value that is about to be stored. */
+  public final byte[] encode(Object value) {
+    byte[] bytes = encodeUnchecked(value);
+    checkValue(value, bytes);
+    return bytes;
   }
 
-  /** The JDK replaces an unpaired surrogate with a question mark, which would merge two keys. */
-  private static byte[] utf8(String text) {
-    if (!Names.isWellFormed(text)) {
-      throw new IllegalArgumentException("it contains an unpaired surrogate");
-    }
-    return text.getBytes(UTF_8);
-  }
-
-  private static String string(byte[] bytes) {
-    String text = new String(bytes, UTF_8);
-    if (text.indexOf(0xFFFD) >= 0 && !Arrays.equals(text.getBytes(UTF_8), bytes)) {
-      throw new IllegalArgumentException("it is not UTF-8");
-    }
-    return text;
-  }
-
-  public byte[] encode(Object value) {
-    Objects.requireNonNull(value, "keys and values must not be null");
+  final byte[] encodeUnchecked(Object value) {
+    requireNonNull(value, "keys and values must not be null");
     try {
-      return encoder.apply(value);
+      return write(value);
     } catch (RuntimeException e) {
-      throw TrimaranException.invalid(
-              "CANNOT_ENCODE",
-              "cannot encode a " + type.getTypeName() + ": " + e.getMessage(),
-              "use a record, a class that Jackson can write and read, or your own Codec")
-          .causedBy(e);
+      throw cannotEncode(e);
     }
   }
 
-  public Object decode(byte[] bytes) {
+  final TrimaranException cannotEncode(RuntimeException cause) {
+    return cannotEncode(
+            String.valueOf(cause.getMessage()),
+            "use records and sealed interfaces, classes that Jackson can write and read, or your own Codec")
+        .causedBy(cause);
+  }
+
+  final TrimaranException cannotEncode(String reason, String hint) {
+    return TrimaranException.invalid(
+        "CANNOT_ENCODE", "cannot encode a " + type.getTypeName() + ": " + reason, hint);
+  }
+
+  public final Object decode(byte[] bytes) {
     try {
-      return Objects.requireNonNull(decoder.apply(bytes), "it is null");
+      return requireNonNull(read(bytes), "it is null");
     } catch (RuntimeException e) {
       throw TrimaranException.wrongState(
               "CANNOT_DECODE",
               "the stored data is not a " + type.getTypeName() + ": " + e.getMessage(),
-              "declare the type that was written, or overwrite or remove the entry")
+              "declare the type that was written, or upgrade this instance"
+                  + " if a newer version wrote the entry")
           .causedBy(e);
     }
   }

@@ -1,72 +1,94 @@
 package dev.trimaran.client.codec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.base.reflect.Comparison;
+import dev.trimaran.base.reflect.Difference;
+import dev.trimaran.base.reflect.JacksonVersion;
 import java.lang.reflect.Type;
-import java.util.concurrent.atomic.AtomicBoolean;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.cfg.DateTimeFeature;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.type.TypeFactory;
-import tools.jackson.databind.util.SimpleLookupCache;
+import tools.jackson.databind.cfg.PackageVersion;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
 /** JSON of a declared type. */
-final class JsonEncoding {
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .typeFactory(new DeclaredTypes())
-          // During a rolling upgrade, instances read values that have more or fewer fields.
-          .disable(
-              DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-              DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .disable(
-              DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
-              DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
-          .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
-          .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-          // Jackson would otherwise write a final collection, but read it back empty.
-          .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
-          .build();
+final class JsonEncoding extends Encoding {
+  private final ObjectWriter writer;
+  private final ObjectReader reader;
+  private final boolean isClosed;
 
-  private JsonEncoding() {}
+  /**
+   * Whether further values need no check. Even a closed type has one value checked, because
+   * reflection does not show whether a record has its own constructor or accessors.
+   */
+  private volatile boolean isTrusted;
 
-  static Encoding of(Type type) {
-    ObjectWriter writer = MAPPER.writerFor(MAPPER.constructType(type));
-    ObjectReader reader = MAPPER.readerFor(MAPPER.constructType(type));
-    var isVerified = new AtomicBoolean();
-    return new Encoding(
-        type,
-        value -> {
-          byte[] json = writer.writeValueAsBytes(value);
-          // A class that cannot be read back must fail before its first value is stored.
-          if (!isVerified.get()) {
-            reader.readValue(json);
-            isVerified.set(true);
-          }
-          return json;
-        },
-        reader::readValue);
+  private JsonEncoding(Type type) {
+    super(type);
+    JavaType declared = StoredJson.MAPPER.constructType(type);
+    writer = StoredJson.MAPPER.writerFor(declared);
+    reader = StoredJson.MAPPER.readerFor(declared);
+    isClosed = ClosedTypes.contains(type);
   }
 
-  /** Jackson resolves every class name in the data here: type IDs, and fields of type Class. */
-  private static final class DeclaredTypes extends TypeFactory {
-    private static final long serialVersionUID = 1L;
+  static Encoding create(Type type) {
+    JacksonVersion.check(
+        JacksonAnnotationIntrospector.class, PackageVersion.VERSION.getMinorVersion());
+    return new JsonEncoding(type);
+  }
 
-    DeclaredTypes() {
-      super(new SimpleLookupCache<>(16, DEFAULT_MAX_CACHE_SIZE));
-    }
+  @Override
+  Class<?> valueClass() {
+    return PlainEncoding.boxed(reader.getValueType().getRawClass());
+  }
 
-    @Override
-    public TypeFactory snapshot() {
-      return this;
-    }
+  @Override
+  byte[] write(Object value) {
+    return writer.writeValueAsBytes(value);
+  }
 
-    @Override
-    public Class<?> findClass(String name) {
-      throw new IllegalArgumentException(
-          "class names in data are not supported; use JsonTypeInfo.Id.NAME");
+  @Override
+  Object read(byte[] bytes) {
+    return reader.readValue(bytes);
+  }
+
+  @Override
+  void checkValue(Object value, byte[] bytes) {
+    if (isTrusted) {
+      return;
     }
+    Difference difference;
+    try {
+      difference = Comparison.between(value, read(bytes), JacksonChoices.RULES);
+    } catch (RuntimeException e) {
+      throw cannotEncode(e);
+    }
+    if (difference != null) {
+      throw cannotEncode(
+          difference.toString(),
+          "declare its exact class or a sealed interface, make the field visible to Jackson,"
+              + " mark it transient if it need not be stored, or use your own Codec");
+    }
+    isTrusted = isClosed;
+  }
+
+  @Override
+  void checkKey(Object key, byte[] bytes) {
+    if (isTrusted) {
+      return;
+    }
+    String lost = KeyCheck.lostField(key, reader.getValueType(), new String(bytes, UTF_8));
+    if (lost != null) {
+      throw cannotEncode(
+          "the key's JSON omits or alters " + lost + ", so two keys could share one entry",
+          "use a record whose components have exact types, give the field a getter, or use your own Codec");
+    }
+    isTrusted = isClosed;
+  }
+
+  @Override
+  byte[] keepUnknown(byte[] stored, byte[] next) {
+    return UnknownFields.keep(this, stored, next);
   }
 }

@@ -1,4 +1,8 @@
-/** The default encoding of keys and values, as text or JSON. */
+/**
+ * The default encoding of keys and values, as text or JSON. A write is rejected unless its value
+ * would be read back equal, and its key cannot collide with another. See {@code
+ * docs/internals/values.md}.
+ */
 @NullMarked
 package dev.trimaran.client.codec;
 

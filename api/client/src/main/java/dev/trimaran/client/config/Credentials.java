@@ -53,6 +53,11 @@ public record Credentials(Optional<ClientTls> tls, String user, String password)
     return tls.flatMap(ClientTls::identity);
   }
 
+  public boolean hasCertificate() {
+    return identity().isPresent()
+        || tls.flatMap(ClientTls::keys).flatMap(keys -> keys.get().identity()).isPresent();
+  }
+
   public boolean hasLogin() {
     return !password.isEmpty();
   }

@@ -1,11 +1,11 @@
 package dev.trimaran.client.lock;
 
+import dev.trimaran.base.codec.Utf8;
 import dev.trimaran.client.api.Election;
 import dev.trimaran.client.api.LockHandle;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.session.Worker;
 import dev.trimaran.client.session.Workers;
-import dev.trimaran.client.text.Names;
 import dev.trimaran.raft.client.KvClient;
 import java.time.Duration;
 import java.util.Objects;
@@ -45,7 +45,7 @@ final class QueuedElection implements Election {
   @Override
   public Candidate campaign(String value, Task task) {
     Objects.requireNonNull(task, "task");
-    if (!Names.isWellFormed(Objects.requireNonNull(value, "value"))) {
+    if (!Utf8.isWellFormed(Objects.requireNonNull(value, "value"))) {
       throw TrimaranException.usage(
           "the candidate's value is not valid Unicode", "use a host name or an address");
     }

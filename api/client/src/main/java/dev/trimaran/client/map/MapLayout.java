@@ -2,11 +2,15 @@ package dev.trimaran.client.map;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.client.api.Codec;
+import dev.trimaran.client.codec.Codecs;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.Requests;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.mvcc.KeyValue;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between the entries of a map and those of the store.
@@ -24,7 +28,33 @@ record MapLayout<K, V>(ByteString prefix, Codec<K> keys, Codec<V> values) {
   }
 
   ByteString encodeKey(K key) {
-    return prefix.concat(ByteString.copyFrom(keys.encode(Objects.requireNonNull(key, "key"))));
+    return prefix.concat(
+        ByteString.copyFrom(Codecs.forLookup(keys, Objects.requireNonNull(key, "key"))));
+  }
+
+  /** Encodes the key of a write, which is rejected if it could collide with another key. */
+  ByteString encodeNewKey(K key) {
+    return prefix.concat(
+        ByteString.copyFrom(Codecs.forNewKey(keys, Objects.requireNonNull(key, "key"))));
+  }
+
+  /** Returns empty for an object that cannot be a key of this map. */
+  Optional<K> asKey(@Nullable Object key) {
+    return cast(keys, key);
+  }
+
+  Optional<V> asValue(@Nullable Object value) {
+    return cast(values, value);
+  }
+
+  @SuppressWarnings(
+      "unchecked") // The application's own codec throws a ClassCastException, as Map allows.
+  private static <T> Optional<T> cast(Codec<T> codec, @Nullable Object value) {
+    return Optional.ofNullable((T) value).filter(each -> Codecs.accepts(codec, each));
+  }
+
+  Map.Entry<K, V> decodeEntry(KeyValue entry) {
+    return Map.entry(decodeKey(entry), decodeValue(entry));
   }
 
   ByteString encodeValue(V value) {

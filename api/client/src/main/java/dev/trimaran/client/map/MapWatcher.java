@@ -1,7 +1,6 @@
 package dev.trimaran.client.map;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.client.api.MapChange;
 import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.client.kv.Store;
 import dev.trimaran.client.session.Worker;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +26,18 @@ import org.slf4j.LoggerFactory;
  * Delivers a map's entries and changes to one listener. After the first listing, only its worker
  * uses it.
  */
-final class MapWatcher<K, V> implements Worker.Step {
+final class MapWatcher implements Worker.Step {
   private static final Logger LOG = LoggerFactory.getLogger(MapWatcher.class);
 
+  /** Receives the encoded entries. */
+  interface Listener {
+    void changed(KeyValue entry, boolean isRemoved, long revision);
+  }
+
   private final Store store;
-  private final MapLayout<K, V> layout;
-  private final Consumer<MapChange<K, V>> listener;
+  private final MapLayout<?, ?> layout;
+  private final Listener listener;
+  private final Runnable onCaughtUp;
   private final Queue<Event> pending = new ArrayDeque<>();
 
   /** The keys that exist according to the delivered changes, with their revisions. */
@@ -45,10 +49,11 @@ final class MapWatcher<K, V> implements Worker.Step {
   /** The highest delivered revision. A restore can bring back entries with lower revisions. */
   private long deliveredRevision;
 
-  MapWatcher(Store store, MapLayout<K, V> layout, Consumer<MapChange<K, V>> listener) {
+  MapWatcher(Store store, MapLayout<?, ?> layout, Listener listener, Runnable onCaughtUp) {
     this.store = store;
     this.layout = layout;
     this.listener = listener;
+    this.onCaughtUp = onCaughtUp;
   }
 
   /**
@@ -79,6 +84,9 @@ final class MapWatcher<K, V> implements Worker.Step {
 
   @Override
   public void run(Worker worker) throws InterruptedException {
+    if (revision == 0) {
+      list();
+    }
     var request =
         WatchCreateRequest.newBuilder()
             .setKey(layout.prefix())
@@ -87,6 +95,7 @@ final class MapWatcher<K, V> implements Worker.Step {
             .setProgressNotify(true);
     try (var buffer = WatchBuffer.open(store.client(), request.build())) {
       while (deliverPending(worker)) {
+        onCaughtUp.run();
         Optional<WatchResponse> response = buffer.take();
         if (response.isEmpty()) {
           buffer.failure().ifPresent(this::recover);
@@ -135,7 +144,6 @@ final class MapWatcher<K, V> implements Worker.Step {
       keys.put(entry.getKey(), entry.getModRevision());
     }
     deliveredRevision = Math.max(deliveredRevision, entry.getModRevision());
-    Optional<V> value = isRemoved ? Optional.empty() : Optional.of(layout.decodeValue(entry));
-    listener.accept(new MapChange<>(layout.decodeKey(entry), value, deliveredRevision));
+    listener.changed(entry, isRemoved, deliveredRevision);
   }
 }

@@ -1,11 +1,14 @@
 package dev.trimaran.client.map;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.base.reflect.Comparison;
 import dev.trimaran.client.api.DistributedMap;
+import dev.trimaran.client.api.LocalCopy;
 import dev.trimaran.client.api.LockHandle;
 import dev.trimaran.client.api.MapChange;
 import dev.trimaran.client.api.MapWatch;
 import dev.trimaran.client.api.Registration;
+import dev.trimaran.client.codec.Codecs;
 import dev.trimaran.client.kv.Requests;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
@@ -14,8 +17,10 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +47,15 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
   }
 
   private RequestOp putting(K key, V value) {
-    return Requests.put(layout.encodeKey(key), layout.encodeValue(value), 0);
+    return Requests.put(layout.encodeNewKey(key), layout.encodeValue(value), 0);
+  }
+
+  private RequestOp updating(K key, Optional<KeyValue> current, V value) {
+    byte[] stored = current.map(entry -> entry.getValue().toByteArray()).orElse(null);
+    return Requests.put(
+        layout.encodeNewKey(key),
+        ByteString.copyFrom(Codecs.forUpdate(layout.values(), stored, value)),
+        0);
   }
 
   @Override
@@ -52,7 +65,14 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
 
   @Override
   public boolean replace(K key, V expected, V value) {
-    return writeIf(key, hasValue(expected), putting(key, value));
+    Objects.requireNonNull(value, "value");
+    Predicate<Optional<KeyValue>> isExpected = hasValue(expected);
+    return writer.update(
+        layout.encodeKey(key),
+        current ->
+            isExpected.test(current)
+                ? new Writer.Step<>(Optional.of(updating(key, current, value)), true)
+                : new Writer.Step<>(Optional.empty(), false));
   }
 
   @Override
@@ -66,17 +86,48 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
   }
 
   /**
-   * Equal values can have different JSON, and a class may lack {@code equals}, so either match
-   * counts.
+   * Equal values can have different JSON, and a class may lack {@code equals}, so any match counts.
    */
   private Predicate<Optional<KeyValue>> hasValue(V expected) {
-    ByteString bytes = layout.encodeValue(expected);
+    ByteString bytes =
+        ByteString.copyFrom(
+            Codecs.forLookup(layout.values(), Objects.requireNonNull(expected, "expected")));
     return current ->
         current
             .filter(entry ->
-                entry.getValue().equals(bytes)
-                    || Objects.deepEquals(expected, layout.decodeValue(entry)))
+                entry.getValue().equals(bytes) || isEqual(expected, layout.decodeValue(entry)))
             .isPresent();
+  }
+
+  private static boolean isEqual(Object expected, Object stored) {
+    return expected.equals(stored)
+        || Comparison.between(expected, stored, Comparison.Rules.DEFAULT) == null;
+  }
+
+  Optional<V> getAndPut(K key, V value) {
+    RequestOp put = putting(key, value);
+    return getAndWrite(key, current -> Optional.of(put));
+  }
+
+  /** Returns the existing value, or stores the given value and returns empty. */
+  Optional<V> getOrPut(K key, V value) {
+    RequestOp put = putting(key, value);
+    return getAndWrite(key, current -> current.isEmpty() ? Optional.of(put) : Optional.empty());
+  }
+
+  Optional<V> getAndReplace(K key, V value) {
+    return getAndWrite(key, current -> current.map(entry -> updating(key, current, value)));
+  }
+
+  Optional<V> getAndRemove(K key) {
+    return getAndWrite(key, current -> current.map(entry -> Requests.delete(entry.getKey())));
+  }
+
+  /** Decodes the previous value before the write, so that a failure to decode it has no effect. */
+  private Optional<V> getAndWrite(K key, Function<Optional<KeyValue>, Optional<RequestOp>> write) {
+    return writer.update(
+        layout.encodeKey(key),
+        current -> new Writer.Step<>(write.apply(current), current.map(layout::decodeValue)));
   }
 
   private boolean writeIf(K key, Predicate<Optional<KeyValue>> condition, RequestOp write) {
@@ -97,7 +148,7 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
               Optional.ofNullable(
                   function.apply(key, current.map(layout::decodeValue).orElse(null)));
           return new Writer.Step<>(
-              next.map(value -> putting(key, value))
+              next.map(value -> updating(key, current, value))
                   .or(() -> current.map(entry -> Requests.delete(entry.getKey()))),
               next);
         });
@@ -128,8 +179,7 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
 
       @Override
       public Map.Entry<K, V> next() {
-        KeyValue entry = listing.next();
-        return Map.entry(layout.decodeKey(entry), layout.decodeValue(entry));
+        return layout.decodeEntry(listing.next());
       }
     };
   }
@@ -141,15 +191,30 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
 
   @Override
   public Registration register(K key, V value) {
-    return SessionEntry.register(maps, writer, layout.encodeKey(key), layout.encodeValue(value));
+    return SessionEntry.register(maps, writer, layout.encodeNewKey(key), layout.encodeValue(value));
   }
 
   @Override
   public MapWatch watch(Consumer<MapChange<K, V>> listener) {
-    var watcher =
-        new MapWatcher<>(maps.store, layout, Objects.requireNonNull(listener, "listener"));
+    Objects.requireNonNull(listener, "listener");
+    MapWatcher.Listener decoding =
+        (entry, isRemoved, revision) -> {
+          Optional<V> value = isRemoved ? Optional.empty() : Optional.of(layout.decodeValue(entry));
+          listener.accept(new MapChange<>(layout.decodeKey(entry), value, revision));
+        };
+    var watcher = new MapWatcher(maps.store, layout, decoding, () -> {});
     watcher.list();
     return maps.workers.start("watch of " + layout.prefix().toStringUtf8(), watcher)::close;
+  }
+
+  @Override
+  public ConcurrentMap<K, V> asMap() {
+    return new MapView<>(this, layout);
+  }
+
+  @Override
+  public LocalCopy<K, V> localCopy() {
+    return new WatchedCopy<>(maps, layout);
   }
 
   @Override

@@ -65,7 +65,7 @@ public final class TransportErrors {
     boolean isReset =
         root(failure) instanceof SocketException e
             && String.valueOf(e.getMessage()).matches("(Broken pipe|Connection reset).*");
-    return isReset && credentials.identity().isEmpty()
+    return isReset && !credentials.hasCertificate()
         ? error(
             Unreachable.Reason.CLIENT_CERTIFICATE,
             endpoints + " closed the TLS connection, and may require a client certificate",
@@ -98,8 +98,7 @@ public final class TransportErrors {
     }
     String failed = "the TLS connection to " + endpoints + " failed: " + problem.message();
     // Some servers, such as etcd 3.4, report a missing certificate as a bad one.
-    boolean isMissing =
-        problem.kind() == TlsProblem.Kind.REJECTED && credentials.identity().isEmpty();
+    boolean isMissing = problem.kind() == TlsProblem.Kind.REJECTED && !credentials.hasCertificate();
     return switch (isMissing ? TlsProblem.Kind.NO_CERTIFICATE : problem.kind()) {
       case CLEAR_TEXT ->
           error(

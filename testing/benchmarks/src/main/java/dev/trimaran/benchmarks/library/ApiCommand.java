@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description =
         "Compares the locks and the distributed cache of the Java API with Hazelcast, and the locks"
-            + " with Curator on ZooKeeper. Programs: trimaran, hazelcast, curator.",
+            + " with Curator on ZooKeeper. Programs: trimaran, released, hazelcast, curator.",
     footer = {"", "Example:", "  trimaran bench api --against hazelcast --rows get,put"})
 public final class ApiCommand extends LibraryCommand {
 
@@ -70,12 +70,6 @@ public final class ApiCommand extends LibraryCommand {
         List.of(
             new Library(HAZELCAST, "hazelcast", "HazelcastApi", HAZELCAST_FLAGS),
             new Library(CURATOR, "curator-recipes", "CuratorApi")));
-  }
-
-  /** No earlier release has the API. */
-  @Override
-  public List<String> programs() {
-    return List.of(TRIMARAN, HAZELCAST, CURATOR);
   }
 
   @Override

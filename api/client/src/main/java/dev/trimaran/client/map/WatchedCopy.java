@@ -1,0 +1,145 @@
+package dev.trimaran.client.map;
+
+import com.google.protobuf.ByteString;
+import dev.trimaran.client.api.LocalCopy;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.session.Worker;
+import dev.trimaran.raft.client.mvcc.KeyValue;
+import java.time.Duration;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.Spliterator;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the encoded entries of a map. Decoding on each read means that callers share no mutable
+ * value, and that an entry which cannot be decoded fails its reads instead of appearing unchanged.
+ */
+final class WatchedCopy<K, V> implements LocalCopy<K, V> {
+  /** How often a waiting caller checks whether the client has been closed. */
+  private static final Duration CLOSE_CHECK_INTERVAL = Duration.ofMillis(100);
+
+  private final MapLayout<K, V> layout;
+  private final Map<ByteString, KeyValue> entries = new ConcurrentHashMap<>();
+  private final CountDownLatch ready = new CountDownLatch(1);
+  private final Worker worker;
+
+  WatchedCopy(Maps maps, MapLayout<K, V> layout) {
+    this.layout = layout;
+    MapWatcher.Listener listener =
+        (entry, isRemoved, revision) ->
+            entries.compute(entry.getKey(), (key, old) -> isRemoved ? null : entry);
+    worker =
+        maps.workers.start(
+            "local copy of " + layout.prefix().toStringUtf8(),
+            new MapWatcher(maps.store, layout, listener, ready::countDown));
+  }
+
+  @Override
+  public boolean isReady() {
+    return ready.getCount() == 0 && !worker.isStopped();
+  }
+
+  @Override
+  public boolean awaitReady(Duration timeout) throws InterruptedException {
+    long start = System.nanoTime();
+    while (true) {
+      checkOpen();
+      long remaining = TimeUnit.NANOSECONDS.convert(timeout.minusNanos(System.nanoTime() - start));
+      if (ready.await(Math.min(remaining, CLOSE_CHECK_INTERVAL.toNanos()), TimeUnit.NANOSECONDS)
+          || remaining <= 0) {
+        return isReady();
+      }
+    }
+  }
+
+  private void checkOpen() {
+    if (worker.isStopped()) {
+      throw TrimaranException.wrongState(
+          "CLOSED", this + " or its client is closed", "create another copy with an open client");
+    }
+  }
+
+  private Map<ByteString, KeyValue> current() {
+    checkOpen();
+    if (ready.getCount() > 0) {
+      throw new TrimaranException.Rejected(
+          TrimaranException.Rejected.Reason.UNAVAILABLE,
+          "NOT_READY",
+          this + " has not received the map's entries yet",
+          "call awaitReady first, and check health() if it times out");
+    }
+    return entries;
+  }
+
+  @Override
+  public Optional<V> get(K key) {
+    return Optional.ofNullable(current().get(layout.encodeKey(key))).map(layout::decodeValue);
+  }
+
+  @Override
+  public Map<K, V> asMap() {
+    return Collections.unmodifiableMap(new View());
+  }
+
+  private final class View extends AbstractMap<K, V> {
+    @Override
+    public @Nullable V get(Object key) {
+      return layout.asKey(key).flatMap(WatchedCopy.this::get).orElse(null);
+    }
+
+    @Override
+    public boolean containsKey(Object key) {
+      return get(key) != null;
+    }
+
+    @Override
+    public Set<Entry<K, V>> entrySet() {
+      return new AbstractSet<>() {
+        @Override
+        public Iterator<Entry<K, V>> iterator() {
+          return current().values().stream().map(layout::decodeEntry).iterator();
+        }
+
+        @Override
+        public Spliterator<Entry<K, V>> spliterator() {
+          return MapView.unsized(iterator());
+        }
+
+        @Override
+        public int size() {
+          return current().size();
+        }
+      };
+    }
+
+    @Override
+    public Set<K> keySet() {
+      return new MapView.Keys<>(this);
+    }
+
+    @Override
+    public Collection<V> values() {
+      return new MapView.Values<>(this);
+    }
+  }
+
+  @Override
+  public void close() {
+    worker.close();
+  }
+
+  @Override
+  public String toString() {
+    return "LocalCopy[" + layout.prefix().toStringUtf8() + "]";
+  }
+}
