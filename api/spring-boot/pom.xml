@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>dev.trimaran.spring</module.name>
-    <javadoc.sources>(?!spring.lifecycle).+</javadoc.sources>
+    <javadoc.sources>(?!spring.(lifecycle|health|graph|ssl)).+</javadoc.sources>
   </properties>
 
   <!-- The application supplies Spring Boot and the Trimaran libraries that it uses. -->
@@ -130,6 +130,27 @@
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-server</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Spring Boot 3.5 has its types for health and cache metrics in this jar. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <version>3.5.16</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Tests: pages as cached values and keys -->
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-commons</artifactId>
+      <version>4.1.0</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Tests: HTTP responses as cached values -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-web</artifactId>
+      <version>7.0.8</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -75,7 +75,8 @@ class MissingLibraryAutoConfiguration {
               .bind("trimaran", Bindable.mapOf(String.class, String.class))
               .orElse(Map.of());
       for (Library library : Library.values()) {
-        if (library == Library.CACHE && ClusterSelection.distributesCache(environment)) {
+        if (library == Library.CACHE
+            && new ClusterSelection(environment, factory).distributesCache()) {
           continue;
         }
         if ((library == Library.POSTGRESQL || library == Library.JDBC)

@@ -9,6 +9,8 @@ import dev.trimaran.embedded.EmbeddedMember;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.spring.cluster.TrimaranBuilderCustomizer;
+import dev.trimaran.spring.cluster.TrimaranConnectionDetails;
 import dev.trimaran.spring.job.JobRun;
 import dev.trimaran.spring.job.OncePerCluster;
 import dev.trimaran.testsupport.Await;
@@ -48,6 +50,10 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.transaction.PseudoTransactionManager;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -388,5 +394,63 @@ class ClusterApplicationTest {
             assertThat(context)
                 .getBean(EventLog.class)
                 .isNotSameAs(context.getBean(Trimaran.class).events()));
+  }
+
+  @Test
+  void connectionDetailsSelectTheClusterAndACustomizerChangesTheClient() {
+    var runner =
+        Applications.runner()
+            .withBean(
+                TrimaranConnectionDetails.class, () -> member.getBean(EmbeddedMember.class)::uri)
+            .withBean(
+                TrimaranBuilderCustomizer.class,
+                () -> client -> client.namespace("custom/").timeout(Await.TIMEOUT))
+            .withBean(Books.class);
+    runner.run(context -> context.getBean(Books.class).find("details"));
+    runner
+        .withPropertyValues("trimaran.cluster.uri=embedded")
+        .run(context -> {
+          assertThat(context).doesNotHaveBean(EmbeddedMember.class);
+          context.getBean(Books.class).find("details");
+          assertThat(context.getBean(Books.class).loads()).isZero();
+        });
+    assertThat(trimaran.cache("books", String.class, byte[].class).contains("details")).isFalse();
+  }
+
+  static class FailingJob {
+    @OncePerCluster("failing")
+    @Scheduled(fixedRate = 200)
+    void run() {
+      throw new IllegalStateException("planted");
+    }
+  }
+
+  @Test
+  void aJobReachesTheErrorHandlerAndIsListedAsAScheduledTask() {
+    List<Throwable> handled = new CopyOnWriteArrayList<>();
+    var scheduler = new ThreadPoolTaskScheduler();
+    scheduler.setErrorHandler(handled::add);
+    remote
+        .withBean(ThreadPoolTaskScheduler.class, () -> scheduler)
+        .withBean("job", Object.class, FailingJob::new)
+        .run(context -> {
+          Await.until("two runs have failed", () -> handled.size() >= 2);
+          assertThat(handled.getFirst()).hasMessage("planted");
+          var processor = context.getBean(ScheduledAnnotationBeanPostProcessor.class);
+          assertThat(processor).isExactlyInstanceOf(ScheduledAnnotationBeanPostProcessor.class);
+          assertThat(processor.getScheduledTasks()).isEmpty();
+          ScheduledTask task =
+              context
+                  .getBean("trimaranRunningJobs", ScheduledTaskHolder.class)
+                  .getScheduledTasks()
+                  .iterator()
+                  .next();
+          assertThat(task.toString()).endsWith("FailingJob.run");
+          Await.until(
+              "the task has an outcome and a next run",
+              () ->
+                  task.getTask().getLastExecutionOutcome().throwable() != null
+                      && task.nextExecution() != null);
+        });
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.embedded.EmbeddedMember;
@@ -8,7 +9,6 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.spring.cache.TrimaranCaches;
 import dev.trimaran.spring.job.OncePerCluster;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +17,6 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.cache.annotation.CachePut;
-import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
@@ -68,6 +66,7 @@ class ClusterStartupTest {
     "cluster.embedded.directory=x, uri=embedded",
     "cluster.username=x, set together",
     "cluster.tls-key=x, set together",
+    "cluster.ssl.bundle=x, trimaran.cluster.ssl.bundle",
     "cluster.session-ttl=10ms, trimaran.cluster.session-ttl",
     "cache.max-size=1MB, distributed=false",
     "cache.caches.a.time-to-live=0s, must be positive",
@@ -97,29 +96,11 @@ class ClusterStartupTest {
         bare.withPropertyValues("trimaran.cluster.uri=embedded"), "dev.trimaran:trimaran-embedded");
   }
 
-  static class TwoTypes {
-    @Cacheable("a")
-    public List<String> names() {
-      return List.of();
-    }
-
-    @CachePut("a")
-    public List<Long> numbers() {
-      return List.of();
-    }
-  }
-
-  static class NoType {
-    @Cacheable("a")
-    public Map<String, Object> row() {
-      return Map.of();
-    }
-  }
-
   @Test
-  void rejectsConflictingAndUnknownValueTypes() {
-    fails(remote.withBean(TwoTypes.class), "has two value types");
-    fails(remote.withBean(NoType.class), "does not say which class");
+  void namesTheRequiredSpringBoot() {
+    List.of("3.5.16", "4.1.0", "10.0.0").forEach(SpringBootVersionCheck::check);
+    assertThatThrownBy(() -> SpringBootVersionCheck.check("3.4.9"))
+        .hasMessageContaining("needs Spring Boot 3.5.16");
   }
 
   static class Fallback implements CachingConfigurer {

@@ -24,14 +24,16 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @Tag("slow")
 class OptionalLibrariesTest {
   private static final String OPTIONAL =
-      "spring-integration|micrometer-(core|tracing)|spring-boot-(health|jdbc|sql)|spring-jdbc|HikariCP|"
+      "spring-integration|micrometer-(core|tracing)|spring-boot-(health|jdbc|sql|actuator)|"
+          + "spring-(jdbc|tx|web|data)|HikariCP|"
           + "reactor-core|api/embedded|trimaran-embedded|";
 
   @Test
   void theLocalCacheNeedsNoClient() throws Exception {
     assertThat(
             start(
-                "api/client|trimaran-client|jackson|event-sourcing", "trimaran.cache.max-size=8MB"))
+                "caffeine|api/client|trimaran-client|jackson|event-sourcing",
+                "trimaran.cache.max-size=8MB"))
         .isEqualTo("TrimaranCaches");
   }
 

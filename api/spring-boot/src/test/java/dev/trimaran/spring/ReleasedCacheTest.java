@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +42,10 @@ class ReleasedCacheTest {
   private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]|\\\\");
   private static final Pattern ESCAPE = Pattern.compile("\\\\x(..)");
 
+  /** The caches whose values have the same bytes in both releases. */
+  private static final Set<String> PLAIN =
+      Set.of("keys", "text", "bytes", "longs", "doubles", "decimals", "colors");
+
   @RegisterExtension
   static final TrimaranCluster CLUSTER =
       TrimaranCluster.builder().cache().timeout(Await.TIMEOUT).build();
@@ -53,7 +58,7 @@ class ReleasedCacheTest {
   }
 
   @Test
-  void readsTheEntriesOfTheRelease() throws IOException {
+  void readsThePlainEntriesOfTheReleaseAndMissesTheOthers() throws IOException {
     try (Jedis server = connect(CLUSTER)) {
       server.flushAll();
       for (String line : Files.readAllLines(RELEASED)) {
@@ -65,19 +70,36 @@ class ReleasedCacheTest {
         .run(context -> {
           for (Entry entry : CacheSamples.entries()) {
             Cache.ValueWrapper found = cache(context, entry).get(entry.key());
-            assertThat(found).as("%s", entry).isNotNull();
+            assertThat(found != null).as("%s", entry).isEqualTo(PLAIN.contains(entry.cache()));
+            if (found == null) {
+              cache(context, entry).put(entry.key(), entry.value());
+              found = cache(context, entry).get(entry.key());
+            }
             assertThat(requireNonNull(found).get())
                 .as("%s", entry)
                 .usingRecursiveComparison()
                 .isEqualTo(entry.value());
           }
+          var misses = new AtomicInteger();
+          callMethods(context, misses::incrementAndGet);
+          assertThat(misses).hasValue(6);
           callMethods(context, () -> fail("the method's result was not found in the cache"));
         });
   }
 
   @Test
-  void writesTheSameBytesAsTheRelease() throws IOException {
-    assertThat(write(CLUSTER)).containsExactlyElementsOf(Files.readAllLines(RELEASED));
+  void writesTheSameKeysAndPlainValuesAsTheRelease() throws IOException {
+    assertThat(write(CLUSTER))
+        .zipSatisfy(
+            Files.readAllLines(RELEASED),
+            (line, released) -> {
+              if (PLAIN.contains(released.split("/", -1)[2]) || released.endsWith("\t\\xff")) {
+                assertThat(line).isEqualTo(released);
+              } else {
+                // The release removes the first byte, and then finds neither JSON nor UTF-8.
+                assertThat(line).startsWith(released.split("\t", -1)[0] + "\t\\xff\\xc0");
+              }
+            });
   }
 
   private static List<String> write(TrimaranCluster cluster) {

@@ -49,7 +49,7 @@ final class PublicApi {
               + "|client(/api)?/[^/]+|client/failure/TrimaranException[^/]*"
               // The toolkit for events and the Spring Boot starter
               + "|(events/(toolkit(?!/limits|/reset|/worker)|embedded|testkit)"
-              + "|spring(?!/selection|/lifecycle))/.+"
+              + "|spring(?!/selection|/lifecycle|/health|/graph|/ssl))/.+"
               // What learners implement, and what the files that `learn init` writes refer to
               + "|learn/((raft|ring|gossip|quorum|store|show|views|parts)/[^/]+"
               + "|Lab|adapter/LabConsensus|adapter/Parts)"

@@ -3,11 +3,8 @@ package dev.trimaran.spring.cache;
 import dev.trimaran.cache.node.Cache;
 import dev.trimaran.cache.node.Codec;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -22,6 +19,7 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -29,7 +27,10 @@ import org.springframework.util.unit.DataSize;
  * default. Set {@code spring.cache.type} to use a different cache manager.
  */
 @AutoConfiguration(
-    beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+    beforeName = {
+      "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
+      "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
+    })
 @ConditionalOnClass({Cache.class, CacheManager.class})
 @ConditionalOnBean(CacheAspectSupport.class)
 @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
@@ -49,10 +50,9 @@ class CacheManagerAutoConfiguration {
 
   @Bean
   TrimaranCaches cacheManager(
-      CacheProperties properties, ObjectProvider<Codec<Object>> values, ApplicationContext context)
+      CacheProperties properties, ConfigurableListableBeanFactory beans, ApplicationContext context)
       throws IOException {
-    properties.checkTimesToLive();
-    Map<String, Duration> ttls = new HashMap<>();
+    CachePolicy policy = CachePolicy.of(properties, beans, context.getEnvironment());
     properties
         .caches()
         .forEach((name, settings) -> {
@@ -62,17 +62,15 @@ class CacheManagerAutoConfiguration {
                 settings,
                 "type, near-cache and quorum-reads need the distributed cache: set trimaran.cluster.uri");
           }
-          Duration ttl = settings.timeToLive();
-          if (ttl != null) {
-            ttls.put(name, ttl);
-          }
         });
+    var values = CodecBeans.find(beans, Codec.class, ResolvableType.forClass(Object.class));
     var manager =
         new TrimaranCaches(
-            values.getIfAvailable(() -> new ValueCodec(context.getClassLoader())),
+            values != null
+                ? values
+                : new LocalValues(new ValueCodec(context.getClassLoader()), policy.types().graphs),
             maxBytes(properties.maxSize()),
-            properties.timeToLive(),
-            ttls);
+            policy);
     try {
       properties.caches().keySet().forEach(manager::getCache);
       Binder.get(context.getEnvironment())

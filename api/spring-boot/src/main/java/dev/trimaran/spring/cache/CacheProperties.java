@@ -11,23 +11,25 @@ import org.springframework.util.unit.DataSize;
 /**
  * Properties for Spring caches backed by the embedded or the distributed cache.
  *
- * <p>Startup fails if two methods give one distributed cache different types, or if the type is
- * {@code Object} or an interface without {@code @JsonTypeInfo}.
- *
  * @param maxSize Maximum memory for all local caches combined. Defaults to a quarter of the maximum
  *     heap size.
- * @param timeToLive Time to live for entries of caches that do not set their own. By default,
- *     entries never expire.
+ * @param timeToLive Time to live for entries of caches that do not set their own. Defaults to the
+ *     expiry configured for Caffeine or Redis, if any.
  * @param caches Settings for individual caches, by cache name.
  * @param distributed Whether the caches are stored in the cluster. Defaults to true if the
  *     trimaran.cluster properties name a cluster with a cache.
+ * @param transactionAware Whether puts and evictions inside a transaction wait for its commit.
+ * @param failOnUncacheable Whether a key or value that cannot be cached fails the call, instead of
+ *     causing a warning. Intended for tests.
  */
 @ConfigurationProperties(prefix = "trimaran.cache", ignoreUnknownFields = false)
 record CacheProperties(
     @Nullable DataSize maxSize,
     @Nullable Duration timeToLive,
     @DefaultValue Map<String, One> caches,
-    @Nullable Boolean distributed) {
+    @Nullable Boolean distributed,
+    @DefaultValue("false") boolean transactionAware,
+    @DefaultValue("false") boolean failOnUncacheable) {
 
   /**
    * Settings for one cache.

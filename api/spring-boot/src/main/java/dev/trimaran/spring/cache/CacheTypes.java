@@ -1,5 +1,6 @@
 package dev.trimaran.spring.cache;
 
+import dev.trimaran.spring.graph.GraphCodec;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
@@ -27,8 +28,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the value type of each cache in the return types of the methods that fill it. Spring passes
- * no type to a cache, and the stored data must never select a class.
+ * Finds the value types of each cache in the return types of the methods that fill it. Spring
+ * passes no type to a cache, and the stored data must never select a class.
  */
 final class CacheTypes {
   /** Ends the recursion for a type such as {@code T extends Comparable<T>}. */
@@ -38,41 +39,38 @@ final class CacheTypes {
   record Declared(ResolvableType type, String origin) {}
 
   private final ConfigurableListableBeanFactory beans;
-  private final Map<String, Declared> types = new ConcurrentHashMap<>();
+  private final Map<String, List<Declared>> types = new ConcurrentHashMap<>();
+
+  /** Knows the classes of all declared types. */
+  final GraphCodec graphs;
 
   CacheTypes(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
+    graphs = new GraphCodec(beans);
   }
 
   void declare(String cache, ResolvableType type, String origin) {
     Declared added = new Declared(resolve(type, 0), origin);
-    Declared first = types.putIfAbsent(cache, added);
-    if (first != null && !first.type().getType().equals(added.type().getType())) {
-      throw new IllegalStateException(
-          "the cache '%s' has two value types, %s from %s and %s from %s: use one cache for each type"
-              .formatted(cache, first.type(), first.origin(), added.type(), origin));
-    }
+    graphs.declare(added.type().getType());
+    types.merge(
+        cache,
+        List.of(added),
+        (known, more) ->
+            known.stream().anyMatch(each -> each.toString().equals(added.toString()))
+                ? known
+                : Stream.concat(known.stream(), more.stream()).toList());
   }
 
-  Declared of(String cache) {
+  /** Returns the types of a cache. There are none if no annotation or property names the cache. */
+  List<Declared> of(String cache) {
     if (!types.containsKey(cache)) {
       scan(); // The class of a lazy bean may have been unknown at startup.
     }
-    Declared declared = types.get(cache);
-    if (declared == null) {
-      throw new IllegalStateException(
-          "the value type of the cache '"
-              + cache
-              + "' is unknown, because no @Cacheable or @CachePut method names the cache:"
-              + " set trimaran.cache.caches."
-              + cache
-              + ".type to a class name");
-    }
-    return declared;
+    return types.computeIfAbsent(cache, unused -> List.of());
   }
 
   /**
-   * Inspects all beans without creating any, and returns the names of the caches that have a type.
+   * Inspects all beans without creating any, and returns the names of the caches that they fill.
    */
   Set<String> scan() {
     visit((cache, declared) -> declare(cache, declared.type(), declared.origin()));
@@ -122,17 +120,22 @@ final class CacheTypes {
                 ? null
                 : source.getCacheOperations(method, type);
     MethodIntrospector.selectMethods(type, lookup)
-        .forEach((method, operations) ->
-            operations.stream()
-                .filter(operation -> !(operation instanceof CacheEvictOperation))
-                .filter(operation -> operation.getCacheResolver().isEmpty())
-                .flatMap(operation -> operation.getCacheNames().stream())
-                .forEach(cache ->
-                    visitor.accept(
-                        cache,
-                        new Declared(
-                            stored(ResolvableType.forMethodReturnType(method, type)),
-                            ClassUtils.getQualifiedMethodName(method, type)))));
+        .forEach((method, operations) -> {
+          var declared =
+              new Declared(
+                  stored(ResolvableType.forMethodReturnType(method, type)),
+                  ClassUtils.getQualifiedMethodName(method, type));
+          for (CacheOperation operation : operations) {
+            if (operation instanceof CacheEvictOperation) {
+              continue;
+            }
+            // A resolver can choose any cache, so its method contributes only its classes.
+            graphs.declare(resolve(declared.type(), 0).getType());
+            if (operation.getCacheResolver().isEmpty()) {
+              operation.getCacheNames().forEach(cache -> visitor.accept(cache, declared));
+            }
+          }
+        });
   }
 
   /** Removes the one wrapper that Spring removes before it stores a result. */

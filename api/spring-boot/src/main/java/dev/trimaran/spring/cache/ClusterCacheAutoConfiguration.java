@@ -1,31 +1,30 @@
 package dev.trimaran.spring.cache;
 
 import dev.trimaran.client.Trimaran;
-import dev.trimaran.spring.selection.ClusterSelection;
-import io.micrometer.core.instrument.MeterRegistry;
+import dev.trimaran.spring.selection.ClusterCondition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Stores Spring's caches in the cluster, instead of in the embedded cache of this process. */
 @AutoConfiguration(
     before = CacheManagerAutoConfiguration.class,
-    beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+    beforeName = {
+      "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
+      "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
+    })
 @ConditionalOnClass(Trimaran.class)
 @ConditionalOnBean(CacheAspectSupport.class)
 @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
@@ -33,10 +32,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @EnableConfigurationProperties(CacheProperties.class)
 class ClusterCacheAutoConfiguration {
 
-  static final class Selected implements Condition {
+  static final class Selected extends ClusterCondition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return ClusterSelection.distributesCache(context.getEnvironment())
+      return selection(context).distributesCache()
           && !context.getEnvironment().containsProperty("spring.cache.type");
     }
   }
@@ -47,7 +46,7 @@ class ClusterCacheAutoConfiguration {
       CacheProperties properties,
       ConfigurableListableBeanFactory beans,
       Environment environment) {
-    properties.checkTimesToLive();
+
     if (properties.maxSize() != null) {
       throw CacheProperties.invalid(
           "max-size",
@@ -55,19 +54,11 @@ class ClusterCacheAutoConfiguration {
           "the cluster's nodes limit the size of the distributed cache: remove this property,"
               + " or set trimaran.cache.distributed=false to keep the local cache");
     }
-    var manager = new ClusterCaches(trimaran, properties, beans);
+    var manager =
+        new ClusterCaches(trimaran, CachePolicy.of(properties, beans, environment), beans);
     Binder.get(environment)
         .bind("spring.cache.cache-names", Bindable.listOf(String.class))
         .ifBound(names -> names.forEach(manager::getCache));
     return manager;
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass({MeterRegistry.class, CacheMeterBinderProvider.class})
-  static class WithMeters {
-    @Bean
-    CacheMeterBinderProvider<ClusterCache> trimaranClusterCacheMeterBinderProvider() {
-      return ClusterCacheMeters::new;
-    }
   }
 }

@@ -1,10 +1,11 @@
 package dev.trimaran.spring.cache;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.api.CacheOptions;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.failure.TrimaranException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.CacheManager;
 import org.springframework.core.ResolvableType;
 
-/** The cache manager for the distributed cache. It checks all types and settings at startup. */
+/** The cache manager for the distributed cache. It checks its settings at startup. */
 final class ClusterCaches implements CacheManager, SmartInitializingSingleton {
   private static final long DEFAULT_NEAR_CACHE_SIZE = 10_000;
 
@@ -24,15 +25,16 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton {
   private final Trimaran trimaran;
   private final CacheProperties properties;
   private final ConfigurableListableBeanFactory beans;
+  private final CachePolicy policy;
   private final CacheTypes types;
   private final Map<String, Opened> caches = new ConcurrentHashMap<>();
 
-  ClusterCaches(
-      Trimaran trimaran, CacheProperties properties, ConfigurableListableBeanFactory beans) {
+  ClusterCaches(Trimaran trimaran, CachePolicy policy, ConfigurableListableBeanFactory beans) {
     this.trimaran = trimaran;
-    this.properties = properties;
+    this.policy = policy;
+    properties = policy.properties();
     this.beans = beans;
-    types = new CacheTypes(beans);
+    types = policy.types();
     properties
         .caches()
         .forEach((name, settings) -> {
@@ -50,7 +52,7 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton {
 
   @Override
   public void afterSingletonsInstantiated() {
-    types.scan().forEach(name -> caches.computeIfAbsent(name, this::open).values().codec());
+    types.scan().forEach(name -> caches.computeIfAbsent(name, this::open).values().prepare());
   }
 
   @Override
@@ -67,12 +69,14 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton {
     CacheProperties.One settings = properties.caches().get(name);
     var values = new ClusterValues(name, types, beans);
     CacheOptions options = settings == null ? CacheOptions.defaults() : options(name, settings);
-    Duration ttl =
-        settings == null || settings.timeToLive() == null
-            ? properties.timeToLive()
-            : settings.timeToLive();
+    Codec<Object> keys =
+        Codec.of(key -> ClusterKeys.of(key).getBytes(UTF_8), bytes -> new String(bytes, UTF_8));
     return new Opened(
-        new ClusterCache(name, trimaran.cache(name, Codec.of(String.class), values, options), ttl),
+        new ClusterCache(
+            name,
+            trimaran.cache(name, keys, values, options),
+            trimaran.cache(name, Codec.of(String.class), values, options),
+            policy),
         values);
   }
 

@@ -1,5 +1,8 @@
 package dev.trimaran.spring.cache;
 
+import dev.trimaran.base.codec.Utf8;
+import dev.trimaran.spring.graph.KeyFields;
+import dev.trimaran.spring.graph.UncacheableException;
 import java.util.Currency;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +19,15 @@ final class ClusterKeys {
 
   /** An ordinary string is its own key, so that programs without Spring can find the entry. */
   static String of(Object key) {
-    return key instanceof String text && !text.startsWith("@") ? text : "@" + TEXT.of(key);
+    try {
+      return key instanceof String text && !text.startsWith("@") && Utf8.isWellFormed(text)
+          ? text
+          : "@" + TEXT.of(key);
+    } catch (UncacheableException e) {
+      throw e.inside("a part of the key");
+    } catch (RuntimeException | StackOverflowError e) {
+      throw new UncacheableException("the key cannot be read: " + e, e);
+    }
   }
 
   private static String otherType(Object part) {
@@ -26,12 +37,7 @@ final class ClusterKeys {
       case Map.Entry<?, ?> entry -> "Entry" + TEXT.of(entry.getKey()) + TEXT.of(entry.getValue());
       case Optional<?> optional -> "Optional" + TEXT.of(optional.orElse(null));
       case Currency currency -> "Currency" + TEXT.of(currency.getCurrencyCode());
-      default ->
-          throw new IllegalArgumentException(
-              "cannot use a "
-                  + part.getClass().getName()
-                  + " in the key of a distributed cache, because other JVMs cannot compare it:"
-                  + " use a record, or select its fields, as in @Cacheable(key = \"#user.id\")");
+      default -> "Object" + TEXT.of(KeyFields.of(part));
     };
   }
 

@@ -1,136 +1,130 @@
 package dev.trimaran.spring.cache;
 
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.trimaran.client.api.Codec;
-import java.lang.reflect.Modifier;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.codec.Decoder;
+import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.base.codec.Utf8;
+import dev.trimaran.base.reflect.Difference;
+import dev.trimaran.base.value.Codec;
+import dev.trimaran.spring.graph.GraphCodec;
+import dev.trimaran.spring.graph.UncacheableException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
-import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.Arrays;
-import java.util.Calendar;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TimeZone;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.support.NullValue;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.annotation.JsonDeserialize;
 
 /**
- * Encodes the values of one distributed Spring cache. Null is the single byte 0xFF, which never
- * occurs in UTF-8. A binary value that starts with that byte gets another 0xFF in front.
+ * Encodes the values of one distributed Spring cache, as {@code FORMATS.md} describes.
+ *
+ * <p>If the cache has one type, and that is a string, a number, {@code byte[]} or has a codec bean,
+ * a value is <em>plain</em>: it has only the bytes of that codec. Any other value is
+ * <em>typed</em>. It lists the writer's declared types to which it can belong, and a reader that
+ * lacks one of them treats it as a miss, because the reader's method may return something else
+ * under this key.
  */
 final class ClusterValues implements Codec<Object> {
-  /**
-   * Stands for an entry that cannot be decoded, typically after a deployment has changed the type.
-   */
-  enum Unreadable {
-    ENTRY
-  }
-
   private static final Logger LOG = LoggerFactory.getLogger(ClusterValues.class);
+
+  /** Alone, this byte is null. A plain value that starts with it gets another in front. */
   private static final byte ESCAPE = (byte) 0xFF;
-  private static final Set<Class<?>> ABSTRACT_JSON_TYPES =
+
+  /**
+   * Follows the escape in a typed value. Release 0.4.0 sees a miss, because this is never UTF-8.
+   */
+  private static final byte TYPED = (byte) 0xC0;
+
+  private static final String FIELDS = "";
+  private static final String ALL_TYPES = Object.class.getName();
+  private static final Set<Class<?>> PLAIN_TYPES =
       Set.of(
-          Iterable.class,
-          CharSequence.class,
-          ZoneId.class,
-          TimeZone.class,
-          Calendar.class,
-          Charset.class,
-          Path.class,
-          Map.Entry.class);
+          String.class,
+          byte[].class,
+          Byte.class,
+          Short.class,
+          Integer.class,
+          Long.class,
+          Float.class,
+          Double.class,
+          BigInteger.class,
+          BigDecimal.class);
+
+  /**
+   * The cache's types and codecs.
+   *
+   * @param classes the class of each declared type, by the type's name
+   * @param codecs the codecs, by the name of their type
+   * @param plain the codec of plain values, or null if the cache has none
+   */
+  private record Setup(
+      List<CacheTypes.Declared> source,
+      Map<String, Class<?>> classes,
+      Map<String, Codec<Object>> codecs,
+      @Nullable Codec<Object> plain) {}
 
   private final String cache;
   private final CacheTypes types;
-  private final BeanFactory beans;
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
-  private volatile @Nullable Codec<Object> codec;
+  private final ConfigurableListableBeanFactory beans;
+  private final AtomicBoolean hasLogged = new AtomicBoolean();
+  private volatile @Nullable Setup setup;
 
-  ClusterValues(String cache, CacheTypes types, BeanFactory beans) {
+  ClusterValues(String cache, CacheTypes types, ConfigurableListableBeanFactory beans) {
     this.cache = cache;
     this.types = types;
     this.beans = beans;
   }
 
-  /**
-   * Finds the codec on first use, because an application that only evicts entries needs no type.
-   */
-  Codec<Object> codec() {
-    Codec<Object> found = codec;
-    if (found == null) {
-      CacheTypes.Declared declared = types.of(cache);
-      found =
-          beans
-              .<Codec<Object>>getBeanProvider(
-                  ResolvableType.forClassWithGenerics(Codec.class, declared.type()))
-              .getIfAvailable(() -> defaultCodec(declared));
-      codec = found;
+  /** Finds the codecs, so that an ambiguous bean fails the startup and not a call. */
+  void prepare() {
+    setup();
+  }
+
+  private Setup setup() {
+    List<CacheTypes.Declared> declared = types.of(cache);
+    Setup current = setup;
+    if (current == null || !current.source.equals(declared)) {
+      current = createSetup(declared);
+      setup = current;
     }
-    return found;
+    return current;
   }
 
-  private Codec<Object> defaultCodec(CacheTypes.Declared declared) {
-    if (!isConcrete(declared.type())) {
-      throw unsupported(declared, "the type does not say which class to create from JSON");
+  private Setup createSetup(List<CacheTypes.Declared> declared) {
+    Map<String, Class<?>> classes = new TreeMap<>();
+    Map<String, Codec<Object>> codecs = new HashMap<>(Map.of(FIELDS, types.graphs));
+    codecs.computeIfAbsent(ALL_TYPES, unused -> bean(ResolvableType.forClass(Object.class)));
+    for (CacheTypes.Declared each : declared) {
+      classes.put(each.type().toString(), each.type().toClass());
+      codecs.computeIfAbsent(each.type().toString(), unused -> bean(each.type()));
     }
-    Class<?> raw = declared.type().toClass();
-    boolean allowsSubclasses = raw.isEnum() || raw.getName().startsWith("java.") || isMapped(raw);
-    Codec<Object> json = Codec.of(declared.type().getType());
-    return Codec.of(
-        value -> {
-          if (!raw.isInstance(value) || (!allowsSubclasses && value.getClass() != raw)) {
-            throw unsupported(
-                declared,
-                "the value is a "
-                    + value.getClass().getName()
-                    + ", and would be read back as another class");
-          }
-          return json.encode(value);
-        },
-        json::decode);
-  }
-
-  private static boolean isConcrete(ResolvableType type) {
-    if (type.isArray()) {
-      return isConcrete(type.getComponentType());
+    Codec<Object> plain = null;
+    if (classes.size() == 1) {
+      ResolvableType only = declared.getFirst().type();
+      plain = codecs.get(only.toString());
+      if (plain == null && !codecs.containsKey(ALL_TYPES) && PLAIN_TYPES.contains(only.toClass())) {
+        plain = dev.trimaran.client.api.Codec.of(only.getType());
+      }
     }
-    Class<?> raw = type.toClass();
-    boolean isKnown =
-        !Modifier.isAbstract(raw.getModifiers())
-            || raw.isPrimitive()
-            || raw.isEnum()
-            || isMapped(raw);
-    return raw != Object.class
-        && isKnown
-        && Stream.of(type.getGenerics()).allMatch(ClusterValues::isConcrete);
+    return new Setup(declared, classes, codecs, plain);
   }
 
-  /** Returns whether Jackson chooses the implementation of a type. */
-  private static boolean isMapped(Class<?> type) {
-    return ABSTRACT_JSON_TYPES.contains(type)
-        || Stream.of(Collection.class, Map.class, JsonNode.class)
-            .anyMatch(base -> base.isAssignableFrom(type))
-        || AnnotatedElementUtils.hasAnnotation(type, JsonTypeInfo.class)
-        || AnnotatedElementUtils.hasAnnotation(type, JsonDeserialize.class);
-  }
-
-  private IllegalStateException unsupported(CacheTypes.Declared declared, String reason) {
-    return new IllegalStateException(
-        "the cache '%s' cannot store the %s of %s, because %s: "
-                .formatted(cache, declared.type(), declared.origin(), reason)
-            + "use a concrete type, add @JsonTypeInfo(use = NAME), or define a bean of type Codec<"
-            + declared.type()
-            + ">");
+  private @Nullable Codec<Object> bean(ResolvableType type) {
+    return CodecBeans.find(beans, dev.trimaran.client.api.Codec.class, type);
   }
 
   @Override
@@ -138,10 +132,66 @@ final class ClusterValues implements Codec<Object> {
     if (value instanceof NullValue) {
       return new byte[] {ESCAPE};
     }
-    byte[] bytes = codec().encode(value);
-    return isEscaped(bytes)
-        ? ByteBuffer.allocate(bytes.length + 1).put(ESCAPE).put(bytes).array()
-        : bytes;
+    Setup current = setup();
+    List<String> candidates =
+        current.classes.entrySet().stream()
+            .filter(type -> type.getValue().isInstance(value))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (current.plain != null
+        && !candidates.isEmpty()
+        && !(value instanceof String text
+            && !Utf8.isWellFormed(text)
+            && current.codecs.size() == 1)) {
+      byte[] bytes = current.plain.encode(value);
+      return isEscaped(bytes)
+          ? ByteBuffer.allocate(bytes.length + 1).put(ESCAPE).put(bytes).array()
+          : bytes;
+    }
+    String codecName =
+        current.source.stream()
+            .map(CacheTypes.Declared::type)
+            .filter(type ->
+                type.toClass() != Object.class
+                    && current.codecs.containsKey(type.toString())
+                    && isOfType(value, type))
+            .map(ResolvableType::toString)
+            .findFirst()
+            .orElse(current.codecs.containsKey(ALL_TYPES) ? ALL_TYPES : FIELDS);
+    Codec<Object> codec = requireNonNull(current.codecs.get(codecName));
+    byte[] bytes = codec.encode(value);
+    if (!codecName.equals(FIELDS)) {
+      checkClasses(value, codec, bytes);
+    }
+    var out = new Encoder(bytes.length + 128).u8(ESCAPE).u8(TYPED).varint(candidates.size());
+    candidates.forEach(out::string);
+    return out.string(codecName).bytes32(bytes).copy();
+  }
+
+  /** Distinguishes types such as two kinds of list by a first element. */
+  private static boolean isOfType(Object value, ResolvableType type) {
+    return type.toClass().isInstance(value)
+        && !(value instanceof Collection<?> elements
+            && elements.stream()
+                .filter(Objects::nonNull)
+                .limit(1)
+                .anyMatch(first -> !isOfType(first, type.asCollection().getGeneric())));
+  }
+
+  /** The application's codec may omit fields, but another class would fail the caller's cast. */
+  private static void checkClasses(Object value, Codec<Object> codec, byte[] bytes) {
+    Difference found;
+    try {
+      found = GraphCodec.difference(value, codec.decode(bytes.clone()));
+    } catch (RuntimeException e) {
+      throw new UncacheableException("its Codec bean cannot read it back: " + e, e);
+    }
+    if (found != null
+        && found.written() != null
+        && found.read() != null
+        && found.written().getClass() != found.read().getClass()) {
+      throw new UncacheableException("with its Codec bean, " + found, null);
+    }
   }
 
   @Override
@@ -149,16 +199,40 @@ final class ClusterValues implements Codec<Object> {
     if (bytes.length == 1 && isEscaped(bytes)) {
       return NullValue.INSTANCE;
     }
-    Codec<Object> decoder = codec();
+    Setup current = setup();
     try {
-      return decoder.decode(isEscaped(bytes) ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes);
-    } catch (RuntimeException e) {
-      if (!hasWarned.getAndSet(true)) {
-        LOG.warn(
-            "the cache '{}' has entries that cannot be decoded; they are loaded again", cache, e);
+      if (isEscaped(bytes) && bytes[1] == TYPED) {
+        return decodeTyped(current, new Decoder(ByteBuffer.wrap(bytes, 2, bytes.length - 2)));
       }
-      return Unreadable.ENTRY;
+      if (current.plain == null || (isEscaped(bytes) && bytes[1] != ESCAPE)) {
+        return unreadable("the entry has another release's format");
+      }
+      return current.plain.decode(
+          isEscaped(bytes) ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes);
+    } catch (DecodeException | RuntimeException e) {
+      return unreadable(String.valueOf(e.getMessage()));
     }
+  }
+
+  private Object decodeTyped(Setup current, Decoder in) throws DecodeException {
+    for (int remaining = in.count(1); remaining > 0; remaining--) {
+      String type = in.string();
+      if (!current.classes.isEmpty() && !current.classes.containsKey(type)) {
+        return unreadable("no method of this instance returns " + type);
+      }
+    }
+    Codec<Object> codec = current.codecs.get(in.string());
+    return codec == null ? unreadable("the entry needs a Codec bean") : codec.decode(in.bytes32());
+  }
+
+  private Object unreadable(String reason) {
+    if (!hasLogged.getAndSet(true)) {
+      LOG.info(
+          "Some entries of the cache '{}' count as misses, as is usual after a deployment: {}",
+          cache,
+          reason);
+    }
+    return CacheAdapter.UNREADABLE;
   }
 
   private static boolean isEscaped(byte[] bytes) {

@@ -2,7 +2,7 @@ package dev.trimaran.spring.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.cache.node.Codec;
+import dev.trimaran.base.value.Codec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,7 +1,8 @@
 package dev.trimaran.spring.cache;
 
+import dev.trimaran.base.codec.Utf8;
+import dev.trimaran.base.reflect.ClassFields;
 import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -90,7 +91,12 @@ final class KeyText {
   }
 
   private static void appendText(StringBuilder text, String type, String value) {
-    text.append(type).append(value.length()).append(':').append(value);
+    if (Utf8.isWellFormed(value)) {
+      text.append(type).append(value.length()).append(':').append(value);
+    } else {
+      // UTF-8 cannot represent an unpaired surrogate.
+      text.append(type).append(Arrays.toString(value.chars().toArray()));
+    }
   }
 
   private void appendAll(StringBuilder text, String type, @Nullable Object array) {
@@ -101,11 +107,10 @@ final class KeyText {
     }
   }
 
+  /** Reads the fields, because an accessor can mask or convert its component. */
   static Object[] components(Record row) {
-    return Arrays.stream(row.getClass().getRecordComponents())
-        .map(RecordComponent::getAccessor)
-        .peek(ReflectionUtils::makeAccessible)
-        .map(accessor -> ReflectionUtils.invokeMethod(accessor, row))
+    return ClassFields.of(row.getClass()).all().stream()
+        .map(field -> ClassFields.get(field, row))
         .toArray();
   }
 }

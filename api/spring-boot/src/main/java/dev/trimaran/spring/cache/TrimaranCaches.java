@@ -1,17 +1,14 @@
 package dev.trimaran.spring.cache;
 
+import dev.trimaran.base.value.Codec;
 import dev.trimaran.cache.node.Cache;
 import dev.trimaran.cache.node.CacheSettings;
-import dev.trimaran.cache.node.Codec;
 import dev.trimaran.cache.node.model.CacheStats;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import org.jspecify.annotations.Nullable;
 import org.springframework.cache.CacheManager;
 
 /**
@@ -25,26 +22,17 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
   private final Codec<Object> keys = new KeyCodec();
   private final Codec<Object> values;
   private final Cache<Object, Object> node;
-  private final @Nullable Duration timeToLive;
-  private final Map<String, Duration> timesToLive;
+  private final CachePolicy policy;
   private final ConcurrentMap<String, TrimaranCache> caches = new ConcurrentHashMap<>();
 
   /**
    * Creates the manager and starts its embedded cache.
    *
    * @param maxBytes the memory limit for all caches combined
-   * @param timeToLive the default TTL, or null if entries never expire by default
-   * @param timesToLive TTL overrides, by cache name
    */
-  TrimaranCaches(
-      Codec<Object> values,
-      long maxBytes,
-      @Nullable Duration timeToLive,
-      Map<String, Duration> timesToLive)
-      throws IOException {
+  TrimaranCaches(Codec<Object> values, long maxBytes, CachePolicy policy) throws IOException {
     this.values = values;
-    this.timeToLive = timeToLive;
-    this.timesToLive = Map.copyOf(timesToLive);
+    this.policy = policy;
     node =
         Cache.start(
             CacheSettings.of(keys, values).withMaxBytes(maxBytes).withDatabases(1 + MAX_CACHES));
@@ -71,8 +59,8 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
               + " caches is reached: use fewer cache names, and distinguish entries by key"
               + " instead");
     }
-    Duration ttl = timesToLive.getOrDefault(name, timeToLive);
-    TrimaranCache opened = new TrimaranCache(name, node.database(number, keys, values), ttl);
+
+    TrimaranCache opened = new TrimaranCache(name, node.database(number, keys, values), policy);
     caches.put(name, opened);
     return opened;
   }

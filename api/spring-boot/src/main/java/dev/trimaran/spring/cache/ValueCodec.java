@@ -1,6 +1,6 @@
 package dev.trimaran.spring.cache;
 
-import dev.trimaran.cache.node.Codec;
+import dev.trimaran.base.value.Codec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -36,11 +36,7 @@ final class ValueCodec implements Codec<Object> {
     try (var out = new ValueOutput(bytes)) {
       out.writeObject(value);
     } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "a %s cannot be cached because of %s: make that class a record, let it"
-                  .formatted(value.getClass().getName(), e.getMessage())
-              + " implement java.io.Serializable, or define a bean of type Codec<Object> that writes it",
-          e);
+      throw new UncheckedIOException(e);
     }
     return bytes.toByteArray();
   }

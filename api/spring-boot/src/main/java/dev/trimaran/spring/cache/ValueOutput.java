@@ -13,6 +13,8 @@ import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -41,6 +43,10 @@ final class ValueOutput extends ObjectOutputStream {
   @Override
   protected Object replaceObject(Object value) {
     return switch (value) {
+      // A deserialized hash table can have another capacity, and therefore another order.
+      case Object table
+          when table.getClass() == HashMap.class || table.getClass() == HashSet.class ->
+          copyOfView(table);
       case Serializable ignored -> value;
       case Record record -> new RecordParts(record.getClass(), KeyText.components(record));
       case Optional<?> optional -> optional(optional.orElse(null));

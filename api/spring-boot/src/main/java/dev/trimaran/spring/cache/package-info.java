@@ -1,11 +1,12 @@
 /**
- * Implements Spring's cache abstraction on one embedded Trimaran cache, configured by the {@code
- * trimaran.cache.*} properties. Each Spring cache uses its own numbered database within the
- * embedded cache, so it can be cleared independently. All Spring caches share one memory limit.
+ * Implements Spring's cache abstraction, configured by the {@code trimaran.cache.*} properties. A
+ * hit differs from the method's result only in its identity; a result for which that is impossible
+ * is returned without being cached.
  *
- * <p>If the application has a cluster, the {@code Cluster*} classes use the distributed cache
- * instead. The two implementations need different optional libraries, so neither may load the
- * classes of the other.
+ * <p>{@link dev.trimaran.spring.cache.CacheAdapter} serves two cache managers. The local manager
+ * gives each Spring cache a numbered database of one embedded cache. If the application has a
+ * cluster, the {@code Cluster*} classes use the distributed cache instead. The managers need
+ * different optional libraries, so neither may load the classes of the other.
  */
 @NullMarked
 package dev.trimaran.spring.cache;

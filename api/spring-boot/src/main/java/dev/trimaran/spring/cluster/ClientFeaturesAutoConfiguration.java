@@ -3,19 +3,20 @@ package dev.trimaran.spring.cluster;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.api.Statistics;
 import dev.trimaran.embedded.EmbeddedMember;
-import dev.trimaran.embedded.MemberState;
+import dev.trimaran.spring.health.Boot3Indicator;
+import dev.trimaran.spring.health.Boot4Indicator;
+import dev.trimaran.spring.health.OnBoot3Health;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.function.ToDoubleFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,11 +30,26 @@ import org.springframework.integration.support.locks.LockRegistry;
 @ConditionalOnSingleCandidate(Trimaran.class)
 class ClientFeaturesAutoConfiguration {
 
+  private static final String INTEGRATION_7 =
+      "org.springframework.integration.support.locks.DistributedLock";
+
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(LockRegistry.class)
+  @ConditionalOnMissingClass(INTEGRATION_7)
+  static class WithIntegration6 {
+    @Bean
+    @ConditionalOnMissingBean(LockRegistry.class)
+    ClusterLockRegistry trimaranLockRegistry(Trimaran trimaran) {
+      return new ClusterLockRegistry(trimaran);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = INTEGRATION_7)
   static class WithIntegration {
     @Bean
     @ConditionalOnMissingBean(LockRegistry.class)
+    @SuppressWarnings("unchecked") // The registry returns a Lock.
     LockRegistry<Lock> trimaranLockRegistry(Trimaran trimaran) {
       return new ClusterLockRegistry(trimaran);
     }
@@ -46,11 +62,7 @@ class ClientFeaturesAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "trimaranHealthIndicator")
     HealthIndicator trimaranHealthIndicator(Trimaran trimaran) {
-      return () -> {
-        List<String> problems = trimaran.health().problems();
-        return (problems.isEmpty() ? Health.up() : Health.down().withDetail("problems", problems))
-            .build();
-      };
+      return new Boot4Indicator(new ClusterHealth.OfClient(trimaran));
     }
   }
 
@@ -62,17 +74,29 @@ class ClientFeaturesAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "trimaranMemberHealthIndicator")
     HealthIndicator trimaranMemberHealthIndicator(EmbeddedMember member) {
-      return () -> health(member.state()).build();
+      return new Boot4Indicator(new ClusterHealth.OfMember(member));
     }
+  }
 
-    private static Health.Builder health(MemberState state) {
-      return switch (state) {
-        case MemberState.Running() -> Health.up();
-        case MemberState.ClientOnly() -> Health.up().withDetail("state", "client only");
-        case MemberState.Starting() -> Health.outOfService().withDetail("state", "starting");
-        case MemberState.Closed() -> Health.outOfService().withDetail("state", "closed");
-        case MemberState.Failed(var cause) -> Health.down(cause);
-      };
+  @Configuration(proxyBeanMethods = false)
+  @OnBoot3Health("trimaran")
+  static class WithBoot3Health {
+    @Bean
+    @ConditionalOnMissingBean(name = "trimaranHealthIndicator")
+    Boot3Indicator trimaranHealthIndicator(Trimaran trimaran) {
+      return new Boot3Indicator(new ClusterHealth.OfClient(trimaran));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(EmbeddedMember.class)
+  @ConditionalOnSingleCandidate(EmbeddedMember.class)
+  @OnBoot3Health("trimaran-member")
+  static class WithBoot3MemberHealth {
+    @Bean
+    @ConditionalOnMissingBean(name = "trimaranMemberHealthIndicator")
+    Boot3Indicator trimaranMemberHealthIndicator(EmbeddedMember member) {
+      return new Boot3Indicator(new ClusterHealth.OfMember(member));
     }
   }
 

@@ -5,9 +5,13 @@ import dev.trimaran.client.TrimaranBuilder;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.embedded.EmbeddedMember;
 import dev.trimaran.embedded.MemberBuilder;
+import dev.trimaran.spring.selection.ClusterSelection;
+import dev.trimaran.spring.ssl.BundleKeys;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.ssl.SslBundles;
 
 /**
  * Passes the properties to the builders. An error names its property but not the value, which can
@@ -16,15 +20,31 @@ import org.jspecify.annotations.Nullable;
 final class Clients {
   private Clients() {}
 
-  static Trimaran connect(ClusterProperties properties) {
+  static Trimaran connect(ClusterProperties configured, ClusterSelection selection) {
+    ClusterProperties properties = configured.effectiveIn(selection);
     TrimaranBuilder client = Trimaran.builder();
     set("uri", properties.uri(), client::uri);
     set("directory", properties.directory(), client::directory);
-    configure(client, properties);
+    if (selection.hasDetails()) {
+      apply(client, selection.beans().getBean(TrimaranConnectionDetails.class));
+    }
+    configure(client, properties, selection.beans());
     return client.build();
   }
 
-  private static void configure(TrimaranBuilder client, ClusterProperties properties) {
+  private static void apply(TrimaranBuilder client, TrimaranConnectionDetails details) {
+    client.uri(details.getUri());
+    if (details.getUsername() != null || details.getPassword() != null) {
+      client.login(
+          Objects.toString(details.getUsername(), ""), Objects.toString(details.getPassword(), ""));
+    }
+    if (details.getSslBundle() != null) {
+      client.tlsKeys(new BundleKeys(() -> Objects.requireNonNull(details.getSslBundle())));
+    }
+  }
+
+  private static void configure(
+      TrimaranBuilder client, ClusterProperties properties, BeanFactory beans) {
     set("etcd", properties.etcd(), client::etcd);
     set("redis", properties.redis(), client::redis);
     set("credentials", properties.credentials(), client::credentials);
@@ -37,18 +57,29 @@ final class Clients {
         "tls-cert",
         properties.tlsCert(),
         file -> client.clientCertificate(file, Objects.requireNonNull(properties.tlsKey())));
+    set(
+        "ssl.bundle",
+        properties.ssl() == null ? null : properties.ssl().bundle(),
+        name ->
+            client.tlsKeys(
+                BundleKeys.named(
+                    "trimaran.cluster.ssl.bundle", name, beans.getBeanProvider(SslBundles.class))));
     set("namespace", properties.namespace(), client::namespace);
     set("timeout", properties.timeout(), client::timeout);
     set("session-ttl", properties.sessionTtl(), client::sessionTtl);
+    beans
+        .getBeanProvider(TrimaranBuilderCustomizer.class)
+        .orderedStream()
+        .forEach(customizer -> customizer.customize(client));
   }
 
   /** A separate class, so that the member's library is loaded only when it is used. */
   static final class Embedded {
     private Embedded() {}
 
-    static EmbeddedMember start(ClusterProperties properties) {
+    static EmbeddedMember start(ClusterProperties properties, BeanFactory beans) {
       MemberBuilder builder =
-          EmbeddedMember.builder().client(client -> configure(client, properties));
+          EmbeddedMember.builder().client(client -> configure(client, properties, beans));
       ClusterProperties.Member member = properties.embedded();
       if (member != null) {
         set(

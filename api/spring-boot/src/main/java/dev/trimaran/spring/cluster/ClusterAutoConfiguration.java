@@ -2,13 +2,15 @@ package dev.trimaran.spring.cluster;
 
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.embedded.EmbeddedMember;
+import dev.trimaran.spring.selection.ClusterCondition;
 import dev.trimaran.spring.selection.ClusterSelection;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -16,7 +18,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -27,8 +28,8 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * Creates the client if a property selects a cluster. Only the nested classes need optional
- * libraries.
+ * Creates the client if a property or a bean selects a cluster. Only the nested classes need
+ * optional libraries.
  */
 @AutoConfiguration
 class ClusterAutoConfiguration {
@@ -39,8 +40,9 @@ class ClusterAutoConfiguration {
   @Bean
   static BeanFactoryPostProcessor trimaranClusterCheck(Environment environment) {
     return factory -> {
-      boolean hasClient = ClusterSelection.hasClient(environment);
-      boolean isEmbedded = ClusterSelection.isEmbedded(environment);
+      var selection = new ClusterSelection(environment, factory);
+      boolean hasClient = selection.hasClient();
+      boolean isEmbedded = selection.isEmbedded();
       var strict =
           new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter());
       Binder.get(environment)
@@ -50,12 +52,12 @@ class ClusterAutoConfiguration {
                 hasClient,
                 "trimaran.cluster properties are set, but they select no cluster:"
                     + " set trimaran.cluster.uri to embedded or to trimaran://HOST");
-            properties.effectiveIn(environment).check(isEmbedded);
+            properties.effectiveIn(selection).check(isEmbedded);
           });
       ClassLoader loader = factory.getBeanClassLoader();
       if (isEmbedded) {
         require("dev.trimaran.embedded.EmbeddedMember", "trimaran-embedded", loader);
-      } else if (hasClient || ClusterSelection.distributesCache(environment)) {
+      } else if (hasClient || selection.distributesCache()) {
         require("dev.trimaran.client.Trimaran", "trimaran-client", loader);
       }
     };
@@ -69,11 +71,17 @@ class ClusterAutoConfiguration {
             + artifact);
   }
 
-  static final class Remote implements Condition {
+  static final class Remote extends ClusterCondition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return ClusterSelection.hasClient(context.getEnvironment())
-          && !ClusterSelection.isEmbedded(context.getEnvironment());
+      return selection(context).hasClient() && !selection(context).isEmbedded();
+    }
+  }
+
+  static final class Embedded extends ClusterCondition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return selection(context).isEmbedded();
     }
   }
 
@@ -84,22 +92,25 @@ class ClusterAutoConfiguration {
   static class WithClient {
     @Bean
     @ConditionalOnMissingBean
-    Trimaran trimaran(ClusterProperties properties, Environment environment) {
-      return Clients.connect(properties.effectiveIn(environment));
+    Trimaran trimaran(
+        ClusterProperties properties,
+        Environment environment,
+        ConfigurableListableBeanFactory beans) {
+      return Clients.connect(properties, new ClusterSelection(environment, beans));
     }
   }
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(EmbeddedMember.class)
-  @ConditionalOnProperty(name = "trimaran.cluster.uri", havingValue = "embedded")
+  @Conditional(Embedded.class)
   @EnableConfigurationProperties(ClusterProperties.class)
   static class WithMember {
     /** The member is never lazy, because the other members need it for their quorum. */
     @Bean
     @Lazy(false)
     @ConditionalOnMissingBean
-    EmbeddedMember trimaranMember(ClusterProperties properties) {
-      return Clients.Embedded.start(properties);
+    EmbeddedMember trimaranMember(ClusterProperties properties, BeanFactory beans) {
+      return Clients.Embedded.start(properties, beans);
     }
 
     /** The member closes its client. */

@@ -8,7 +8,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
@@ -26,6 +25,7 @@ import org.springframework.util.unit.DataSize;
  * @param tlsCa PEM file with the CA certificates used to verify the nodes. Enables TLS.
  * @param tlsCert PEM file with the client certificate. Enables TLS.
  * @param tlsKey PEM file with the unencrypted private key of the client certificate.
+ * @param ssl SSL bundle to use instead of the PEM files.
  * @param namespace Key prefix of maps, counters, jobs and caches. Defaults to "trimaran/".
  * @param timeout Timeout of a request, including its failover. Defaults to 10 seconds.
  * @param sessionTtl Time for which locks survive a crash of this instance. Defaults to 10 seconds.
@@ -43,10 +43,19 @@ record ClusterProperties(
     @Nullable Path tlsCa,
     @Nullable Path tlsCert,
     @Nullable Path tlsKey,
+    @Nullable Ssl ssl,
     @Nullable String namespace,
     @Nullable Duration timeout,
     @Nullable Duration sessionTtl,
     @Nullable Member embedded) {
+
+  /**
+   * Settings for TLS.
+   *
+   * @param bundle Name of an SSL bundle with the trusted certificates and any client certificate.
+   *     Enables TLS.
+   */
+  record Ssl(@Nullable String bundle) {}
 
   /**
    * Settings of an embedded member. Without any, it is a temporary single node.
@@ -81,16 +90,19 @@ record ClusterProperties(
     }
   }
 
-  /** A test cluster replaces the application's own cluster, and has neither TLS nor logins. */
-  ClusterProperties effectiveIn(Environment environment) {
-    if (!ClusterSelection.isTestCluster(environment)) {
+  /**
+   * A test cluster or connection details replace the configured cluster, with its TLS and logins.
+   */
+  ClusterProperties effectiveIn(ClusterSelection selection) {
+    if (!selection.isTestCluster() && !selection.hasDetails()) {
       return this;
     }
     return new ClusterProperties(
-        uri,
+        selection.hasDetails() ? null : uri,
         null,
         etcd,
         redis,
+        null,
         null,
         null,
         null,
@@ -121,6 +133,9 @@ record ClusterProperties(
     Assert.state(
         (tlsCert == null) == (tlsKey == null),
         "trimaran.cluster.tls-cert and trimaran.cluster.tls-key must be set together");
+    Assert.state(
+        ssl == null || (tlsCa == null && tlsCert == null),
+        "set either trimaran.cluster.ssl.bundle or the trimaran.cluster.tls properties");
   }
 
   /** Omits the URIs too, because they can contain passwords. */

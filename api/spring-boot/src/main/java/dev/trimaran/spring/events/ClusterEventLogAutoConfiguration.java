@@ -3,15 +3,16 @@ package dev.trimaran.spring.events;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.spring.selection.ClusterCondition;
 import dev.trimaran.spring.selection.ClusterSelection;
 import java.util.List;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
@@ -25,22 +26,31 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @ConditionalOnBean(EventSerializer.class)
 @Conditional(ClusterEventLogAutoConfiguration.Selected.class)
 class ClusterEventLogAutoConfiguration {
-  static final class Selected implements Condition {
+  static final class Selected extends ClusterCondition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
       // A test cluster sets trimaran.events.endpoints if it runs an event store.
-      return ClusterSelection.hasCluster(context.getEnvironment())
-          && !ClusterSelection.isTestCluster(context.getEnvironment())
+      return selection(context).hasCluster()
+          && !selection(context).isTestCluster()
           && !new OnEventLogProperties().getMatchOutcome(context, metadata).isMatch();
     }
   }
 
   @Bean
   @ConditionalOnMissingBean
-  EventLog eventLog(Trimaran trimaran, Environment environment) {
+  EventLog eventLog(
+      Trimaran trimaran, Environment environment, ConfigurableListableBeanFactory beans) {
     for (String name :
         List.of(
-            "username", "password", "tls", "tls-ca", "tls-cert", "tls-key", "tls-crl", "timeout")) {
+            "username",
+            "password",
+            "tls",
+            "tls-ca",
+            "tls-cert",
+            "tls-key",
+            "tls-crl",
+            "ssl.bundle",
+            "timeout")) {
       if (Binder.get(environment).bind("trimaran.events." + name, String.class).isBound()) {
         throw new IllegalStateException(
             "trimaran.events."
@@ -50,7 +60,7 @@ class ClusterEventLogAutoConfiguration {
       }
     }
     Binder binder = Binder.get(environment);
-    if (ClusterSelection.isEmbedded(environment)
+    if (new ClusterSelection(environment, beans).isEmbedded()
         && !binder.bind("trimaran.cluster.embedded.directory", String.class).isBound()
         && binder.bind("trimaran.events.in-memory", Boolean.class).isBound()) {
       throw new IllegalStateException(

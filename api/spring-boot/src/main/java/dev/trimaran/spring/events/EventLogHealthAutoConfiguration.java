@@ -1,6 +1,7 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.spring.health.Boot4Indicator;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -17,10 +18,10 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean(EventLog.class)
 @ConditionalOnEnabledHealthIndicator("event-log")
 class EventLogHealthAutoConfiguration
-    extends CompositeHealthContributorConfiguration<EventLogHealthIndicator, EventLog> {
+    extends CompositeHealthContributorConfiguration<Boot4Indicator, EventLog> {
 
   EventLogHealthAutoConfiguration() {
-    super(EventLogHealthIndicator::new);
+    super(log -> new Boot4Indicator(new EventLogHealth(log)));
   }
 
   @Bean

@@ -1,14 +1,19 @@
 package dev.trimaran.spring.events;
 
+import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.events.embedded.EmbeddedEvents;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteConfig;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.events.toolkit.remote.TlsFiles;
+import dev.trimaran.spring.ssl.BundleKeys;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.ssl.SslBundles;
 
 /**
  * Opens the event log that the properties describe. An invalid value is reported with the name of
@@ -28,7 +33,7 @@ final class EventLogs {
 
     private Remote() {}
 
-    static EventLog connect(EventStoreProperties properties) {
+    static EventLog connect(EventStoreProperties properties, ObjectProvider<SslBundles> bundles) {
       RemoteConfig config;
       try {
         config = RemoteConfig.of(String.join(",", properties.endpoints()));
@@ -43,7 +48,28 @@ final class EventLogs {
       if (properties.username() != null) {
         config = config.withLogin(properties.username(), properties.password());
       }
-      return RemoteEventLog.connect(withTls(config, properties));
+      String bundle = properties.ssl().bundle();
+      if (bundle == null) {
+        return RemoteEventLog.connect(withTls(config, properties));
+      }
+      if (properties.tlsCa() != null
+          || properties.tlsCert() != null
+          || properties.tlsKey() != null) {
+        throw invalid(
+            "ssl.bundle",
+            bundle,
+            new IllegalArgumentException("remove it, or tls-ca, tls-cert and tls-key"));
+      }
+      var tls =
+          new ClientTls(
+              Optional.empty(), Optional.empty(), Optional.ofNullable(properties.tlsCrl()));
+      try {
+        return RemoteEventLog.connect(
+            config.withClientTls(
+                tls.withKeys(BundleKeys.named(PREFIX + "ssl.bundle", bundle, bundles))));
+      } catch (IOException e) {
+        throw invalid("ssl.bundle", bundle, e);
+      }
     }
 
     /** Adds one property at a time, so that an unusable file is reported under its own property. */

@@ -14,8 +14,10 @@ import org.springframework.context.annotation.Bean;
  * Micrometer.
  */
 @AutoConfiguration(
-    afterName =
-        "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
+    afterName = {
+      "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
+      "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration"
+    })
 @ConditionalOnClass({ProjectionListener.class, MeterRegistry.class})
 @ConditionalOnBean(MeterRegistry.class)
 class EventMetricsAutoConfiguration {

@@ -25,6 +25,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
@@ -36,7 +37,10 @@ import org.springframework.context.annotation.Conditional;
  */
 @AutoConfiguration(
     after = ClusterEventLogAutoConfiguration.class,
-    afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+    afterName = {
+      "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+      "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
+    })
 @ConditionalOnClass(EventLog.class)
 @EnableConfigurationProperties(EventStoreProperties.class)
 class EventStoreAutoConfiguration {
@@ -47,13 +51,13 @@ class EventStoreAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   @Conditional(OnEventLogProperties.class)
-  EventLog eventLog(EventStoreProperties properties) {
+  EventLog eventLog(EventStoreProperties properties, ObjectProvider<SslBundles> bundles) {
     if (properties.inMemory()) {
       return new MemoryEventLog();
     }
     Path directory = properties.directory();
     if (directory == null) {
-      return EventLogs.Remote.connect(properties);
+      return EventLogs.Remote.connect(properties, bundles);
     }
     if (!properties.endpoints().isEmpty()) {
       Set<String> both = Set.of("trimaran.events.endpoints", "trimaran.events.directory");

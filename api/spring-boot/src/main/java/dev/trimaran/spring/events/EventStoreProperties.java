@@ -26,6 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param tlsKey PEM file with the unencrypted private key of the client certificate.
  * @param tlsCrl PEM file with a revocation list. Nodes whose certificates it names are rejected.
  *     Enables TLS.
+ * @param ssl SSL bundle to use instead of the PEM files.
  * @param timeout Total timeout of a call to the cluster or to PostgreSQL, including all retries.
  * @param inMemory Whether to keep events in memory, in a store private to this application context.
  *     Overrides endpoints, directory and postgresql. Intended for tests. A transaction's rollback
@@ -44,10 +45,19 @@ record EventStoreProperties(
     @Nullable Path tlsCert,
     @Nullable Path tlsKey,
     @Nullable Path tlsCrl,
+    @DefaultValue Ssl ssl,
     @DefaultValue("10s") Duration timeout,
     @DefaultValue("false") boolean inMemory,
     @DefaultValue("true") boolean autoStart,
     @DefaultValue Postgresql postgresql) {
+
+  /**
+   * Settings for TLS.
+   *
+   * @param bundle Name of an SSL bundle with the trusted certificates and any client certificate.
+   *     Enables TLS.
+   */
+  record Ssl(@Nullable String bundle) {}
 
   /**
    * Properties for the event log in PostgreSQL.

@@ -16,8 +16,10 @@ import org.springframework.context.annotation.Configuration;
 
 /** Passes a command's trace to its event handlers, through the metadata of the events. */
 @AutoConfiguration(
-    afterName =
-        "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
+    afterName = {
+      "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
+      "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration"
+    })
 @ConditionalOnClass(EventStore.class)
 class EventTracingAutoConfiguration {
 

@@ -49,6 +49,7 @@ final class OnEventLogProperties extends SpringBootCondition {
               "tls-cert",
               "tls-key",
               "tls-crl",
+              "ssl.bundle",
               "in-memory")
           .map(name -> "trimaran.events." + name)
           .filter(name -> binder.bind(name, String.class).isBound())

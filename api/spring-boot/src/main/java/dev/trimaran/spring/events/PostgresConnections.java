@@ -1,6 +1,7 @@
 package dev.trimaran.spring.events;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
@@ -68,12 +69,15 @@ record PostgresConnections(DataSource application, DataSource log, Runnable rele
     static PostgresConnections copy(DataSource application, int size, Duration timeout)
         throws SQLException {
       HikariDataSource original = application.unwrap(HikariDataSource.class);
-      var pool = new HikariDataSource();
+      var pool =
+          new HikariDataSource() {
+            /** The application can change its pool's password while it runs. */
+            @Override
+            public Credentials getCredentials() {
+              return original.getCredentials();
+            }
+          };
       original.copyStateTo(pool);
-      if (original.getCredentialsProvider() == null) {
-        // The application can change its pool's password while it runs.
-        pool.setCredentialsProvider(original::getCredentials);
-      }
       pool.setPoolName("trimaran-events");
       pool.setMaximumPoolSize(size);
       pool.setMinimumIdle(Math.min(2, size));

@@ -82,7 +82,8 @@ class PostgresEventLogAutoConfiguration {
             "tls-ca",
             "tls-cert",
             "tls-key",
-            "tls-crl")) {
+            "tls-crl",
+            "ssl.bundle")) {
       String property = "trimaran.events." + name;
       if (Binder.get(environment).bind(property, Bindable.listOf(String.class)).isBound()) {
         throw new IllegalStateException(

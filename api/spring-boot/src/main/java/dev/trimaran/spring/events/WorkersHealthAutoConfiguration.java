@@ -1,6 +1,7 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.spring.health.Boot4Indicator;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -8,6 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
 
 /** Adds a health indicator for all workers, which Actuator reports as {@code eventWorkers}. */
 @AutoConfiguration(after = EventStoreAutoConfiguration.class)
@@ -16,10 +18,11 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnEnabledHealthIndicator("event-workers")
 class WorkersHealthAutoConfiguration {
 
-  /** It is no default candidate, so that it does not make an application's injection ambiguous. */
-  @Bean(defaultCandidate = false)
+  /** It is a fallback, so that it does not make an application's injection ambiguous. */
+  @Bean
+  @Fallback
   @ConditionalOnMissingBean(name = {"eventWorkersHealthIndicator", "eventWorkersHealthContributor"})
-  WorkersHealthIndicator eventWorkersHealthIndicator(ConfigurableListableBeanFactory beans) {
-    return new WorkersHealthIndicator(beans);
+  Boot4Indicator eventWorkersHealthIndicator(ConfigurableListableBeanFactory beans) {
+    return new Boot4Indicator(new WorkersHealth(beans));
   }
 }

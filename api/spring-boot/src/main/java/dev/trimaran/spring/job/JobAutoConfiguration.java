@@ -2,10 +2,7 @@ package dev.trimaran.spring.job;
 
 import dev.trimaran.client.Trimaran;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -35,16 +32,8 @@ class JobAutoConfiguration {
     }
 
     @Bean
-    static BeanDefinitionRegistryPostProcessor trimaranJobMethods() {
-      return registry -> {
-        if (registry.containsBeanDefinition(PROCESSOR)) {
-          var definition = new RootBeanDefinition(JobMethods.class);
-          definition.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
-          definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
-          registry.removeBeanDefinition(PROCESSOR);
-          registry.registerBeanDefinition(PROCESSOR, definition);
-        }
-      };
+    static JobMethods trimaranJobMethods(ConfigurableListableBeanFactory beans) {
+      return new JobMethods(beans);
     }
   }
 }

@@ -56,7 +56,7 @@ final class JobMethodCheck implements BeanPostProcessor {
         + problem;
   }
 
-  private static Set<Method> annotated(Class<?> type) {
+  static Set<Method> annotated(Class<?> type) {
     if (type.getName().startsWith("org.springframework.")
         || !AnnotationUtils.isCandidateClass(type, OncePerCluster.class)) {
       return Set.of();

@@ -16,8 +16,12 @@ import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
-/** The planned times of a job, and how long this instance waits before it takes part. */
-record JobTiming(Schedule schedule, Duration initialDelay) {
+/**
+ * The planned times of a job, and how long this instance waits before it takes part.
+ *
+ * @param rate the fixed rate, or null if the job has a {@code cron} expression
+ */
+record JobTiming(Schedule schedule, Duration initialDelay, @Nullable Duration rate, String cron) {
 
   /**
    * Returns empty for a disabled schedule, and throws an exception for a schedule without periods.
@@ -44,7 +48,8 @@ record JobTiming(Schedule schedule, Duration initialDelay) {
     }
     Schedule schedule =
         rate == null ? cron(cron, placeholders.apply(annotation.zone())) : Schedule.every(rate);
-    return Optional.of(new JobTiming(schedule, initial == null ? Duration.ZERO : initial));
+    return Optional.of(
+        new JobTiming(schedule, initial == null ? Duration.ZERO : initial, rate, cron));
   }
 
   /** Returns the schedule without the planned times that precede the end of the initial delay. */

@@ -15,6 +15,9 @@ import java.lang.annotation.Target;
  * JobRun#current()} returns its lock. A direct call of the method is an ordinary call, without a
  * lock.
  *
+ * <p>An exception goes to the error handler of the application's scheduler, and the actuator lists
+ * the job among the scheduled tasks.
+ *
  * <p>A {@code @Transactional} method commits before the lock is released. At shutdown, running jobs
  * have {@code spring.lifecycle.timeout-per-shutdown-phase} to finish. The client closes after the
  * beans that use it, which interrupts the remaining jobs and releases all locks. An embedded member

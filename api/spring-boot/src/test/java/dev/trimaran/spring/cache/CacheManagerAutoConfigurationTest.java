@@ -78,11 +78,13 @@ class CacheManagerAutoConfigurationTest {
   }
 
   @Test
-  void aValueThatCannotBeWrittenIsAnErrorThatSaysWhatToDo() {
-    runner.run(context ->
-        assertThatThrownBy(() -> context.getBean(Books.class).thread())
-            .hasMessageContaining("a java.lang.Thread cannot be cached")
-            .hasMessageContaining("implement java.io.Serializable"));
+  void aPropertyMakesAnUncacheableValueAnError() {
+    runner
+        .withPropertyValues("trimaran.cache.fail-on-uncacheable=true")
+        .run(context ->
+            assertThatThrownBy(() -> context.getBean(Books.class).thread())
+                .hasMessageContaining("Books.thread: value is a java.lang.Thread")
+                .hasMessageContaining("define a Codec bean"));
   }
 
   private static Optional<Duration> timeLeft(CacheManager caches, String name) {

@@ -26,7 +26,11 @@ class ClusterCacheTest {
               }
               return true;
             });
-    return new ClusterCache("prices", (DistributedCache<String, Object>) cache, null);
+    return new ClusterCache(
+        "prices",
+        (DistributedCache<Object, Object>) cache,
+        (DistributedCache<String, Object>) cache,
+        TrimaranCacheTest.POLICY);
   }
 
   @Test

@@ -33,6 +33,6 @@ class ClusterKeysTest {
   @Test
   void rejectsAnObjectThatOtherJvmsCannotCompare() {
     assertThatThrownBy(() -> ClusterKeys.of(List.of(new Object())))
-        .hasMessageContaining("use a record");
+        .hasMessageContaining("equals only itself");
   }
 }

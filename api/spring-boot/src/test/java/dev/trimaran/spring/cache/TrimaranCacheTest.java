@@ -15,14 +15,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.cache.Cache;
+import org.springframework.core.env.StandardEnvironment;
 
 /** What Spring's interface of a cache promises. */
 @Timeout(60)
 class TrimaranCacheTest {
 
+  static final CachePolicy POLICY =
+      CachePolicy.of(
+          new CacheProperties(null, null, Map.of(), null, false, false),
+          new DefaultListableBeanFactory(),
+          new StandardEnvironment());
+
   private final TrimaranCaches caches =
-      new TrimaranCaches(new ValueCodec(getClass().getClassLoader()), 8 << 20, null, Map.of());
+      new TrimaranCaches(new ValueCodec(getClass().getClassLoader()), 8 << 20, POLICY);
   private final TrimaranCache cache = caches.getCache("books");
 
   TrimaranCacheTest() throws IOException {}

@@ -68,6 +68,6 @@ class ValueCodecTest {
   @Test
   void theErrorNamesThePartThatCannotBeCopied() {
     assertThatThrownBy(() -> codec.encode(new Box<>(Thread.currentThread())))
-        .hasMessageContaining("Box cannot be cached because of java.lang.Thread");
+        .hasMessageContaining("java.lang.Thread");
   }
 }

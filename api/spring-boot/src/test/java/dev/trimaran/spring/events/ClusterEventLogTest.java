@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.io.loopback.FreePorts;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.mock.env.MockEnvironment;
 
 class ClusterEventLogTest {
@@ -18,11 +19,13 @@ class ClusterEventLogTest {
             .withProperty("trimaran.cluster.uri", "embedded")
             .withProperty("trimaran.events.in-memory", "false");
     try (var client = Trimaran.connect("trimaran://127.0.0.1:" + FreePorts.pick())) {
-      assertThatThrownBy(() -> configuration.eventLog(client, properties))
+      assertThatThrownBy(
+              () -> configuration.eventLog(client, properties, new DefaultListableBeanFactory()))
           .hasMessageContaining("loses its events");
 
       properties.setProperty("trimaran.cluster.embedded.directory", "data");
-      assertThat(configuration.eventLog(client, properties)).isNotNull();
+      assertThat(configuration.eventLog(client, properties, new DefaultListableBeanFactory()))
+          .isNotNull();
     }
   }
 }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** The TLS settings of the starter, and of the toolkit that it configures. */
@@ -92,6 +93,15 @@ class SecureConnectionTest {
               .withPropertyValues(
                   "trimaran.events.endpoints=" + address, "trimaran.events.timeout=1h");
       assertCallFails(runner.withPropertyValues("trimaran.events.tls=true"), "unknown CA");
+      assertCallFails(
+          runner
+              .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
+              .withPropertyValues(
+                  "spring.ssl.bundle.pem.app.truststore.certificate=file:" + authority,
+                  "spring.ssl.bundle.pem.app.keystore.certificate=file:" + app.certificate(),
+                  "spring.ssl.bundle.pem.app.keystore.private-key=file:" + app.key(),
+                  "trimaran.events.ssl.bundle=app"),
+          ADMITTED);
       runner = runner.withPropertyValues("trimaran.events.tls-ca=" + authority);
       assertCallFails(runner, "client certificate");
       runner =

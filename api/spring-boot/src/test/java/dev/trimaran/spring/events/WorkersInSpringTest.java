@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.spring.health.Boot4Indicator;
 import dev.trimaran.testsupport.Await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -50,7 +51,8 @@ class WorkersInSpringTest {
   }
 
   private static Health health(ApplicationContext context) {
-    return Objects.requireNonNull(context.getBean(WorkersHealthIndicator.class).health());
+    return Objects.requireNonNull(
+        context.getBean("eventWorkersHealthIndicator", Boot4Indicator.class).health());
   }
 
   private static void ring(ApplicationContext context) {

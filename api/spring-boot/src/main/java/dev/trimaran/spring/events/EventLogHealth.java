@@ -4,29 +4,24 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
+import dev.trimaran.spring.health.HealthCheck;
+import java.util.Map;
 
 /**
  * Reports an event log as healthy if its last position can be read with an up-to-date
  * (linearizable) read. In a cluster, such a read succeeds only if a majority of the nodes is
  * available.
  */
-final class EventLogHealthIndicator extends AbstractHealthIndicator {
+record EventLogHealth(EventLog log) implements HealthCheck {
 
   private static final Read READ_LAST_EVENT =
       Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate();
 
-  private final EventLog log;
-
-  EventLogHealthIndicator(EventLog log) {
-    super("the event log cannot be read");
-    this.log = log;
-  }
-
   @Override
-  protected void doHealthCheck(Health.Builder health) {
+  public HealthCheck.Result run() {
     long first = log instanceof PostgresEventLog ? PostgresEventLog.FIRST_POSITION : 0;
-    health.up().withDetail("events", Math.max(0, log.read(READ_LAST_EVENT).last() + 1 - first));
+    return new HealthCheck.Result(
+        HealthCheck.Status.UP,
+        Map.of("events", Math.max(0, log.read(READ_LAST_EVENT).last() + 1 - first)));
   }
 }

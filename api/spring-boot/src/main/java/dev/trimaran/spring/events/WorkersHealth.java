@@ -6,35 +6,36 @@ import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
 import dev.trimaran.events.toolkit.status.WorkerException;
+import dev.trimaran.spring.health.HealthCheck;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
 
 /**
  * Is down if a projection, a process manager or a handler has stopped or hangs. A stuck stream or
  * an outage appears only in the details, because restarting the application would not help.
  */
-final class WorkersHealthIndicator extends AbstractHealthIndicator {
-  private final ConfigurableListableBeanFactory beans;
-
-  WorkersHealthIndicator(ConfigurableListableBeanFactory beans) {
-    this.beans = beans;
-  }
-
+record WorkersHealth(ConfigurableListableBeanFactory beans) implements HealthCheck {
   @Override
-  protected void doHealthCheck(Health.Builder health) {
-    health.up();
+  public HealthCheck.Result run() {
+    Map<String, Optional<? extends Throwable>> failures = new LinkedHashMap<>();
     all(beans.getBean(RunningHandlers.class).all(), HandlerWorker.class)
-        .forEach((name, worker) -> add(health, "handler " + worker.name(), worker.failure()));
+        .forEach((name, worker) -> failures.put("handler " + worker.name(), worker.failure()));
     all(beans.getBean(RunningProjections.class).all(), RunningProjection.class)
-        .forEach((name, worker) -> add(health, "projection " + name, worker.failure()));
+        .forEach((name, worker) -> failures.put("projection " + name, worker.failure()));
     for (ProcessWorker<?, ?> worker :
         all(beans.getBean(RunningProcesses.class).all(), ProcessWorker.class).values()) {
-      add(health, "process " + worker.name(), worker.failure());
+      failures.put("process " + worker.name(), worker.failure());
     }
+    Map<String, String> details = new LinkedHashMap<>();
+    failures.forEach((worker, failure) ->
+        details.put(worker, failure.map(Throwable::toString).orElse("running")));
+    boolean isDown =
+        failures.values().stream().flatMap(Optional::stream).anyMatch(WorkersHealth::needsRestart);
+    return new HealthCheck.Result(
+        isDown ? HealthCheck.Status.DOWN : HealthCheck.Status.UP, details);
   }
 
   /** Adds the workers that the application has started as beans. */
@@ -44,15 +45,8 @@ final class WorkersHealthIndicator extends AbstractHealthIndicator {
     return all;
   }
 
-  private static void add(
-      Health.Builder health, String worker, Optional<? extends Throwable> failure) {
-    health.withDetail(worker, failure.map(Throwable::toString).orElse("running"));
-    if (failure
-        .filter(cause ->
-            cause instanceof WorkerException
-                || (cause instanceof ProjectionException && Projector.isPermanent(cause)))
-        .isPresent()) {
-      health.down();
-    }
+  private static boolean needsRestart(Throwable cause) {
+    return cause instanceof WorkerException
+        || (cause instanceof ProjectionException && Projector.isPermanent(cause));
   }
 }

@@ -1,0 +1,75 @@
+package dev.trimaran.spring.graph;
+
+import dev.trimaran.base.codec.Encoder;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes one graph. Each value starts with a tag: null, a reference to an earlier object, the name
+ * and shape of a new form, or the number of an earlier form.
+ */
+final class GraphWriter {
+  static final int NULL = 0;
+  static final int REFERENCE = 1;
+  static final int NEW_FORM = 2;
+  static final int FIRST_FORM = 3;
+
+  /** The longest chain of references that is followed. */
+  static final int MAX_DEPTH = 1000;
+
+  final Encoder bytes = new Encoder(256);
+  final Forms forms;
+  private final Map<String, Integer> formNumbers = new HashMap<>();
+  private final IdentityHashMap<Object, Integer> objectNumbers = new IdentityHashMap<>();
+  private int objects;
+  private int depth;
+
+  GraphWriter(Forms forms) {
+    this.forms = forms;
+  }
+
+  /** Writes a value. A failure reports {@code step} as part of its path. */
+  void write(@Nullable Object original, String step) {
+    if (original == null) {
+      bytes.varint(NULL);
+      return;
+    }
+    Object value = LazyAssociations.withoutProxy(original);
+    Integer earlier = objectNumbers.get(value);
+    if (earlier != null) {
+      bytes.varint(REFERENCE).varint(earlier);
+      return;
+    }
+    try {
+      if (++depth > MAX_DEPTH) {
+        throw new UncacheableException(" is nested more than " + MAX_DEPTH + " levels deep", null);
+      }
+      Form form = forms.of(value);
+      Integer number = formNumbers.putIfAbsent(form.name(), formNumbers.size());
+      if (number == null) {
+        bytes.varint(NEW_FORM).string(form.name()).varint(form.shape());
+      } else {
+        bytes.varint((long) FIRST_FORM + number);
+      }
+      form.write(value, this);
+      depth--;
+    } catch (UncacheableException e) {
+      throw e.inside(step);
+    }
+  }
+
+  void writeAll(List<? extends @Nullable Object> values, String step) {
+    bytes.varint(values.size());
+    for (Object value : values) {
+      write(value, step);
+    }
+  }
+
+  /** Numbers an object for later references. The reader must number it at the same point. */
+  void register(Object value) {
+    objectNumbers.put(value, objects++);
+  }
+}

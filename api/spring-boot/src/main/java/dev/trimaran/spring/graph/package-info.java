@@ -1,0 +1,16 @@
+/**
+ * Copies an object graph into bytes and back, field by field, for Spring's caches.
+ *
+ * <pre>
+ * value ─► GraphWriter ─► bytes ─► GraphReader ─► copy ─► Comparison with the value
+ *               └──────► Forms ◄───────┘
+ * </pre>
+ *
+ * A <em>form</em> writes and reads the objects of one class. The bytes name each form and the shape
+ * of its class. A name can only select a form that this JVM already has, so the data never loads a
+ * class. See {@code docs/internals/values.md}.
+ */
+@NullMarked
+package dev.trimaran.spring.graph;
+
+import org.jspecify.annotations.NullMarked;
