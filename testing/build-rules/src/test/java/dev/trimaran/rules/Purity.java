@@ -181,13 +181,18 @@ final class Purity {
         .and(withoutConcurrencyOrNetwork(base));
   }
 
-  /** File channels are allowed, because the JDK has no other way to sync a directory. */
+  /**
+   * File channels are allowed, because the JDK has no other way to sync a directory. The comparison
+   * of values only inspects an application's URLs and atomic references.
+   */
   private static ArchRule withoutConcurrencyOrNetwork(String base) {
     return ArchRuleDefinition.noClasses()
         .that()
         .resideInAPackage(base + "..")
         .and()
         .resideOutsideOfPackages(base + ".tls", base + ".hosting")
+        .and()
+        .doNotHaveFullyQualifiedName(base + ".reflect.Comparison")
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAnyPackage(

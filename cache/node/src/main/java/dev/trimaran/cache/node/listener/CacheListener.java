@@ -15,7 +15,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
-import io.netty.util.concurrent.Ticker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -34,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +63,7 @@ public final class CacheListener {
                   + " or redis-cli --tls\r\n");
 
   private final EventLoop loop;
-  private final Ticker ticker;
+  private final LongSupplier nanoTime;
   private final Transport transport;
   private final RequestHandler commands;
   private final Consumer<Throwable> onFailure;
@@ -102,7 +102,7 @@ public final class CacheListener {
     this.heap = heap;
     inputs = new InputPool(heap);
     this.loop = loop;
-    ticker = loop.ticker();
+    nanoTime = Transport.clockOf(loop);
     this.transport = transport;
     this.commands = commands;
     this.onFailure = onFailure;
@@ -430,7 +430,7 @@ public final class CacheListener {
   }
 
   long nanoTime() {
-    return ticker.nanoTime();
+    return nanoTime.getAsLong();
   }
 
   void scheduleResume(Connection connection) {

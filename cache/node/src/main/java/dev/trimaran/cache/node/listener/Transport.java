@@ -22,6 +22,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.Locale;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.LongSupplier;
 
 /** The I/O mechanism used to serve sockets. */
 public enum Transport {
@@ -100,6 +101,11 @@ public enum Transport {
           case AUTO, NIO -> NioIoHandler.newFactory();
         };
     return SocketLoop.create(factory, threads);
+  }
+
+  /** Returns a loop's time in nanoseconds, which a simulation controls. */
+  static LongSupplier clockOf(EventLoop loop) {
+    return HAS_NETTY_4_2 ? () -> loop.ticker().nanoTime() : System::nanoTime;
   }
 
   public Class<? extends SocketChannel> channel() {
