@@ -290,7 +290,8 @@ public final class EventServer implements AutoCloseable {
   private EventWriter writer(RaftHost host) {
     var truncation = new Truncation(node.reader(), host.world().randomness());
     var idempotent = new IdempotentWriter(node.writer(), node.reader());
-    return new EncryptingWriter(new UndeletingWriter(idempotent, node.reader(), truncation), vault);
+    return new EncryptingWriter(
+        new UndeletingWriter(idempotent, node.reader(), truncation), vault, node.reader());
   }
 
   private GroupContext ports(RaftHost host) {

@@ -50,6 +50,31 @@ public final class PostgresServer implements AutoCloseable {
     if (command(directory, "initdb", init).start().waitFor() != 0) {
       throw new IOException("initdb failed: " + Files.readString(directory.resolve("log")));
     }
+    return serve(directory, port, settings);
+  }
+
+  /** Starts a streaming standby of this server. The arguments are as for {@link #start}. */
+  public PostgresServer standby(Path home, int ownPort) throws IOException, InterruptedException {
+    run(home, "pg_basebackup", "-D", home.resolve("data").toString(), "-R", "-N", "-cfast");
+    return serve(home, ownPort, "fsync=off");
+  }
+
+  /**
+   * Runs a client program, such as {@code pg_dump}, against this server. It may write to {@code
+   * home}.
+   */
+  public void run(Path home, String program, String... flags)
+      throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of("-h127.0.0.1", "-p" + port, "-Utest"));
+    arguments.addAll(List.of(flags));
+    if (command(home, program, arguments).start().waitFor() != 0) {
+      throw new IOException(program + " failed: " + Files.readString(home.resolve("log")));
+    }
+  }
+
+  private static PostgresServer serve(Path directory, int port, String... settings)
+      throws IOException, InterruptedException {
+    String data = directory.resolve("data").toString();
     List<String> arguments = new ArrayList<>(List.of("-D", data, "-p" + port, "-h127.0.0.1"));
     arguments.add("--unix_socket_directories=");
     Stream.of(settings).map(setting -> "--" + setting).forEach(arguments::add);
@@ -60,8 +85,12 @@ public final class PostgresServer implements AutoCloseable {
 
   /**
    * Returns the directory of the newest version's programs, or skips the test like {@link #start}.
+   * The environment variable {@code PG_BIN} selects another directory.
    */
   public static Path binaries() throws IOException {
+    if (System.getenv("PG_BIN") != null) {
+      return Path.of(System.getenv("PG_BIN"));
+    }
     try (Stream<Path> versions = Files.isDirectory(PACKAGES) ? Files.list(PACKAGES) : Stream.of()) {
       return versions
           .map(version -> version.resolve("bin"))

@@ -79,6 +79,11 @@ public final class LazyEventLog implements EventLog {
   }
 
   @Override
+  public boolean forget(String subject) {
+    return call(used -> used.log().forget(subject));
+  }
+
+  @Override
   public Page read(Read read) {
     return call(used -> {
       Page page = used.log().read(used.isCaughtUp().get() ? read : read.upToDate());

@@ -98,7 +98,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                   ids.stream().collect(Collectors.toUnmodifiableSet()),
                   directory.resolve("n" + self.value()),
                   network.forNode(self),
-                  names.get(node)));
+                  names.get(node),
+                  null));
     } finally {
       lock.unlock();
     }

@@ -1,6 +1,8 @@
 package dev.trimaran.events.embedded;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.file.TextInput;
+import dev.trimaran.events.node.vault.MasterKeys;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event store that runs inside this process as a durable single-node cluster, without opening a
@@ -49,10 +52,38 @@ public final class EmbeddedEvents implements EventLog {
    *     problem
    */
   public static EmbeddedEvents start(Path directory) throws IOException {
+    return open(directory, null);
+  }
+
+  /**
+   * Opens a store that can {@linkplain #forget erase personal data}. From then on, the store does
+   * not open without its master key.
+   *
+   * @param masterKeyFile a file with 64 hexadecimal digits, as {@code openssl rand -hex 32} prints
+   *     them. Keep it apart from the directory and its backups
+   * @throws IOException if the directory or the key cannot be used
+   */
+  public static EmbeddedEvents start(Path directory, Path masterKeyFile) throws IOException {
+    MasterKeys keys;
+    try {
+      keys =
+          MasterKeys.parse(
+              TextInput.lines(masterKeyFile).stream()
+                  .map(String::strip)
+                  .filter(line -> !line.isEmpty())
+                  .toList());
+    } catch (IllegalArgumentException e) {
+      throw new IOException(
+          masterKeyFile + " does not contain a valid master key: " + e.getMessage(), e);
+    }
+    return open(directory, keys);
+  }
+
+  private static EmbeddedEvents open(Path directory, @Nullable MasterKeys keys) throws IOException {
     String name = InProcessServerBuilder.generateName();
     var context =
         new EmbeddedNode.EmbeddedNodeContext(
-            SELF, Set.of(SELF), directory, new LocalNetwork().forNode(SELF), name);
+            SELF, Set.of(SELF), directory, new LocalNetwork().forNode(SELF), name, keys);
     EmbeddedNode node = EmbeddedNode.start(context);
     try {
       node.ready().join();
@@ -81,6 +112,11 @@ public final class EmbeddedEvents implements EventLog {
   @Override
   public void truncate(String stream, long before) {
     log.truncate(stream, before);
+  }
+
+  @Override
+  public boolean forget(String subject) {
+    return log.forget(subject);
   }
 
   @Override

@@ -7,7 +7,11 @@ import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.log.EventLogContext;
 import dev.trimaran.events.node.log.EventLogService;
+import dev.trimaran.events.node.vault.DecryptingReader;
 import dev.trimaran.events.node.vault.EncryptingWriter;
+import dev.trimaran.events.node.vault.MasterKeys;
+import dev.trimaran.events.node.vault.SubjectsService;
+import dev.trimaran.events.node.vault.Vault;
 import dev.trimaran.events.node.write.IdempotentWriter;
 import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.events.node.write.UndeletingWriter;
@@ -36,8 +40,11 @@ final class EmbeddedNode implements AutoCloseable {
   private final RaftGroups groups;
   private final EventNode node;
   private final Server server;
+  private final @Nullable Vault vault;
 
-  private EmbeddedNode(FileDisk disk, RaftGroups groups, EventNode node, Server server) {
+  private EmbeddedNode(
+      FileDisk disk, RaftGroups groups, EventNode node, @Nullable Vault vault, Server server) {
+    this.vault = vault;
     this.disk = disk;
     this.groups = groups;
     this.node = node;
@@ -46,7 +53,12 @@ final class EmbeddedNode implements AutoCloseable {
 
   /** The identity, directory and network of a node. */
   record EmbeddedNodeContext(
-      NodeId self, Set<NodeId> all, Path directory, Network network, String name) {}
+      NodeId self,
+      Set<NodeId> all,
+      Path directory,
+      Network network,
+      String name,
+      @Nullable MasterKeys masterKeys) {}
 
   /**
    * Starts the node from the state in its directory. The node is started from a daemon thread, so
@@ -89,7 +101,14 @@ final class EmbeddedNode implements AutoCloseable {
     FileDisk disk = FileDisk.open(context.directory(), context.self().toString());
     RaftGroups groups = null;
     EventNode node = null;
+    Vault vault = null;
     try {
+      if (context.masterKeys() == null && Vault.existsOn(disk)) {
+        throw new IOException(
+            "the event store in "
+                + context.directory()
+                + " has encrypted personal data; open it with the same master key file as before");
+      }
       World world =
           new World(
               new SystemClock(),
@@ -101,27 +120,38 @@ final class EmbeddedNode implements AutoCloseable {
       RaftNodeConfig raft =
           RaftNodeConfig.of(context.self(), EventNodeConfig.EMBEDDED_CLUSTER, context.all());
       node = EventNode.start(groups, world, EventNodeConfig.of(raft));
-      return new EmbeddedNode(disk, groups, node, serve(context.name(), node, world));
+      if (context.masterKeys() != null) {
+        vault = Vault.start(groups, raft, context.masterKeys(), () -> "");
+        vault.verify();
+      }
+      return new EmbeddedNode(disk, groups, node, vault, serve(context.name(), node, vault, world));
     } catch (IOException | RuntimeException | Error e) {
-      stop(disk, groups, node);
+      stop(disk, groups, node, vault);
       throw e;
     }
   }
 
-  private static Server serve(String name, EventNode node, World world) throws IOException {
+  private static Server serve(String name, EventNode node, @Nullable Vault vault, World world)
+      throws IOException {
     var truncation = new Truncation(node.reader(), world.randomness());
     var known = new IdempotentWriter(node.writer(), node.reader());
+    var decrypting =
+        vault == null
+            ? null
+            : new DecryptingReader(node.reader(), node.links(), node.queries(), vault);
     var ports =
         new EventLogContext(
-            node.reader(),
-            node.queries(),
-            new EncryptingWriter(new UndeletingWriter(known, node.reader(), truncation), null),
+            decrypting == null ? node.reader() : decrypting,
+            decrypting == null ? node.queries() : decrypting,
+            new EncryptingWriter(
+                new UndeletingWriter(known, node.reader(), truncation), vault, node.reader()),
             truncation,
             node.raft()::readIndex,
             world.clock());
     return InProcessServerBuilder.forName(name)
         .directExecutor()
         .addService(new EventLogService(ports))
+        .addService(new SubjectsService(vault))
         .build()
         .start();
   }
@@ -141,10 +171,12 @@ final class EmbeddedNode implements AutoCloseable {
   }
 
   @SuppressWarnings("try") // the resources are only closed
-  private static void stop(FileDisk disk, @Nullable RaftGroups groups, @Nullable EventNode node) {
+  private static void stop(
+      FileDisk disk, @Nullable RaftGroups groups, @Nullable EventNode node, @Nullable Vault vault) {
     try (disk;
         groups;
-        node) {
+        node;
+        vault) {
       // Closes the resources in reverse order. The directory is unlocked even if closing another
       // resource fails.
     }
@@ -154,7 +186,7 @@ final class EmbeddedNode implements AutoCloseable {
   @Override
   public void close() {
     server.shutdown();
-    stop(disk, groups, node);
+    stop(disk, groups, node, vault);
     server.shutdownNow();
   }
 }

@@ -63,7 +63,7 @@ class LostAnswersTest {
     node =
         EmbeddedNode.start(
             new EmbeddedNode.EmbeddedNodeContext(
-                SELF, Set.of(SELF), directory, network, "lost-answers"));
+                SELF, Set.of(SELF), directory, network, "lost-answers", null));
     node.ready().join();
   }
 

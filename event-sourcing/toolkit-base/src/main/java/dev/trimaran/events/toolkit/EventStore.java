@@ -72,7 +72,8 @@ public final class EventStore implements AutoCloseable {
     this.retries = retries;
     this.snapshots = snapshots;
     this.extensions = extensions;
-    this.handler = new CommandHandler(log, extensions.writer(), retries, snapshots);
+    var commands = new CommandHandler(log, extensions.writer(), retries, snapshots);
+    this.handler = extensions.handlers() == null ? commands.savingOnlyAfterWrites() : commands;
   }
 
   /**
@@ -136,15 +137,16 @@ public final class EventStore implements AutoCloseable {
 
   /**
    * Returns a store with the same serializer, retry policy and {@linkplain #withContext context
-   * function} on another log, such as a view that appends in the application's transaction. It
-   * keeps no snapshots and has no listeners or event handlers.
+   * function} on another log, such as a view that appends in the application's transaction. It uses
+   * the same snapshots, but saves one only after a command has appended, so that a read takes no
+   * lock. It has no listeners or event handlers.
    */
   public EventStore withLog(EventLog other) {
     return new EventStore(
         other,
         events,
         retries,
-        Snapshots.NONE,
+        snapshots,
         new Extensions(List.of(), List.of(), extensions.writer(), null, extensions.tags()));
   }
 
@@ -323,6 +325,11 @@ public final class EventStore implements AutoCloseable {
       id = UUID.randomUUID();
     }
     return log.append(Append.to(stream, expected, proposed));
+  }
+
+  /** Erases a person's events and snapshots; see {@link EventLog#forget}. */
+  public boolean forget(String subject) {
+    return log.forget(subject);
   }
 
   /** Returns all events of a stream, oldest first. */

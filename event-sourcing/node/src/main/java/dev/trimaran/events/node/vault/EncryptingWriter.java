@@ -1,10 +1,15 @@
 package dev.trimaran.events.node.vault;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.ProposedEvent;
+import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,6 +37,11 @@ public final class EncryptingWriter implements EventWriter {
   /** A source of the subjects' encryption keys. Each call takes a round trip between nodes. */
   interface KeySource {
     DataKey keyFor(String subject) throws IOException;
+
+    /** Returns whether the subject's event at a position can still be decrypted. */
+    default boolean canDecrypt(String subject, long position) throws IOException {
+      return true;
+    }
   }
 
   /**
@@ -39,9 +49,10 @@ public final class EncryptingWriter implements EventWriter {
    *
    * @param vault the key store, or null if no master key is configured. Without a key store, events
    *     that name a data subject are rejected
+   * @param reader reads events without decrypting them
    */
-  public EncryptingWriter(EventWriter writer, @Nullable Vault vault) {
-    this(writer, source(vault));
+  public EncryptingWriter(EventWriter writer, @Nullable Vault vault, EventReader reader) {
+    this(writer, vault == null ? null : new StoredKeys(vault, reader));
   }
 
   EncryptingWriter(EventWriter writer, @Nullable KeySource source) {
@@ -49,8 +60,36 @@ public final class EncryptingWriter implements EventWriter {
     this.source = source;
   }
 
-  private static @Nullable KeySource source(@Nullable Vault vault) {
-    return vault == null ? null : vault::keyFor;
+  private record StoredKeys(Vault vault, EventReader reader) implements KeySource {
+    @Override
+    public DataKey keyFor(String subject) throws IOException {
+      return vault.keyFor(subject);
+    }
+
+    @Override
+    public boolean canDecrypt(String subject, long position) throws IOException {
+      for (RecordedEvent event : reader.readAll(position, Direction.FORWARDS, 1, 1).events()) {
+        byte[] data = event.event().data();
+        if (event.position() == position && Envelope.isSealed(data)) {
+          return vault.find(subject, Envelope.key(data)) != null;
+        }
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Rejects a snapshot whose subject was erased after its events had been read, because a new key
+   * would keep it readable. This runs after the key was chosen, so any later erasure deletes that
+   * key.
+   */
+  private void checkSource(ProposedEvent event) throws IOException {
+    long position = SubjectDocument.derivedFrom(event.metadata());
+    if (position >= 0
+        && !requireNonNull(source)
+            .canDecrypt(requireNonNull(SubjectDocument.subject(event.metadata())), position)) {
+      throw new IllegalArgumentException("the event is derived from data that has been erased");
+    }
   }
 
   @Override
@@ -102,6 +141,7 @@ public final class EncryptingWriter implements EventWriter {
       ProposedEvent event = append.events().get(i);
       ProposedEvent encrypted = encrypt(event, keys);
       if (encrypted != event) {
+        checkSource(event);
         events = events == null ? new ArrayList<>(append.events()) : events;
         events.set(i, encrypted);
       }
@@ -114,7 +154,8 @@ public final class EncryptingWriter implements EventWriter {
     if (keys == null) {
       throw new IllegalArgumentException(
           "the event's metadata has a $subject, but this event store has no master key for"
-              + " encryption; start its nodes with --events-master-key-file");
+              + " encryption; start its nodes with --events-master-key-file,"
+              + " or give an embedded store a master key file");
     }
     return keys.keyFor(subject);
   }

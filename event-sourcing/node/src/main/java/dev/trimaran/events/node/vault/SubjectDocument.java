@@ -17,6 +17,7 @@ final class SubjectDocument {
 
   static final String SUBJECT = "$subject";
   static final String SHREDDED = "$shredded";
+  private static final String DERIVED_FROM = "$derivedFrom";
 
   /** The length of a JSON Unicode escape sequence. */
   private static final int ESCAPE_BYTES = 6;
@@ -59,6 +60,13 @@ final class SubjectDocument {
     ObjectNode document = mentionsSubject(metadata) ? read(metadata) : null;
     JsonNode subject = document == null ? null : document.get(SUBJECT);
     return subject == null || !subject.isString() ? null : subject.stringValue();
+  }
+
+  /** Returns the position of the event whose personal data this event copies, or -1. */
+  static long derivedFrom(byte[] metadata) {
+    ObjectNode document =
+        new String(metadata, UTF_8).contains(DERIVED_FROM) ? read(metadata) : null;
+    return document == null ? -1 : document.path(DERIVED_FROM).asLong(-1);
   }
 
   /** Returns the metadata with {@code $shredded} added, for an event whose key was deleted. */

@@ -49,7 +49,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
       throw Status.FAILED_PRECONDITION
           .withDescription(
               "this event store does not encrypt personal data; start its nodes with"
-                  + " --events-master-key-file")
+                  + " --events-master-key-file, or give an embedded store a master key file")
           .asRuntimeException();
     }
     return vault;

@@ -161,7 +161,7 @@ public final class Vault implements AutoCloseable {
    * blocks to catch up, because the keys may have been rewrapped while this node was down. It
    * checks once per start, so that a key from a wrong node cannot stop the running nodes.
    */
-  private void verify() throws IOException {
+  public void verify() throws IOException {
     if (isVerified()) {
       return;
     }

@@ -42,8 +42,9 @@ final class LogModel {
   }
 
   List<Append> appends(int count) {
+    long known = Samples.lastPosition(model);
     for (int i = 0; i < count; i++) {
-      sent.add(i == 0 ? Samples.all(Samples.any(stream(), event("A"))) : append());
+      sent.add(i == 0 ? Samples.all(Samples.any(stream(), event("A"))) : append(known));
       expected.add(model.append(sent.getLast()));
     }
     return List.copyOf(sent.subList(sent.size() - count, sent.size()));
@@ -68,13 +69,16 @@ final class LogModel {
     return appends;
   }
 
-  private Append append() {
+  /**
+   * A condition cannot have read beyond {@code known}, because the later events are not committed
+   * yet.
+   */
+  private Append append(long known) {
     return switch (random.nextInt(10)) {
       case 0 -> pick(sent);
       case 1 -> Samples.all(pick(pick(sent).writes()), write(stream()));
       case 2 -> Append.limit(stream(), 1 + random.nextInt(3));
-      case 3, 4 ->
-          Samples.unless(query(), Samples.lastPosition(model) - random.nextInt(4), write(stream()));
+      case 3, 4 -> Samples.unless(query(), known - random.nextInt(4), write(stream()));
       case 5 -> {
         String twice = stream();
         yield Samples.all(write(twice), write(stream()), write(twice));

@@ -3,7 +3,7 @@ package dev.trimaran.events.testkit.contract;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 
-class MemoryEventLogTest extends EventLogContract implements HandlerContract {
+class MemoryEventLogTest extends EventLogContract implements HandlerContract, ErasureContract {
 
   private final EventLog log = new MemoryEventLog();
 

@@ -61,7 +61,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract against a real PostgreSQL, and the behavior that only this log has. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class PostgresEventLogIT extends EventLogContract implements HandlerContract {
+final class PostgresEventLogIT extends EventLogContract
+    implements HandlerContract, ErasureContract {
 
   private static final Duration DAY = Duration.ofDays(1);
   private static final Read EVERYTHING = Read.matching(EventQuery.ALL);
@@ -106,8 +107,8 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
           }
           assertThat(number("SELECT count(DISTINCT xmin::text) FROM " + schema + ".events"))
               .isEqualTo(6);
-          for (Append alone : model.appends(100)) {
-            model.check(alone, log.append(alone));
+          for (int round = 0; round < 30; round++) {
+            model.appends(4).forEach(alone -> model.check(alone, log.append(alone)));
           }
           model.checkReads(log);
         });
@@ -167,7 +168,9 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
       written(view, one("a"));
       assertThat(stream(view, "a")).hasSize(1);
       assertThat(number(first, "SELECT current_setting('lock_timeout')")).isZero();
-      rejects(Kind.UNAVAILABLE, "lockTimeout", () -> log.append(first("b")));
+      rejects(Kind.UNAVAILABLE, "open transaction", () -> log.append(first("b")));
+      assertThatThrownBy(async(() -> log.append(first("b")))::get)
+          .hasMessageContaining("(lockTimeout)");
       rejects(Kind.UNAVAILABLE, "lockTimeout", () -> log.inTransaction(second).append(one("b")));
       first.rollback();
       assertThat(log.awaitBeyond(-1, Duration.ZERO)).isFalse();
@@ -186,7 +189,7 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
     try (Connection frozen = DriverManager.getConnection(server.url())) {
       frozen.setAutoCommit(false);
       written(log.inTransaction(frozen), one("a"));
-      assertThat(written(log, one("b")).position()).isEqualTo(100);
+      assertThat(async(() -> written(log, one("b"))).get().position()).isEqualTo(100);
       assertThatThrownBy(frozen::commit).isInstanceOf(SQLException.class);
     }
   }
@@ -208,8 +211,11 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
       lossy.setConnectionInitSql("SET synchronous_commit = off");
       rejects(Kind.INVALID, "synchronous_commit", () -> PostgresEventLog.open(lossy));
       dirty.setAutoCommit(false);
-      dirty.setConnectionInitSql("CREATE TEMPORARY TABLE pending ()");
-      rejects(Kind.INVALID, "open transaction", () -> PostgresEventLog.open(dirty));
+      dirty.setSchema("information_schema");
+      written(PostgresEventLog.open(dirty), one("a"));
+      try (Connection same = dirty.getConnection()) {
+        assertThat(same.getSchema()).isEqualTo("information_schema");
+      }
     }
   }
 
@@ -393,7 +399,6 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
     reader.read(EVERYTHING);
     server.execute("TRUNCATE restored.events");
     rejects(Kind.INVALID, "lost events", () -> reader.read(EVERYTHING));
-    written(writer, one("a"));
     rejects(Kind.INVALID, "lost events", () -> writer.append(one("a")));
   }
 
@@ -449,7 +454,7 @@ final class PostgresEventLogIT extends EventLogContract implements HandlerContra
   @Test
   void rejectsUnsupportedRequestsAndSettings() {
     Map.of(
-            "crypto-shredding", document("a", "{}", "{\"$subject\":\"ann\"}"),
+            "1 to 1024 bytes", document("a", "{}", "{\"$subject\":7}"),
             "$maxAge", document("$$a", "{\"$maxAge\":1}", ""),
             "$acl", document("$$a", "{\"$acl\":{}}", ""),
             "JSON object", document("$$a", "[", ""),

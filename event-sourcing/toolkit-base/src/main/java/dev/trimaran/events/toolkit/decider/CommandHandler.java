@@ -32,6 +32,7 @@ public final class CommandHandler {
   private final EventSerializer events;
   private final RetryPolicy retries;
   private final SnapshotStore snapshots;
+  private final boolean savesAfterReads;
 
   /** Creates a handler that does not use snapshots. */
   public CommandHandler(EventLog log, EventSerializer events, RetryPolicy retries) {
@@ -40,10 +41,31 @@ public final class CommandHandler {
 
   public CommandHandler(
       EventLog log, EventSerializer events, RetryPolicy retries, Snapshots snapshots) {
+    this(log, events, retries, new SnapshotStore(log, snapshots), true);
+  }
+
+  private CommandHandler(
+      EventLog log,
+      EventSerializer events,
+      RetryPolicy retries,
+      SnapshotStore snapshots,
+      boolean savesAfterReads) {
     this.log = log;
     this.events = events;
     this.retries = retries;
-    this.snapshots = new SnapshotStore(log, snapshots);
+    this.snapshots = snapshots;
+    this.savesAfterReads = savesAfterReads;
+  }
+
+  /** Returns a handler that saves a due snapshot only after a command has appended events. */
+  public CommandHandler savingOnlyAfterWrites() {
+    return new CommandHandler(log, events, retries, snapshots, false);
+  }
+
+  private void saveAfterRead(Fold<?, ?> fold) {
+    if (savesAfterReads) {
+      fold.saveSnapshotIfDue(snapshots);
+    }
   }
 
   /**
@@ -79,7 +101,7 @@ public final class CommandHandler {
       }
       List<E> newEvents = decider.decide(command, fold.state());
       if (newEvents.isEmpty()) {
-        fold.saveSnapshotIfDue(snapshots);
+        saveAfterRead(fold);
         return new Decision<>(newEvents, fold.state(), fold.position());
       }
       // Evolve before appending, so that an event never reaches the log if evolve() throws for it.
@@ -107,7 +129,7 @@ public final class CommandHandler {
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
     Fold<S, E> fold = fold(new Scope.Stream(stream), decider);
     fold.catchUp(null);
-    fold.saveSnapshotIfDue(snapshots);
+    saveAfterRead(fold);
     return fold.state();
   }
 

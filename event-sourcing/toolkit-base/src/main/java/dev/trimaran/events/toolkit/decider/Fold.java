@@ -62,6 +62,11 @@ final class Fold<S, E> {
    */
   private final Set<String> subjects = new HashSet<>();
 
+  /**
+   * The position of the first event or snapshot with a subject. Any erasure since has erased it.
+   */
+  private long firstWithSubject = -1;
+
   private @Nullable RecordedEvent lastAppliedEvent;
   private boolean found;
   private long eventsRead;
@@ -136,6 +141,7 @@ final class Fold<S, E> {
       commands = stored.commands();
       if (stored.subject() != null) {
         subjects.add(stored.subject());
+        firstWithSubject = stored.derivedFrom();
       }
     }
     List<RecordedEvent> rest = page.events().subList(1, page.events().size());
@@ -202,6 +208,7 @@ final class Fold<S, E> {
     commands.add(event.id());
     String subject = subjects.size() < 2 ? Subject.of(event) : null;
     if (subject != null) {
+      firstWithSubject = subjects.isEmpty() ? event.position() : firstWithSubject;
       subjects.add(subject);
     }
     eventsRead++;
@@ -230,7 +237,9 @@ final class Fold<S, E> {
     }
     String subject = subjects.isEmpty() ? null : subjects.iterator().next();
     return snapshots.save(
-        name, new Snapshot<>(state, event.revision(), event.id(), position, commands, subject));
+        name,
+        new Snapshot<>(
+            state, event.revision(), event.id(), position, commands, subject, firstWithSubject));
   }
 
   /** Returns the state after applying additional events, without modifying this fold. */

@@ -53,6 +53,22 @@ public interface EventLog extends AutoCloseable {
   void truncate(String stream, long before);
 
   /**
+   * Permanently erases the data of all events and snapshots of a data subject, which {@code
+   * JsonEvents.subject} names. The events remain, with empty data and with {@code $shredded} in
+   * their metadata, and the toolkit skips them. Later events of the subject are stored as usual. A
+   * Trimaran store needs a master key, and the caller must be an administrator.
+   *
+   * @return whether the subject had data that was not yet erased
+   * @throws EventLogException if the log cannot erase data or the outcome is unknown
+   */
+  default boolean forget(String subject) {
+    throw new EventLogException(
+        EventLogException.Kind.INVALID,
+        getClass().getName()
+            + " does not implement forget; a log that wraps another must delegate it");
+  }
+
+  /**
    * Reads one page of events.
    *
    * @throws EventLogException if no node responds or the caller does not have read permission

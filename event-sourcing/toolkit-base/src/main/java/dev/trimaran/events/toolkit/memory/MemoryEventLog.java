@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.memory;
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.limits.RequestLimits;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
+import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendCondition;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -15,12 +16,14 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.log.StreamAppend;
+import dev.trimaran.events.toolkit.serialization.Subject;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
@@ -121,7 +124,37 @@ public final class MemoryEventLog implements EventLog {
     return -1;
   }
 
+  private void checkSubject(ProposedEvent event) {
+    String subject = SubjectMetadata.subjectOfNew(event.metadata());
+    long source = subject == null ? -1 : SubjectMetadata.derivedFrom(event.metadata());
+    RequestLimits.check(
+        source < 0
+            || (source < all.size() && Objects.equals(subject, Subject.of(all.get((int) source)))),
+        "the event is derived from data that has been erased");
+  }
+
+  @Override
+  public boolean forget(String subject) {
+    SubjectMetadata.checkName(subject);
+    lock.lock();
+    try {
+      List<RecordedEvent> found =
+          all.stream()
+              .filter(event -> !event.stream().startsWith("$") && subject.equals(Subject.of(event)))
+              .toList();
+      for (RecordedEvent event : found) {
+        RecordedEvent erased = SubjectMetadata.erased(event);
+        all.set((int) event.position(), erased);
+        stream(event.stream()).replace(erased);
+      }
+      return !found.isEmpty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private AppendResult record(List<StreamAppend> writes) {
+    writes.forEach(write -> write.events().forEach(this::checkSubject));
     List<Long> revisions = new ArrayList<>();
     for (StreamAppend write : writes) {
       for (ProposedEvent event : write.events()) {

@@ -58,6 +58,10 @@ final class MemoryStream {
     deleted = false;
   }
 
+  void replace(RecordedEvent event) {
+    events.set((int) event.revision(), event);
+  }
+
   void delete() {
     deleted = true;
     firstVisibleRevision = events.size();

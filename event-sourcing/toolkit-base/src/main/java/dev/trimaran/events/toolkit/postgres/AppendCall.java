@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 
-/** One call of {@code append_events}, whose comment in schema.sql explains the arrays. */
+/** One call of {@code append_events}, whose comment in appends.sql explains the arrays. */
 final class AppendCall {
 
   private static final long NOT_VIOLATED = -2;
@@ -56,7 +56,11 @@ final class AppendCall {
    * @param setIsolation whether to enclose the call in a READ COMMITTED transaction
    */
   List<AppendResult> execute(
-      Connection connection, Schema schema, Duration lockTimeout, boolean setIsolation)
+      Connection connection,
+      Schema schema,
+      HighWaterMark mark,
+      Duration lockTimeout,
+      boolean setIsolation)
       throws SQLException {
     boolean independent = isIndependent();
     boolean single = independent && writes.size() == 1 && events.size() == 1;
@@ -69,7 +73,9 @@ final class AppendCall {
             + lockTimeout.toMillis()
             + (single
                 ? "',?,?,?,?,?,?,?,?)"
-                : "'," + independent + ",?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?)");
+                : "'," + independent + ",?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?)")
+            + " WHERE "
+            + mark.appendGuard();
     String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       if (single) {
@@ -79,11 +85,14 @@ final class AppendCall {
         bindWrites(statement);
         bindEvents(statement);
       }
+      mark.bind(statement, single ? 9 : 16);
       if (!statement.execute()) {
         statement.getMoreResults();
       }
       try (ResultSet row = statement.getResultSet()) {
-        row.next();
+        if (!row.next()) {
+          throw mark.explain(connection);
+        }
         Long[] numbers = (Long[]) row.getArray(1).getArray();
         return numbers.length == 1
             ? allWritten(numbers[0])

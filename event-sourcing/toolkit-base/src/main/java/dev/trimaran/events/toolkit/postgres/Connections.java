@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +20,8 @@ final class Connections {
 
   private static final long MAX_PAUSE_MS = 250;
   private static final int VALIDATION_SECONDS = 5;
+  private static final List<String> POOLS =
+      List.of("com.zaxxer.hikari.", "org.apache.commons.dbcp2.Pool");
 
   /** Statements to run in auto-commit mode. */
   interface Work<T> {
@@ -36,6 +39,20 @@ final class Connections {
 
     LostException(Throwable cause) {
       super(cause.getMessage(), "08006", cause);
+    }
+  }
+
+  /**
+   * The request had no effect, because the server is a standby, or was one when the request ran.
+   */
+  static final class StandbyException extends SQLException {
+    private static final long serialVersionUID = 1;
+
+    StandbyException() {
+      super(
+          "the server is a standby, which may miss recent events; connect to the primary, and add"
+              + " targetServerType=primary to a JDBC URL that lists several servers",
+          "57P03");
     }
   }
 
@@ -66,6 +83,7 @@ final class Connections {
   <T> T retrying(boolean write, Attempt<T> attempt) {
     checkOpen();
     boolean wasLost = false;
+    boolean isFailingOver = false;
     long deadline = 0;
     for (int failures = 0; ; failures++) {
       try {
@@ -77,8 +95,10 @@ final class Connections {
         EventLogException failure = Failures.translate(e);
         boolean lost = e instanceof LostException;
         wasLost |= lost;
+        isFailingOver |= lost || e instanceof StandbyException;
         boolean tooManyClients = Failures.state(e).equals("53300");
-        boolean retry = lost || tooManyClients || (wasLost && failure.kind() == Kind.UNAVAILABLE);
+        boolean retry =
+            lost || tooManyClients || (isFailingOver && failure.kind() == Kind.UNAVAILABLE);
         if (!retry
             || closed
             || Thread.currentThread().isInterrupted()
@@ -114,6 +134,12 @@ final class Connections {
       }
       return work.run(connection);
     } catch (SQLException e) {
+      if (e instanceof StandbyException
+          || (Failures.state(e).equals("25006") && isStandby(connection))) {
+        // The release then fails, so a pool discards the connection instead of lending it again.
+        connection.abort(Runnable::run);
+        throw new StandbyException();
+      }
       // The SQLSTATE is not enough: a server that panics during a commit can report any error.
       boolean lost = Failures.state(e).startsWith("08") || !isAlive(connection);
       throw lost ? new LostException(e) : e;
@@ -135,8 +161,14 @@ final class Connections {
    * A transaction-aware data source returns the caller's connection, and enabling auto-commit would
    * commit its transaction. Even without writes, the caller would lose locks, settings and its
    * snapshot.
+   *
+   * <p>A connection straight from a pool belongs to nobody else. Its open transaction has only the
+   * pool's own setup, such as the default schema, which must be committed.
    */
   private static void checkNoTransaction(Connection connection) throws SQLException {
+    if (POOLS.stream().anyMatch(connection.getClass().getName()::startsWith)) {
+      return;
+    }
     try {
       // JDBC forbids this call during a transaction, so it detects one without a round trip.
       connection.setReadOnly(connection.isReadOnly());
@@ -151,6 +183,10 @@ final class Connections {
           "TR000",
           e);
     }
+  }
+
+  static boolean isStandby(Connection connection) throws SQLException {
+    return value(connection, "SELECT pg_is_in_recovery()::text").equals("true");
   }
 
   private static boolean isAlive(Connection connection) {

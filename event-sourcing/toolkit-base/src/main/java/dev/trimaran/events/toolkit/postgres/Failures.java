@@ -5,7 +5,9 @@ import dev.trimaran.events.toolkit.log.EventLogException.Kind;
 import java.sql.SQLException;
 import java.util.Objects;
 
-/** Classifies errors by their SQLSTATE. The states that start with TR come from schema.sql. */
+/**
+ * Classifies errors by their SQLSTATE. The states that start with TR come from the SQL functions.
+ */
 final class Failures {
 
   static final String WRONG_ISOLATION = "TR001";
@@ -51,6 +53,7 @@ final class Failures {
                   + "been imported into a Trimaran store; connect to that store";
           case "TR004" ->
               "the event log has been migrated to another format; upgrade the Trimaran libraries";
+          case HighWaterMark.LOST_EVENTS -> summary(e);
           case "P0002" -> MISSING_ROW;
           case "55P03" ->
               "another transaction held the event log's lock for longer than the lock "
@@ -70,8 +73,8 @@ final class Failures {
           case "42501" ->
               "the database role cannot use the event log ("
                   + summary(e)
-                  + "); grant USAGE on the log's schema, and SELECT, INSERT, UPDATE and DELETE on"
-                  + " its tables";
+                  + "); grant USAGE on the log's schema, SELECT, INSERT, UPDATE and DELETE on"
+                  + " its tables, and EXECUTE on its functions";
           default -> "a request to the PostgreSQL event log failed: " + summary(e);
         };
     return new EventLogException(kind(e), message, e);

@@ -28,6 +28,7 @@ final class GroupCommit {
 
   private final Connections connections;
   private final Schema schema;
+  private final HighWaterMark mark;
   private final Duration lockTimeout;
   private final Duration queueTimeout;
 
@@ -66,9 +67,15 @@ final class GroupCommit {
 
   private record Failed(SQLException cause) implements Outcome {}
 
-  GroupCommit(Connections connections, Schema schema, Duration lockTimeout, Duration timeout) {
+  GroupCommit(
+      Connections connections,
+      Schema schema,
+      HighWaterMark mark,
+      Duration lockTimeout,
+      Duration timeout) {
     this.connections = connections;
     this.schema = schema;
+    this.mark = mark;
     this.lockTimeout = lockTimeout;
     this.queueTimeout = timeout.plus(lockTimeout);
   }
@@ -180,7 +187,8 @@ final class GroupCommit {
   private void commit(Connection connection, List<Request> batch) throws SQLException {
     try {
       var call = new AppendCall(batch.stream().map(request -> request.append).toList());
-      List<AppendResult> results = call.execute(connection, schema, lockTimeout, setIsolation);
+      List<AppendResult> results =
+          call.execute(connection, schema, mark, lockTimeout, setIsolation);
       for (int i = 0; i < batch.size(); i++) {
         batch.get(i).outcome = new Committed(results.get(i));
       }

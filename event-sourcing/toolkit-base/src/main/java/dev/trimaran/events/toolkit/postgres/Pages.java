@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.postgres;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.Direction;
 import dev.trimaran.events.toolkit.log.EventQuery;
@@ -16,6 +18,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads pages through the functions {@code read_stream} and {@code read_matching}. */
@@ -26,17 +29,25 @@ final class Pages {
 
   private Pages() {}
 
-  static Page read(Connection connection, Schema schema, Read read) throws SQLException {
+  /**
+   * Reads a page. A read in the application's transaction has no mark, because it sees uncommitted
+   * events.
+   */
+  static Page read(Connection connection, Schema schema, Read read, @Nullable HighWaterMark mark)
+      throws SQLException {
     boolean byRevision = read.selection() instanceof Selection.Stream;
     boolean forwards = read.direction() == Direction.FORWARDS;
     String sql =
-        "SELECT e.position, revision, created, id, is_json, stream, type, "
+        "SELECT e.position, revision, created, "
+            + (byRevision || mark == null ? "id" : "coalesce(id, " + mark.lastId() + ")")
+            + ", is_json, stream, type, "
             + "nullif(tags, '{}'), data, metadata FROM "
             + schema.quoted()
             + (byRevision ? ".read_stream" : ".read_matching")
             + "(?,?,?,?,"
             + MAX_PAGE_BYTES
-            + ") e";
+            + ") e"
+            + (mark == null ? "" : " WHERE " + mark.readGuard());
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       statement.setString(
           1,
@@ -47,9 +58,15 @@ final class Pages {
       statement.setLong(2, read.from());
       statement.setBoolean(3, forwards);
       statement.setInt(4, read.maxEvents());
+      if (mark != null) {
+        mark.bind(statement, 5);
+      }
       try (ResultSet rows = statement.executeQuery()) {
-        rows.next();
+        if (!rows.next()) {
+          throw requireNonNull(mark).explain(connection);
+        }
         long last = rows.getLong(1);
+        UUID lastId = rows.getObject(4, UUID.class);
         long finalEvent = rows.getLong(2);
         long reached = finalEvent;
         List<RecordedEvent> events = new ArrayList<>();
@@ -57,6 +74,12 @@ final class Pages {
           RecordedEvent event = event(rows);
           events.add(event);
           reached = byRevision ? event.revision() : event.position();
+        }
+        if (mark != null && lastId != null) {
+          mark.observe(last, lastId);
+        } else if (mark != null && !events.isEmpty()) {
+          RecordedEvent newest = forwards ? events.getLast() : events.getFirst();
+          mark.observe(newest.position(), newest.id());
         }
         return reached == finalEvent
             ? new Page(events, forwards ? Math.max(read.from(), last + 1) : -1, true, last)
@@ -81,13 +104,6 @@ final class Pages {
         row.getLong(2),
         row.getObject(3, OffsetDateTime.class).toInstant(),
         event);
-  }
-
-  static long lastPosition(Connection connection, Schema schema) throws SQLException {
-    return Long.parseLong(
-        Connections.value(
-            connection,
-            "SELECT coalesce(max(e.position), -1) FROM " + schema.quoted() + ".events e"));
   }
 
   /** Encodes a query for {@code find_events}. */

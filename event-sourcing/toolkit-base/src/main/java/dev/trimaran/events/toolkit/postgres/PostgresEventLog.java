@@ -5,15 +5,16 @@ import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
-import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.UUID;
 import javax.sql.DataSource;
 
 /**
@@ -25,8 +26,8 @@ import javax.sql.DataSource;
  *
  * <p>Each call borrows a connection, so the data source should be a pool. It must not be
  * transaction-aware: a connection with an open transaction is rejected. The application provides
- * the PostgreSQL JDBC driver. Crypto-shredding, system streams, and stream settings other than
- * {@code $maxCount} and {@code $tb} are rejected as {@link EventLogException.Kind#INVALID}.
+ * the PostgreSQL JDBC driver. System streams and stream settings other than {@code $maxCount} and
+ * {@code $tb} are rejected as {@link EventLogException.Kind#INVALID}.
  *
  * <p>While subscribers wait, the log uses one connection for {@code LISTEN}. They also poll, which
  * suffices behind a pooler such as PgBouncer, or when the pool has no connection to spare.
@@ -53,15 +54,18 @@ public final class PostgresEventLog implements EventLog {
   private final Connections connections;
   private final Wakeups wakeups;
   private final GroupCommit commits;
-  private final HighWaterMark mark = new HighWaterMark();
+  private final HighWaterMark mark;
+  private final OwnTransactions transactions;
 
-  private PostgresEventLog(Builder builder, Connections connections) {
+  private PostgresEventLog(Builder builder, Connections connections, Schema schema) {
     this.connections = connections;
-    schema = builder.schema;
+    this.schema = schema;
+    mark = new HighWaterMark(schema);
+    transactions = new OwnTransactions(schema);
     lockTimeout = builder.lockTimeout;
     timeout = builder.timeout;
     wakeups = new Wakeups(connections, schema, builder.pollInterval);
-    commits = new GroupCommit(connections, schema, lockTimeout, timeout);
+    commits = new GroupCommit(connections, schema, mark, lockTimeout, timeout);
   }
 
   /** Opens the log with the default settings, as {@link Builder#open} does. */
@@ -80,6 +84,14 @@ public final class PostgresEventLog implements EventLog {
   }
 
   /**
+   * Returns the SQL script that replaces the functions of an existing log with this release's. It
+   * can run while applications of any release use the log, and never replaces newer functions.
+   */
+  public static String migrationSql(String schema) {
+    return new Schema(schema).migration();
+  }
+
+  /**
    * Returns a view of this log that reads and appends in the connection's current transaction. Its
    * events become durable and visible when the caller commits, and a rollback leaves no trace.
    *
@@ -88,7 +100,8 @@ public final class PostgresEventLog implements EventLog {
    * transaction that then stays idle for the {@linkplain Builder#timeout timeout}. An append that
    * is rejected or times out leaves the transaction usable.
    *
-   * <p>The view is not thread-safe, cannot wait for events, and never closes the connection.
+   * <p>A plain append on the same thread fails at once until the transaction ends. The view is not
+   * thread-safe, cannot wait for events, and never closes the connection.
    *
    * @param connection a connection to this log's database, with auto-commit off and the isolation
    *     level {@code READ COMMITTED}
@@ -96,18 +109,34 @@ public final class PostgresEventLog implements EventLog {
   public EventLog inTransaction(Connection connection) {
     connections.checkOpen();
     return new TransactionLog(
-        Objects.requireNonNull(connection, "connection"), schema, lockTimeout, timeout);
+        Objects.requireNonNull(connection, "connection"),
+        schema,
+        mark,
+        transactions,
+        lockTimeout,
+        timeout);
   }
 
   @Override
   public AppendResult append(Append append) {
-    Restrictions.check(append);
-    long known = mark.check();
+    boolean needsFunctions = Restrictions.check(append) && !schema.isCurrent();
+    if (needsFunctions || mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
+      connections.query(connection -> {
+        if (needsFunctions) {
+          schema.requireCurrent(connection, "an event with a $subject");
+        }
+        transactions.checkLockIsReleased(connection);
+        mark.checkReached(connection, append.condition());
+        return true;
+      });
+    }
     AppendResult result = connections.retrying(true, inDoubt -> attempt(append, inDoubt));
     if (result instanceof AppendResult.Written written) {
       if (!written.repeated()) {
-        int events = append.writes().stream().mapToInt(write -> write.events().size()).sum();
-        mark.observe(written.position(), known + events);
+        append.writes().reversed().stream()
+            .filter(write -> !write.events().isEmpty())
+            .findFirst()
+            .ifPresent(last -> mark.observe(written.position(), last.events().getLast().id()));
       }
       wakeups.committed(written.position());
     }
@@ -145,16 +174,54 @@ public final class PostgresEventLog implements EventLog {
     Truncations.truncate(this, stream, before);
   }
 
+  /**
+   * {@inheritDoc}
+   *
+   * <p>The old row versions remain on disk until PostgreSQL vacuums the table, and in backups.
+   */
+  @Override
+  public boolean forget(String subject) {
+    Restrictions.subject(subject);
+    UUID request = UUID.randomUUID();
+    return erase(
+        connection -> new Erasures(schema, lockTimeout).forget(connection, request, subject));
+  }
+
+  /**
+   * Erases the data and metadata of all deleted and truncated events, and the snapshots that end
+   * with such an event. It scans the whole log in short transactions, and can be repeated after a
+   * failure.
+   *
+   * @return the number of events and snapshots that were erased
+   */
+  public long scavenge() {
+    long erased = 0;
+    for (long next = FIRST_POSITION, last = lastPosition(); next <= last; next += Erasures.RANGE) {
+      long first = next;
+      erased += erase(connection -> new Erasures(schema, lockTimeout).scavenge(connection, first));
+    }
+    return erased;
+  }
+
+  private <T> T erase(Connections.Work<T> work) {
+    return connections.retrying(
+        true,
+        inDoubt ->
+            connections.use(connection -> {
+              mark.lastPosition(connection);
+              transactions.checkLockIsReleased(connection);
+              T result = work.run(connection);
+              // A failover that loses the erasure must not pass unnoticed.
+              Pages.read(
+                  connection, schema, Read.matching(EventQuery.ALL).from(Long.MAX_VALUE), mark);
+              return result;
+            }));
+  }
+
   @Override
   public Page read(Read read) {
     Restrictions.check(read);
-    long known = mark.check();
-    Page page = connections.query(connection -> Pages.read(connection, schema, read));
-    if (read.selection() instanceof Selection.Matching) {
-      mark.observe(page.last(), known);
-      mark.check();
-    }
-    return page;
+    return connections.query(connection -> Pages.read(connection, schema, read, mark));
   }
 
   @Override
@@ -164,10 +231,7 @@ public final class PostgresEventLog implements EventLog {
   }
 
   private long lastPosition() {
-    long known = mark.check();
-    long last = connections.query(connection -> Pages.lastPosition(connection, schema));
-    mark.observe(last, known);
-    return last;
+    return connections.query(mark::lastPosition);
   }
 
   /** Stops listening for events and rejects further calls. The data source stays open. */
@@ -198,7 +262,8 @@ public final class PostgresEventLog implements EventLog {
     }
 
     /**
-     * Sets whether to create the schema and its tables if they are missing. The default is true.
+     * Sets whether to create the schema and its tables if they are missing, and to replace the
+     * functions of an earlier release. The default is true. Otherwise, see {@link #migrationSql}.
      */
     public Builder createSchema(boolean create) {
       createSchema = create;
@@ -243,11 +308,12 @@ public final class PostgresEventLog implements EventLog {
      */
     public PostgresEventLog open() {
       var connections = new Connections(dataSource, timeout, lockTimeout);
+      var opened = new Schema(schema.name());
       connections.query(connection -> {
-        schema.prepare(connection, createSchema);
-        return schema;
+        opened.prepare(connection, createSchema);
+        return opened;
       });
-      return new PostgresEventLog(this, connections);
+      return new PostgresEventLog(this, connections, opened);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.postgres;
 
 import dev.trimaran.events.toolkit.limits.RequestLimits;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
+import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventLogException.Kind;
@@ -19,21 +20,20 @@ final class Restrictions {
   /** Names are index keys, which PostgreSQL limits to about a third of a page. */
   private static final int MAX_NAME_BYTES = 2000;
 
-  private static final String SUBJECT = "$subject";
+  private static final String SUBJECT = "\"$subject\"";
 
   private Restrictions() {}
 
-  static void check(Append append) {
+  /** Checks an append, and returns whether one of its events has a data subject. */
+  static boolean check(Append append) {
+    boolean hasSubject = false;
     RequestLimits.check(append);
     for (StreamAppend write : append.writes()) {
       stream(write.stream());
       for (ProposedEvent event : write.events()) {
         name("the event type", event.type());
         event.tags().forEach(tag -> name("a tag", tag));
-        if (hasSubject(event.metadata())) {
-          throw unsupported(
-              "crypto-shredding, which the $subject of the event " + event.type() + " requests");
-        }
+        hasSubject |= hasSubject(event);
         if (write.stream().startsWith(StreamMetadata.PREFIX)) {
           streamMetadata(event);
         }
@@ -45,6 +45,7 @@ final class Restrictions {
           "the position of an append condition must be -1 or greater");
       query(append.condition().none());
     }
+    return hasSubject;
   }
 
   static void check(Read read) {
@@ -94,13 +95,20 @@ final class Restrictions {
     }
   }
 
-  private static boolean hasSubject(byte[] metadata) {
-    String text = new String(metadata, StandardCharsets.ISO_8859_1);
-    if (!text.contains(SUBJECT) && !text.contains("\\u00")) {
-      return false;
+  private static boolean hasSubject(ProposedEvent event) {
+    String subject = SubjectMetadata.subjectOfNew(event.metadata());
+    if (subject != null) {
+      subject(subject);
+      RequestLimits.check(
+          new String(event.metadata(), StandardCharsets.ISO_8859_1).contains(SUBJECT),
+          "write the name $subject in an event's metadata without Unicode escapes");
     }
-    JsonNode document = StreamMetadata.parse(metadata);
-    return document.isMissingNode() ? text.contains(SUBJECT) : document.hasNonNull(SUBJECT);
+    return subject != null;
+  }
+
+  static void subject(String subject) {
+    SubjectMetadata.checkName(subject);
+    name("the subject", subject);
   }
 
   private static void streamMetadata(ProposedEvent event) {

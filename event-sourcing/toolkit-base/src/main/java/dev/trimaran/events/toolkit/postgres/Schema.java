@@ -11,11 +11,19 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The PostgreSQL schema that holds a log. Its name is also the log's notification channel. */
-record Schema(String name) {
+final class Schema {
 
   static final int FORMAT = 1;
+
+  /**
+   * The version of the functions. Increase it with every change of their scripts. A released
+   * function keeps its signature and its results, because older instances go on calling it.
+   */
+  static final int FUNCTIONS = 2;
 
   private static final System.Logger LOG = System.getLogger(PostgresEventLog.class.getName());
   private static final int MIN_SERVER_VERSION = 13;
@@ -23,7 +31,15 @@ record Schema(String name) {
       "SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off\n"
           + "SET plan_cache_mode = force_generic_plan";
 
-  Schema {
+  private final String name;
+
+  /**
+   * Whether the database has at least this release's functions. Otherwise it has those of 0.4.0.
+   */
+  private volatile boolean isCurrent;
+
+  Schema(String name) {
+    this.name = name;
     Checks.argument(
         name.matches("(?!pg_)[a-z_][a-z0-9_]{0,62}"),
         "the schema name \""
@@ -36,14 +52,91 @@ record Schema(String name) {
     return '"' + name + '"';
   }
 
+  String name() {
+    return name;
+  }
+
+  boolean isCurrent() {
+    return isCurrent;
+  }
+
   String script() {
-    try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream("schema.sql"))) {
+    return resource("schema") + "\n" + migration();
+  }
+
+  String migration() {
+    return resource("migration")
+        .replace("{lock}", lockKey())
+        .replace("{version}", Integer.toString(FUNCTIONS))
+        .replace("{installed}", versionQuery())
+        .replace(
+            "{functions}",
+            Stream.of("reads", "limits", "appends", "erasure")
+                .map(this::resource)
+                .collect(Collectors.joining("\n")));
+  }
+
+  private String resource(String file) {
+    try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream(file + ".sql"))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .replace("{schema}", quoted())
           .replace("{plans}", PLANS)
           .replace("{first}", Long.toString(PostgresEventLog.FIRST_POSITION));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private String lockKey() {
+    return Integer.toString(("trimaran " + name).hashCode());
+  }
+
+  /** Reads the function's source, which needs no privilege and works if the function is missing. */
+  private String versionQuery() {
+    return "SELECT coalesce(max(substring(prosrc FROM '[0-9]+')::integer), 1) FROM pg_proc\n"
+        + "  WHERE proname = 'functions_version' AND pronamespace = '"
+        + quoted()
+        + "'::regnamespace";
+  }
+
+  private boolean readIsCurrent(Connection connection) throws SQLException {
+    isCurrent = Integer.parseInt(Connections.value(connection, versionQuery())) >= FUNCTIONS;
+    return isCurrent;
+  }
+
+  /** Rejects a feature of the current functions, unless the migration has run by now. */
+  void requireCurrent(Connection connection, String feature) throws SQLException {
+    RequestLimits.check(
+        isCurrent || readIsCurrent(connection),
+        feature + " needs newer SQL functions in the schema " + name + "; " + migrationAdvice());
+  }
+
+  private String migrationAdvice() {
+    return "have their owner run the output of: trimaran stream schema --upgrade --schema "
+        + name
+        + " (or of PostgresEventLog.migrationSql)";
+  }
+
+  /** The old functions keep working, so a role that may not replace them can still start. */
+  private void upgrade(Connection connection, boolean isAllowed) throws SQLException {
+    String obstacle = "schema creation is disabled";
+    if (isAllowed) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("BEGIN ISOLATION LEVEL READ COMMITTED;" + migration() + "COMMIT");
+      } catch (SQLException e) {
+        if (!Connections.rollBack(connection)) {
+          throw e;
+        }
+        obstacle = Failures.summary(e);
+      }
+    }
+    if (!readIsCurrent(connection)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "The event log keeps its old SQL functions (%s), so erasure and the view events_json are"
+                  .formatted(obstacle)
+              + " unavailable; "
+              + migrationAdvice());
     }
   }
 
@@ -73,6 +166,9 @@ record Schema(String name) {
             + ", but this release supports only format "
             + FORMAT
             + "; upgrade the Trimaran libraries");
+    if (!readIsCurrent(connection)) {
+      upgrade(connection, create);
+    }
   }
 
   private static void checkServer(Connection connection) throws SQLException {
@@ -86,10 +182,9 @@ record Schema(String name) {
             + server.getDatabaseProductName()
             + " "
             + server.getDatabaseProductVersion());
-    RequestLimits.check(
-        Connections.value(connection, "SELECT pg_is_in_recovery()::text").equals("false"),
-        "the PostgreSQL server is a standby, which may miss recent events; connect to"
-            + " the primary");
+    if (Connections.isStandby(connection)) {
+      throw new Connections.StandbyException();
+    }
     RequestLimits.check(
         !Connections.value(connection, "SHOW synchronous_commit").equals("off"),
         Failures.ASYNCHRONOUS_COMMIT);
@@ -113,9 +208,7 @@ record Schema(String name) {
     try (Statement statement = connection.createStatement()) {
       // Several instances of an application may start at once.
       statement.execute(
-          "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock("
-              + ("trimaran " + name).hashCode()
-              + ")");
+          "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock(" + lockKey() + ")");
       if (!exists(connection)) {
         statement.execute(script());
       }

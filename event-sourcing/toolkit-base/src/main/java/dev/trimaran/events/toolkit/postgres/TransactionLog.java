@@ -10,14 +10,22 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
 
 /** The log as the application's transaction sees it; see {@link PostgresEventLog#inTransaction}. */
 record TransactionLog(
-    Connection connection, Schema schema, Duration lockTimeout, Duration idleTimeout)
+    Connection connection,
+    Schema schema,
+    HighWaterMark mark,
+    OwnTransactions transactions,
+    Duration lockTimeout,
+    Duration idleTimeout)
     implements EventLog {
 
   /** Keeps a frozen client from holding the row lock forever. A shorter timeout stays in effect. */
@@ -28,32 +36,73 @@ record TransactionLog(
       WHERE current_setting(name)::interval NOT BETWEEN '1 ms' AND '%1$s ms'
       """;
 
+  /**
+   * A transaction that has notified cannot be prepared, so subscribers poll where XA is possible.
+   */
+  private static final String ALLOW_PREPARE =
+      "SELECT set_config('trimaran.notify', 'off', true)"
+          + " WHERE current_setting('max_prepared_transactions') <> '0';";
+
+  /** It also releases the row lock. With autosave, the driver recognizes only this long form. */
+  private static final String UNDO =
+      "ROLLBACK TO SAVEPOINT trimaran_append; RELEASE trimaran_append";
+
   @Override
   public AppendResult append(Append append) {
-    Restrictions.check(append);
+    boolean hasSubject = Restrictions.check(append);
+    return write(
+        same -> {
+          if (hasSubject) {
+            schema.requireCurrent(same, "an event with a $subject");
+          }
+          mark.checkReached(same, append.condition());
+          return new AppendCall(List.of(append))
+              .execute(same, schema, mark, lockTimeout, false)
+              .getFirst();
+        },
+        AppendResult.Written.class::isInstance);
+  }
+
+  @Override
+  public boolean forget(String subject) {
+    Restrictions.subject(subject);
+    return write(
+        same -> new Erasures(schema, lockTimeout).forget(same, UUID.randomUUID(), subject),
+        Boolean::booleanValue);
+  }
+
+  /**
+   * Keeps the transaction usable after a failure, and keeps the lock only if there was a change.
+   */
+  private <T> T write(Connections.Work<T> work, Predicate<T> hasChanged) {
     try (Statement statement = connection.createStatement()) {
       RequestLimits.check(
           !connection.getAutoCommit(),
           "the connection is in auto-commit mode, so it has no transaction to append "
               + "in; call setAutoCommit(false) first");
       statement.execute(
-          "SAVEPOINT trimaran_append;" + LIMIT_IDLE_TIME.formatted(idleTimeout.toMillis()));
-      // A rollback to the savepoint also releases the row lock.
-      String undo = "ROLLBACK TO trimaran_append; RELEASE trimaran_append";
+          "SAVEPOINT trimaran_append;"
+              + ALLOW_PREPARE
+              + LIMIT_IDLE_TIME.formatted(idleTimeout.toMillis()));
+      T result;
       try {
-        AppendResult result =
-            new AppendCall(List.of(append))
-                .execute(connection, schema, lockTimeout, false)
-                .getFirst();
-        statement.execute(
-            result instanceof AppendResult.Written ? "RELEASE trimaran_append" : undo);
-        return result;
-      } catch (SQLException e) {
+        result = work.run(connection);
+      } catch (SQLException | RuntimeException e) {
         if (!connection.isClosed()) {
-          statement.execute(undo);
+          statement.execute(UNDO);
         }
         throw e;
       }
+      if (hasChanged.test(result)) {
+        statement.execute("SELECT pg_current_xact_id()::xid; RELEASE trimaran_append");
+        try (ResultSet row = statement.getResultSet()) {
+          row.next();
+          transactions.recordLock(row.getString(1));
+        }
+      } else {
+        statement.execute(UNDO);
+      }
+      return result;
     } catch (SQLException e) {
       throw Failures.translate(e);
     }
@@ -73,7 +122,7 @@ record TransactionLog(
   public Page read(Read read) {
     Restrictions.check(read);
     try {
-      return Pages.read(connection, schema, read);
+      return Pages.read(connection, schema, read, null);
     } catch (SQLException e) {
       throw Failures.translate(e);
     }

@@ -12,8 +12,8 @@
  * append ─┘   (one round trip)                 NOTIFY
  * </pre>
  *
- * <p>The rules are in the functions of {@code schema.sql}. The Java classes cache no events or
- * revisions, so a rollback or another process cannot make them stale. See
+ * <p>The rules are in the SQL functions, which {@code migration.sql} installs. The Java classes
+ * cache no events or revisions, so a rollback or another process cannot make them stale. See
  * docs/events/postgresql.md.
  */
 @NullMarked

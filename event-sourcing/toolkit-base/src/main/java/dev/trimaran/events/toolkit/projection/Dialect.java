@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
-import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,6 +69,16 @@ enum Dialect {
       // With a write-ahead log, readers and the writer do not wait for each other.
       execute(db, "PRAGMA busy_timeout = 10000");
       execute(db, "PRAGMA journal_mode = WAL");
+    } else if (this == POSTGRESQL
+        && Database.query(db, "SELECT pg_is_in_recovery()", row -> row.getBoolean(1)).getFirst()) {
+      db.abort(Runnable::run);
+      try {
+        db.getNetworkTimeout();
+      } catch (SQLException expected) {
+        // The failed call makes a pool discard the connection.
+      }
+      throw new SQLTransientException(
+          "the PostgreSQL server is a standby; add targetServerType=primary to the JDBC URL");
     }
   }
 
@@ -161,7 +170,7 @@ enum Dialect {
       // Use a synonym on H2. Replacing a view makes concurrent queries fail there, but replacing a
       // synonym does not.
       case H2 -> execute(db, "CREATE OR REPLACE SYNONYM " + view + " FOR " + table);
-      case POSTGRESQL -> replaceViewKeepingGrants(db, view, table);
+      case POSTGRESQL -> PostgresViews.point(db, view, table);
     }
   }
 
@@ -172,26 +181,6 @@ enum Dialect {
       execute(db, "DROP VIEW IF EXISTS " + ViewSwap.viewName(view));
     } else {
       execute(db, "DROP VIEW IF EXISTS " + view);
-    }
-  }
-
-  /**
-   * Replaces a view and preserves its grants. If the columns have changed, the view is recreated
-   * and the grants are lost.
-   */
-  private void replaceViewKeepingGrants(Connection db, String view, String table)
-      throws SQLException {
-    Savepoint savepoint = db.setSavepoint();
-    String created = "VIEW " + view + " AS SELECT * FROM " + table;
-    try {
-      execute(db, "CREATE OR REPLACE " + created);
-    } catch (SQLException e) {
-      if (!"42P16".equals(e.getSQLState())) { // invalid_table_definition
-        throw e;
-      }
-      db.rollback(savepoint);
-      execute(db, "DROP VIEW " + view);
-      execute(db, "CREATE " + created);
     }
   }
 

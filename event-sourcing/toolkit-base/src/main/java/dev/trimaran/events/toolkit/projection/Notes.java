@@ -86,4 +86,16 @@ final class Notes {
           call.since().toEpochMilli());
     }
   }
+
+  /** Records that a reset has deleted the rows of the current tables, instead of dropping them. */
+  static void markEmptied(Connection db, String projection) throws SQLException {
+    Database.update(db, INSERT, projection, "emptied", 0, "", 0);
+  }
+
+  /** Removes that record, and returns whether it existed. */
+  static boolean takeEmptied(Connection db, String projection) throws SQLException {
+    return Database.update(
+            db, "DELETE FROM trimaran_notes WHERE projection = ? AND kind = 'emptied'", projection)
+        > 0;
+  }
 }

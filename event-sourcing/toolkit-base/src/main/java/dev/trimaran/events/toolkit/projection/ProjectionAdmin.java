@@ -101,7 +101,7 @@ record ProjectionAdmin(Database database) implements WorkerAdmin {
 
   @Override
   public void reset(String name) {
-    Projector.reset(database, status(name).name());
+    Projector.reset(database, status(name).name(), false);
   }
 
   @Override
@@ -110,6 +110,6 @@ record ProjectionAdmin(Database database) implements WorkerAdmin {
       throw new IllegalStateException(
           "projection " + name + " is running and would create its tables again: stop it first");
     }
-    Projector.reset(database, name);
+    Projector.reset(database, name, true);
   }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProjectionRegistry {
 
-  private static final List<String> TABLES =
+  static final List<String> TABLES =
       List.of(
           """
           CREATE TABLE IF NOT EXISTS trimaran_projections (
@@ -108,9 +108,12 @@ final class ProjectionRegistry {
    * @throws ProjectionException if the existing tables have a newer format
    */
   static void create(Connection db, Dialect dialect) throws SQLException {
-    dialect.lockSchema(db);
-    for (String table : TABLES) {
-      dialect.createMissing(db, table);
+    if (dialect == Dialect.POSTGRESQL) {
+      PostgresSchema.createMissing(db);
+    } else {
+      for (String table : TABLES) {
+        dialect.createMissing(db, table);
+      }
     }
     List<Integer> format =
         query(db, "SELECT version FROM trimaran_format ORDER BY 1 DESC", row -> row.getInt(1));

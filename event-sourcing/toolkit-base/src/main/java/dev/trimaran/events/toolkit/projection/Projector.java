@@ -307,22 +307,34 @@ public final class Projector {
   /**
    * Deletes a projection's tables and checkpoints, so that it starts from the first event the next
    * time it runs. Its {@linkplain Effect side effects} are then delivered again, with the same
-   * idempotency keys as before.
+   * idempotency keys as before. A PostgreSQL role that does not own the tables deletes their rows
+   * instead; their version and their sequences then stay as they are.
    *
    * @return false if no projection has this name
    */
   public static boolean reset(DataSource database, String projection) {
-    return reset(new Database(database), projection);
+    return reset(new Database(database), projection, false);
   }
 
-  static boolean reset(Database database, String projection) {
+  static boolean reset(Database database, String projection, boolean mustDrop) {
     try {
       database.prepare();
-      return database.transaction(
-          db -> TableGenerations.delete(db, database.dialect(db), projection));
+      return database.transaction(db ->
+          (!mustDrop && PostgresSchema.emptyUnlessOwner(db, projection))
+              || TableGenerations.delete(db, database.dialect(db), projection));
     } catch (SQLException e) {
-      throw wrapFailure("reset", projection, e);
+      throw wrapFailure(mustDrop ? "delete" : "reset", projection, e);
     }
+  }
+
+  /**
+   * Returns the SQL script that creates the toolkit's tables, if they are missing, and the tables
+   * of new projections in the current schema of a PostgreSQL database. After it has run, the
+   * projections need only the privileges to read and change rows. Only a rebuild or a deletion
+   * needs the owner.
+   */
+  public static String schemaSql(Projection... projections) {
+    return PostgresSchema.script(List.of(projections));
   }
 
   private static Database preparedDatabase(DataSource source) throws SQLException {
@@ -333,6 +345,8 @@ public final class Projector {
 
   static ProjectionException wrapFailure(String action, String projection, SQLException cause) {
     return new ProjectionException(
-        "cannot %s %s: %s".formatted(action, projection, cause.getMessage()), cause);
+        "cannot %s %s: %s".formatted(action, projection, cause.getMessage())
+            + PostgresSchema.advice(cause),
+        cause);
   }
 }

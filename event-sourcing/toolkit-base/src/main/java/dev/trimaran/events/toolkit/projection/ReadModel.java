@@ -75,12 +75,20 @@ public final class ReadModel {
    *     value, or as NULL if it is empty
    */
   public void update(String sql, @Nullable Object... values) throws SQLException {
+    enqueue(sql, values, null);
+  }
+
+  void enqueue(String sql, @Nullable Object[] values, @Nullable TextParameters texts)
+      throws SQLException {
     PreparedStatement statement = prepareCached(sql);
     if (statement != queue || queued == MAX_QUEUED) {
       send();
       queue = statement;
     }
     bind(statement, values);
+    if (texts != null && dialect == Dialect.POSTGRESQL) {
+      texts.adjust(db, statement, values);
+    }
     statement.addBatch();
     queued++;
   }

@@ -67,7 +67,7 @@ public final class SqlProjection {
   private SqlProjection() {}
 
   /** A statement with {@code ?} placeholders, and the parameter name for each placeholder. */
-  private record Statement(String sql, List<String> names) {}
+  private record Statement(String sql, List<String> names, TextParameters texts) {}
 
   /** The statements under one {@code -- on} directive. */
   private record Section(List<String> types, String sql) {}
@@ -231,7 +231,8 @@ is an ordinary comment, start it with a different word\
         done = token.end();
       }
     }
-    return new Statement(sql.append(text.substring(done)).toString(), List.copyOf(names));
+    return new Statement(
+        sql.append(text.substring(done)).toString(), List.copyOf(names), new TextParameters());
   }
 
   private static void run(List<Statement> statements, RecordedEvent event, ReadModel db)
@@ -241,7 +242,10 @@ is an ordinary comment, start it with a different word\
     }
     var values = new EventValues(event);
     for (Statement statement : statements) {
-      db.update(statement.sql(), statement.names().stream().map(values::get).toArray());
+      db.enqueue(
+          statement.sql(),
+          statement.names().stream().map(values::get).toArray(),
+          statement.texts());
     }
   }
 }

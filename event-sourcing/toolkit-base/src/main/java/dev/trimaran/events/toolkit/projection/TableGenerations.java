@@ -63,6 +63,7 @@ final class TableGenerations {
           if (taken != null) {
             projection.requireVersion(taken.version());
             completeSwap(db, projection);
+            PostgresSchema.restartIfEmptied(db, projection, taken);
           }
           return taken;
         });
@@ -328,6 +329,10 @@ final class TableGenerations {
               taken.generation());
           ProjectionRegistry.activate(db, taken.withGeneration(next.generation()), projection);
           context.registry().release(db, taken);
+          if (dialect == Dialect.POSTGRESQL) {
+            Notes.takeEmptied(db, projection.name());
+            PostgresGrants.copy(db, projection, taken.generation(), next.generation());
+          }
           exposeToReaders(db, projection, next.generation()); // must be last, because it may commit
           return true;
         });
@@ -386,12 +391,16 @@ final class TableGenerations {
     for (int generation : ProjectionRegistry.generations(db, projection)) {
       Tables.drop(db, projection, generation);
     }
+    deleteProgress(db, projection);
+    Database.update(db, "DELETE FROM trimaran_projections WHERE name = ?", projection);
+    return true;
+  }
+
+  static void deleteProgress(Connection db, String projection) throws SQLException {
     for (String rows :
         List.of("checkpoints", "checkpoint_details", "notes", "quarantine", "skipped", "outbox")) {
       Database.update(db, "DELETE FROM trimaran_" + rows + " WHERE projection = ?", projection);
     }
-    Database.update(db, "DELETE FROM trimaran_projections WHERE name = ?", projection);
-    return true;
   }
 
   private void create(Connection db, Projection projection, Ownership owner, int parts)

@@ -73,6 +73,11 @@ final class Tables {
               : "";
       execute(db, physical, "the database rejects the statement " + statement + advice);
     }
+    if (Dialect.of(db) == Dialect.POSTGRESQL) {
+      for (String table : tables) {
+        Dialect.execute(db, PostgresSchema.allowPublication(table + "_g" + generation));
+      }
+    }
   }
 
   /** Runs a statement, and reports a non-transient failure as an error in the definition. */
@@ -83,7 +88,7 @@ final class Tables {
       if (Dialect.isTransient(e)) {
         throw e;
       }
-      throw new ProjectionException(problem + ": " + e.getMessage(), e);
+      throw new ProjectionException(problem + ": " + e.getMessage() + PostgresSchema.advice(e), e);
     }
   }
 

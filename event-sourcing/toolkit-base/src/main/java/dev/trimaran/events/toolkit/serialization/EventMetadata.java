@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.serialization;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
@@ -40,7 +41,12 @@ final class EventMetadata {
   private EventMetadata() {}
 
   static byte[] write(
-      JsonMapper mapper, UUID id, EventContext context, int version, Class<?> event) {
+      JsonMapper mapper,
+      UUID id,
+      EventContext context,
+      int version,
+      Class<?> event,
+      @Nullable String subject) {
     ObjectNode metadata = mapper.createObjectNode();
     metadata.put(CORRELATION, context.correlationId().orElse(id.toString()));
     context.causationId().ifPresent(value -> metadata.put(CAUSATION, value));
@@ -49,6 +55,9 @@ final class EventMetadata {
       metadata.put(VERSION, version);
     }
     metadata.put(CLASS, event.getName());
+    if (subject != null) {
+      metadata.put(SubjectMetadata.SUBJECT, subject);
+    }
     return mapper.writeValueAsBytes(metadata);
   }
 

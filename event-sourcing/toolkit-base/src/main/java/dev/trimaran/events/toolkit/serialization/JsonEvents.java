@@ -50,6 +50,7 @@ public final class JsonEvents implements EventSerializer {
   private final JsonMapper mapper;
   private final EventTypes types;
   private final Map<Class<?>, Function<Object, List<String>>> tags;
+  private final Map<Class<?>, Function<Object, @Nullable String>> subjects;
   private final Upcasters upcasters;
   private final boolean strict;
 
@@ -60,11 +61,13 @@ public final class JsonEvents implements EventSerializer {
       JsonMapper mapper,
       EventTypes types,
       Map<Class<?>, Function<Object, List<String>>> tags,
+      Map<Class<?>, Function<Object, @Nullable String>> subjects,
       Upcasters upcasters,
       boolean strict) {
     this.mapper = mapper;
     this.types = types;
     this.tags = tags;
+    this.subjects = subjects;
     this.upcasters = upcasters;
     this.strict = strict;
   }
@@ -77,7 +80,7 @@ public final class JsonEvents implements EventSerializer {
    */
   public static JsonEvents of(Class<?>... events) {
     return new JsonEvents(
-        PlainJson.MAPPER, EventTypes.of(List.of(events)), Map.of(), Upcasters.NONE, true);
+        PlainJson.MAPPER, EventTypes.of(List.of(events)), Map.of(), Map.of(), Upcasters.NONE, true);
   }
 
   // ---- how events are written
@@ -91,7 +94,21 @@ public final class JsonEvents implements EventSerializer {
     for (String name : types.namesOf(event)) {
       updatedTags.put(types.classOf(name), value -> tagger.apply(event.cast(value)));
     }
-    return new JsonEvents(mapper, types, updatedTags, upcasters, strict);
+    return new JsonEvents(mapper, types, updatedTags, subjects, upcasters, strict);
+  }
+
+  /**
+   * Names the person whom the events of a class are about, so that {@code EventStore.forget} can
+   * erase them. The name itself is not erased, so use an opaque ID of at most 1,024 bytes. The
+   * function returns null for an event without personal data, and replaces any earlier function for
+   * the same events. It does not affect events that are already stored.
+   */
+  public <E> JsonEvents subject(Class<E> event, Function<E, @Nullable String> subject) {
+    Map<Class<?>, Function<Object, @Nullable String>> updated = new HashMap<>(subjects);
+    for (String name : types.namesOf(event)) {
+      updated.put(types.classOf(name), value -> subject.apply(event.cast(value)));
+    }
+    return new JsonEvents(mapper, types, tags, updated, upcasters, strict);
   }
 
   /**
@@ -99,7 +116,7 @@ public final class JsonEvents implements EventSerializer {
    * name.
    */
   public JsonEvents named(Class<?> event, String type) {
-    return new JsonEvents(mapper, types.renamed(event, type), tags, upcasters, strict);
+    return new JsonEvents(mapper, types.renamed(event, type), tags, subjects, upcasters, strict);
   }
 
   /**
@@ -107,7 +124,7 @@ public final class JsonEvents implements EventSerializer {
    * custom mapper from {@code mapper().rebuild()}.
    */
   public JsonEvents with(JsonMapper customMapper) {
-    return new JsonEvents(customMapper, types, tags, upcasters, strict);
+    return new JsonEvents(customMapper, types, tags, subjects, upcasters, strict);
   }
 
   /** Returns the mapper that converts records to and from JSON. */
@@ -193,11 +210,11 @@ public final class JsonEvents implements EventSerializer {
    * because state that is rebuilt without them may be wrong.
    */
   public JsonEvents ignoringUnknown() {
-    return new JsonEvents(mapper, types, tags, upcasters, false);
+    return new JsonEvents(mapper, types, tags, subjects, upcasters, false);
   }
 
   private JsonEvents since(Upcasters since) {
-    return new JsonEvents(mapper, types, tags, since, strict);
+    return new JsonEvents(mapper, types, tags, subjects, since, strict);
   }
 
   /** Returns the current version of an event type, starting at 1. */
@@ -220,7 +237,13 @@ public final class JsonEvents implements EventSerializer {
           type,
           ContentType.JSON,
           data,
-          EventMetadata.write(mapper, id, context, upcasters.version(type), event.getClass()),
+          EventMetadata.write(
+              mapper,
+              id,
+              context,
+              upcasters.version(type),
+              event.getClass(),
+              subjects.getOrDefault(event.getClass(), unused -> null).apply(event)),
           tags.getOrDefault(event.getClass(), unused -> List.of()).apply(event));
     } catch (JacksonException e) {
       throw new SerializationException(

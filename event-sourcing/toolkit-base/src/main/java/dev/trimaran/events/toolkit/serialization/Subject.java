@@ -7,9 +7,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads and writes an event's data subject, which is the person that the event's data is about. The
- * store encrypts the data with a separate key for each subject. Destroying that key erases the data
- * of all of the subject's events in one operation.
+ * Reads and writes an event's data subject, which is the person that the event's data is about.
+ * {@code EventLog.forget} erases the data of all of the subject's events in one operation.
  */
 public final class Subject {
 

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.snapshot;
 
+import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ContentType;
@@ -114,7 +115,8 @@ public final class SnapshotStore {
           saved.event(),
           saved.position(),
           new KnownCommands(saved.commands(), saved.all()),
-          Subject.of(event));
+          Subject.of(event),
+          event.position());
     } catch (JacksonException | NullPointerException e) {
       return logFailure("a snapshot in " + snapshotStream + " is damaged: " + e.getMessage());
     }
@@ -190,7 +192,8 @@ public final class SnapshotStore {
   private static Append append(String stream, Snapshot<?> snapshot, Saved saved) {
     UUID id = UUID.nameUUIDFromBytes((stream + snapshot.event()).getBytes(StandardCharsets.UTF_8));
     byte[] data = PlainJson.MAPPER.writeValueAsBytes(saved);
-    byte[] metadata = Subject.metadata(snapshot.subject());
+    byte[] metadata =
+        SubjectMetadata.derived(Subject.metadata(snapshot.subject()), snapshot.derivedFrom());
     var event = new ProposedEvent(id, EVENT_TYPE, ContentType.JSON, data, metadata, List.of());
     return Append.to(stream, ExpectedRevision.ANY, List.of(event));
   }

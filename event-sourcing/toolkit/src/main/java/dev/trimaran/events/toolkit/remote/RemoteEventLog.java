@@ -11,6 +11,10 @@ import dev.trimaran.events.client.log.ReadEventsResponse;
 import dev.trimaran.events.client.log.ReportProjectionRequest;
 import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.log.TruncateStreamResponse;
+import dev.trimaran.events.client.subjects.ForgetReq;
+import dev.trimaran.events.client.subjects.ForgetResp;
+import dev.trimaran.events.client.subjects.SubjectsGrpc;
+import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.Direction;
@@ -65,6 +69,11 @@ public final class RemoteEventLog implements EventLog {
       new Method<>(
           EventLogGrpc.getTruncateStreamMethod(),
           "the stream may have been truncated: read it before you retry the truncation",
+          Duration.ZERO);
+  private static final Method<ForgetReq, ForgetResp> FORGET =
+      new Method<>(
+          SubjectsGrpc.getForgetMethod(),
+          "the subject may have been erased: repeat the call",
           Duration.ZERO);
   private static final Method<ReadEventsRequest, ReadEventsResponse> READ =
       new Method<>(EventLogGrpc.getReadEventsMethod(), "", Duration.ZERO);
@@ -181,6 +190,14 @@ public final class RemoteEventLog implements EventLog {
             .setStream(stream)
             .setBefore(last < before ? last + 1 : before);
     history().noteApplied(calls.call(TRUNCATE, request.build(), remaining).getApplied());
+  }
+
+  @Override
+  public boolean forget(String subject) {
+    SubjectMetadata.checkName(subject);
+    return calls
+        .call(FORGET, ForgetReq.newBuilder().setSubject(subject).build(), timeout)
+        .getForgotten();
   }
 
   @Override
