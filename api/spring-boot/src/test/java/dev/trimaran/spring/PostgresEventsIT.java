@@ -19,11 +19,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -34,9 +37,12 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The event log in the application's PostgreSQL database, whose pool has only one connection. */
@@ -216,5 +222,91 @@ class PostgresEventsIT {
             assertThat(context).getFailure().hasStackTraceContaining(PREFIX + "enabled=true"));
     application("jdbc:h2:mem:")
         .run(context -> assertThat(context).getFailure().hasMessageContaining("PostgreSQL"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAppendIsStoredOrRolledBackInEveryPhase(boolean autoCommit) throws Exception {
+    application(server.newDatabase())
+        .withPropertyValues(
+            "spring.datasource.hikari.auto-commit=" + autoCommit,
+            "spring.datasource.hikari.schema=public")
+        .run(context -> {
+          TransactionalEvents events = context.getBean(TransactionalEvents.class);
+          TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
+          for (String stream : List.of("commit", "rollback")) {
+            BiConsumer<EventStore, String> append =
+                (store, phase) ->
+                    store.append(stream, ExpectedRevision.ANY, List.of(new Opened(phase)));
+            transactions.executeWithoutResult(status -> {
+              EventStore early = events.store();
+              TransactionSynchronizationManager.registerSynchronization(
+                  new TransactionSynchronization() {
+                    @Override
+                    public void flush() {
+                      append.accept(context.getBean(EventStore.class), "flush");
+                    }
+
+                    @Override
+                    public void beforeCompletion() {
+                      append.accept(events.store(), "before");
+                    }
+
+                    @Override
+                    public void afterCommit() {
+                      append.accept(events.store(), "committed");
+                    }
+
+                    @Override
+                    public void afterCompletion(int outcome) {
+                      append.accept(early, "kept");
+                      transactions.executeWithoutResult(
+                          inner -> append.accept(events.store(), "nested"));
+                    }
+                  });
+              if (stream.equals("rollback")) {
+                status.setRollbackOnly();
+              }
+            });
+          }
+          EventStore store = context.getBean(EventStore.class);
+          assertThat(store.read("commit"))
+              .extracting("owner")
+              .containsExactly("flush", "before", "committed", "kept", "nested");
+          assertThat(store.read("rollback"))
+              .extracting("owner")
+              .containsExactly("flush", "kept", "nested");
+        });
+  }
+
+  @Test
+  void rejectsTheTransactionOfAnotherDatabaseAndAnUnknownPhase() {
+    application(server.url())
+        .run(context -> {
+          TransactionalEvents events = context.getBean(TransactionalEvents.class);
+          DataSource database = context.getBean(DataSource.class);
+          new TransactionTemplate(
+                  new DataSourceTransactionManager(new DriverManagerDataSource(server.url())))
+              .executeWithoutResult(status -> {
+                new JdbcTemplate(database).execute("SELECT 1");
+                assertThatThrownBy(events::store)
+                    .hasMessageContaining("not in the event log's database");
+              });
+          var late =
+              new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                  events.store();
+                }
+              };
+          assertThatThrownBy(() ->
+                  new TransactionTemplate(new DataSourceTransactionManager(database))
+                      .executeWithoutResult(status -> {
+                        open(events.store(), "own-manager");
+                        TransactionSynchronizationManager.registerSynchronization(late);
+                      }))
+              .hasMessageContaining("already committed");
+          assertThat(context.getBean(EventStore.class).read("own-manager")).hasSize(1);
+        });
   }
 }

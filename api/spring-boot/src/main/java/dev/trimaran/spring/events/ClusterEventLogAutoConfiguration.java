@@ -40,6 +40,7 @@ class ClusterEventLogAutoConfiguration {
   @ConditionalOnMissingBean
   EventLog eventLog(
       Trimaran trimaran, Environment environment, ConfigurableListableBeanFactory beans) {
+    BuildTimeChoice.check(environment, "in its cluster", "endpoints", "directory");
     for (String name :
         List.of(
             "username",

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundles;
@@ -123,9 +124,11 @@ final class EventLogs {
 
     private Embedded() {}
 
-    static EventLog start(Path directory) {
+    static EventLog start(Path directory, @Nullable Path masterKeyFile) {
       try {
-        return EmbeddedEvents.start(directory);
+        return masterKeyFile == null
+            ? EmbeddedEvents.start(directory)
+            : EmbeddedEvents.start(directory, masterKeyFile);
       } catch (IOException e) {
         throw invalid("directory", directory, e);
       }

@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.spring.selection.ClusterSelection;
 import java.nio.file.Path;
 import java.util.Set;
 import javax.sql.DataSource;
@@ -28,6 +29,7 @@ import org.springframework.boot.context.properties.source.MutuallyExclusiveConfi
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.Environment;
 
 /**
  * Auto-configures the event store beans. The {@link EventLog} is created from the properties. The
@@ -51,7 +53,11 @@ class EventStoreAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   @Conditional(OnEventLogProperties.class)
-  EventLog eventLog(EventStoreProperties properties, ObjectProvider<SslBundles> bundles) {
+  EventLog eventLog(
+      EventStoreProperties properties,
+      ObjectProvider<SslBundles> bundles,
+      Environment environment) {
+    BuildTimeChoice.check(environment, "in a Trimaran store");
     if (properties.inMemory()) {
       return new MemoryEventLog();
     }
@@ -63,7 +69,7 @@ class EventStoreAutoConfiguration {
       Set<String> both = Set.of("trimaran.events.endpoints", "trimaran.events.directory");
       throw new MutuallyExclusiveConfigurationPropertiesException(both, both);
     }
-    return EventLogs.Embedded.start(directory);
+    return EventLogs.Embedded.start(directory, properties.masterKeyFile());
   }
 
   /**
@@ -74,7 +80,14 @@ class EventStoreAutoConfiguration {
   @ConditionalOnMissingBean
   @ConditionalOnBean(EventSerializer.class)
   @Conditional(OnEventLogProperties.None.class)
-  EventLog memoryEventLog() {
+  EventLog memoryEventLog(Environment environment, ConfigurableListableBeanFactory beans) {
+    BuildTimeChoice.check(environment, "in memory", "in-memory", "endpoints", "directory");
+    var selection = new ClusterSelection(environment, beans);
+    if (selection.hasCluster()
+        && !selection.isTestCluster()
+        && !environment.containsProperty("trimaran.events.in-memory")) {
+      throw BuildTimeChoice.conflict("trimaran.cluster.uri", "in memory");
+    }
     LOG.log(
         System.Logger.Level.WARNING,
         "Events are kept in memory and will be lost when the application stops. Set"

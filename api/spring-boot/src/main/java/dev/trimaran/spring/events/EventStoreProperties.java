@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 
 /**
  * Properties for the event store, which can be a remote cluster, an embedded store, in PostgreSQL,
@@ -17,6 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     every node.
  * @param directory Data directory of an event store embedded in this process. Cannot be combined
  *     with endpoints.
+ * @param masterKeyFile File with the master key of the embedded event store, which it needs to
+ *     erase personal data.
  * @param username User name, if the cluster requires authentication.
  * @param password Password for the user.
  * @param tls Whether to connect to the cluster with TLS.
@@ -38,6 +41,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record EventStoreProperties(
     @DefaultValue List<String> endpoints,
     @Nullable Path directory,
+    @Nullable Path masterKeyFile,
     @Nullable String username,
     @DefaultValue("") String password,
     @DefaultValue("false") boolean tls,
@@ -78,6 +82,12 @@ record EventStoreProperties(
       @DefaultValue("5s") Duration lockTimeout,
       @DefaultValue("250ms") Duration pollInterval,
       @Nullable Integer poolSize) {}
+
+  EventStoreProperties {
+    Assert.state(
+        masterKeyFile == null || directory != null || inMemory,
+        "trimaran.events.master-key-file has no effect without trimaran.events.directory");
+  }
 
   @Override
   public String toString() {

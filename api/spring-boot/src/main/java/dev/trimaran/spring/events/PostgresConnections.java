@@ -78,6 +78,11 @@ record PostgresConnections(DataSource application, DataSource log, Runnable rele
             }
           };
       original.copyStateTo(pool);
+      String url = String.valueOf(pool.getJdbcUrl());
+      if (url.matches("jdbc:postgresql://[^/]*,.*") && !url.contains("targetServerType")) {
+        // Among several servers, the driver would also accept a standby.
+        pool.setJdbcUrl(url + (url.contains("?") ? "&" : "?") + "targetServerType=primary");
+      }
       pool.setPoolName("trimaran-events");
       pool.setMaximumPoolSize(size);
       pool.setMinimumIdle(Math.min(2, size));

@@ -128,9 +128,17 @@ class PostgresEventLogAutoConfiguration {
   }
 
   @Bean
+  static TransactionPhases trimaranTransactionPhases() {
+    return new TransactionPhases();
+  }
+
+  @Bean
   TransactionalEvents trimaranTransactionalEvents(
-      ObjectProvider<EventStore> stores, ObjectProvider<PostgresConnections> connections) {
+      ObjectProvider<EventStore> stores,
+      ObjectProvider<PostgresConnections> connections,
+      TransactionPhases phases) {
     PostgresConnections postgres = connections.getIfAvailable();
-    return new TransactionalEvents(stores, postgres == null ? null : postgres.application());
+    return new TransactionalEvents(
+        stores, postgres == null ? null : postgres.application(), phases);
   }
 }

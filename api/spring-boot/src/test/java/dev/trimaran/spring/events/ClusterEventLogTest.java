@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.io.loopback.FreePorts;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -27,5 +29,22 @@ class ClusterEventLogTest {
       assertThat(configuration.eventLog(client, properties, new DefaultListableBeanFactory()))
           .isNotNull();
     }
+  }
+
+  /** With AOT processing, Spring calls a bean method without evaluating its conditions. */
+  @ParameterizedTest
+  @CsvSource({
+    "events.in-memory,false",
+    "events.postgresql.enabled,true",
+    "events.directory,a",
+    "events.endpoints,a:1",
+    "cluster.uri,embedded"
+  })
+  void aMemoryLogChosenAtBuildTimeRejectsThePropertiesOfAnotherLog(String name, String value) {
+    var properties = new MockEnvironment().withProperty("trimaran." + name, value);
+    assertThatThrownBy(() ->
+            new EventStoreAutoConfiguration()
+                .memoryEventLog(properties, new DefaultListableBeanFactory()))
+        .hasMessageContainingAll(name, "AOT");
   }
 }
