@@ -167,6 +167,58 @@ class PostgresImportIT {
     }
   }
 
+  record Moved(String person, String street) {}
+
+  private void move(String stream, String person, String street) {
+    Decider<Moved, Moved, Moved> home =
+        Decider.of(new Moved("", ""), (move, state) -> List.of(move), (state, move) -> move);
+    EventStore store =
+        EventStore.over(source, JsonEvents.of(Moved.class).subject(Moved.class, Moved::person))
+            .keeping(Snapshots.of(Moved.class, SnapshotPolicy.EXPLICIT));
+    store.handle(stream, home, new Moved(person, street));
+    store.snapshot(stream, home);
+  }
+
+  private String onSource(String line) {
+    return Invocation.of("stream " + line + " --db " + url() + "&schema=" + schema).success();
+  }
+
+  @Test
+  void needsAMasterKeyAndRepeatsErasures(@TempDir Path directory) throws Exception {
+    move("home-1", "ann", "Elm");
+    move("home-2", "bob", "Oak");
+    move("home-3", "cy", "Ash");
+    assertThat(onSource("list")).contains("home-1", "home-3");
+    assertThat(onSource("read home-1")).contains("0@home-1", "Elm");
+    onSource("forget ann --yes");
+    assertThat(target.attempt(command).failure()).contains("--events-master-key-file");
+    assertThat(revision("home-1")).isNegative();
+
+    Path key =
+        Files.writeString(Files.createTempFile(directory, "master", ".key"), "ab".repeat(32));
+    try (var store =
+        new InProcessCluster(directory, 1, "--roles=events", "--events-master-key-file=" + key)
+            .startAll()) {
+      var running =
+          new RunningCommand(command + " --follow --endpoints " + store.addresses())
+              .awaitNote("following changes");
+      onSource("forget bob --yes");
+      move("home-2", "bob", "Fir");
+      source.delete("home-3", ExpectedRevision.ANY);
+      assertThat(onSource("scavenge")).contains("erased events and snapshots: 2");
+      assertThat(onSource("read $all")).contains("Fir").doesNotContain("Elm", "Oak", "Ash");
+      execute("UPDATE %s.event_log SET read_only = true");
+
+      assertThat(running.assertSucceeds()).contains(EQUAL);
+      Await.until(
+          "the scavenge is complete",
+          () -> !store.attempt("stream read $all").success().contains("Ash"));
+      assertThat(store.attempt("stream read $all").success())
+          .contains("Fir")
+          .doesNotContain("Elm", "Oak");
+    }
+  }
+
   @Test
   void stopsIfTheTargetIsNotAPrefixOfTheSource() throws Exception {
     append("order-1", 3);

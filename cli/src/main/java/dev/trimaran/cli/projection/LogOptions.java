@@ -1,101 +1,26 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.admin.migration.model.PostgresSource;
 import dev.trimaran.cli.stream.EventOptions;
-import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.cli.stream.PostgresOption;
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.events.toolkit.log.EventLogException;
-import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import org.postgresql.ds.PGSimpleDataSource;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Selects the log that holds the workers' checkpoints: a Trimaran store, or PostgreSQL. */
 final class LogOptions {
 
-  private static final Set<String> ALLOWED_WITH_DATABASE =
-      Set.of("--db", "--timeout", "--output", "--skip", "--yes");
-
   @Mixin private final EventOptions store = new EventOptions();
 
-  @Spec(Spec.Target.MIXEE)
-  @Nullable CommandSpec command;
-
-  @Option(
-      names = "--db",
-      paramLabel = "URL",
-      description =
-          "Event log in PostgreSQL to use instead of a Trimaran store:"
-              + " postgresql://USER@HOST:PORT/DATABASE?schema=NAME. The password is read from"
-              + " $PGPASSWORD or ~/.pgpass.")
-  @Nullable String url;
+  @Mixin private final PostgresOption postgres = new PostgresOption();
 
   <T> T call(Function<EventLog, T> work) {
-    if (url != null) {
-      return callPostgres(url, work);
+    if (postgres.isSet()) {
+      return postgres.call(work);
     }
     return DatabaseOptions.translateErrors(() -> {
       try (EventLog log = store.connect().log()) {
         return work.apply(log);
       }
     });
-  }
-
-  private <T> T callPostgres(String location, Function<EventLog, T> work) {
-    CommandSpec spec = Objects.requireNonNull(command);
-    for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
-      if (!ALLOWED_WITH_DATABASE.contains(option.longestName())) {
-        throw TrimaranException.usage(
-            option.longestName() + " applies to a Trimaran store and cannot be combined with --db",
-            "put the user and the TLS settings in the URL, and the password in PGPASSWORD");
-      }
-    }
-    Duration timeout = spec.findOption("--timeout").getValue();
-    String password = System.getenv("PGPASSWORD");
-    var source =
-        PostgresSource.parse(
-            location, password == null ? Map.of() : Map.of("password", password), timeout);
-    try (EventLog log = builder(source, timeout).open()) {
-      return work.apply(log);
-    } catch (EventLogException e) {
-      String message = String.valueOf(e.getMessage());
-      if (e.kind() == EventLogException.Kind.INDEFINITE) {
-        throw DatabaseOptions.toCliError(e);
-      }
-      throw e.getCause() instanceof SQLException cause
-          ? source.explain(cause)
-          : TrimaranException.failed(
-              "FAILED", message, "check the database and ?schema=NAME in the URL of --db");
-    }
-  }
-
-  private static PostgresEventLog.Builder builder(PostgresSource source, Duration timeout) {
-    @SuppressWarnings("serial") // It is never serialized.
-    var database =
-        new PGSimpleDataSource() {
-          @Override
-          public Connection getConnection() throws SQLException {
-            return source.connect();
-          }
-        };
-    try {
-      return PostgresEventLog.builder(database)
-          .schema(source.schema().orElse(PostgresEventLog.DEFAULT_SCHEMA))
-          .createSchema(false)
-          .timeout(timeout);
-    } catch (IllegalArgumentException e) {
-      throw TrimaranException.usage(String.valueOf(e.getMessage()), "correct --db or --timeout");
-    }
   }
 }

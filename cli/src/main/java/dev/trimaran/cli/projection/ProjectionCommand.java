@@ -42,6 +42,7 @@ public final class ProjectionCommand {
             Subcommand.leaf("retry", () -> new RetryCommand.Retry()),
             Subcommand.leaf("skip", () -> new RetryCommand.Skip()),
             Subcommand.leaf("reset", () -> new ResetCommand()),
-            Subcommand.leaf("delete", () -> new DeleteCommand())));
+            Subcommand.leaf("delete", () -> new DeleteCommand()),
+            Subcommand.leaf("schema", () -> new ProjectionSchemaCommand())));
   }
 }

@@ -41,6 +41,10 @@ final class ProjectorOptions {
   Path file = Path.of("");
 
   Projection projection() {
+    return read(file);
+  }
+
+  static Projection read(Path file) {
     try {
       String text = TextInput.read(file);
       return SqlProjection.parse(text);

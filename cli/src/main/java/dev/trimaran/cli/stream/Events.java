@@ -2,9 +2,11 @@ package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.text.Json;
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.Iterator;
@@ -81,6 +83,22 @@ final class Events {
   static void print(Output output, ReadResp response) {
     var event = recordedEvent(response);
     output.result(data(event), out -> print(out, event));
+  }
+
+  /** Prints an event of the toolkit in the same form. */
+  static void print(Output output, RecordedEvent stored) {
+    var event =
+        ReadResp.ReadEvent.RecordedEvent.newBuilder()
+            .setStreamIdentifier(EventClient.identifier(stored.stream()))
+            .setStreamRevision(stored.revision())
+            .setCommitPosition(stored.position())
+            .putMetadata("type", stored.type())
+            .putMetadata(
+                "created", Long.toString(stored.created().toEpochMilli() * TICKS_PER_MILLISECOND))
+            .setData(ByteString.copyFrom(stored.event().data()))
+            .setCustomMetadata(ByteString.copyFrom(stored.event().metadata()));
+    event.getIdBuilder().setString(stored.id().toString());
+    output.result(data(event.build()), out -> print(out, event.build()));
   }
 
   /** Prints {@code revision@stream type data}. For binary data, only the size is printed. */

@@ -16,12 +16,15 @@ import picocli.CommandLine.Parameters;
       "Deletes the key with which that person's data is encrypted (crypto-shredding)."
           + " The data can no longer be read in this cluster or in any backup, except with an"
           + " earlier key export or copy of a data directory. Data that was copied to read"
-          + " models or caches is not erased."
+          + " models or caches is not erased.",
+      "With --db, the events' data is removed from their rows. It remains in backups, and on disk"
+          + " until PostgreSQL vacuums the table."
     },
     footer = {"", "Example:", "  trimaran stream forget customer-42"})
 final class ForgetCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
+  @Mixin private final PostgresOption postgres = new PostgresOption();
   @Mixin private final Confirmation confirmation = new Confirmation();
 
   @Parameters(
@@ -34,13 +37,18 @@ final class ForgetCommand extends ConsoleCommand {
   @Override
   public void run() {
     confirmation.require(console(), "All data of '" + subject + "' will be erased permanently.");
-    boolean forgotten = connection.connect().executeWrite(client -> client.forget(subject));
+    boolean forgotten =
+        postgres.isSet()
+            ? postgres.call(log -> log.forget(subject))
+            : connection.connect().executeWrite(client -> client.forget(subject));
     if (!forgotten) {
       throw TrimaranException.wrongState(
           "NO_SUBJECT",
           "the subject '"
               + subject
-              + "' has no encryption key: it never had data or has already been erased",
+              + "' has "
+              + (postgres.isSet() ? "no events" : "no encryption key")
+              + ": it never had data or has already been erased",
           "");
     }
     output().result(Map.of("subject", subject, "forgotten", true), "OK");

@@ -3,6 +3,10 @@ package dev.trimaran.cli.stream;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,6 +31,7 @@ import picocli.CommandLine.Parameters;
 final class ReadCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
+  @Mixin private final PostgresOption postgres = new PostgresOption();
 
   @Parameters(
       paramLabel = "STREAM",
@@ -62,6 +67,12 @@ final class ReadCommand extends ConsoleCommand {
 
   @Override
   public void run() {
+    if (postgres.isSet()) {
+      if (!postgres.call(this::printFrom)) {
+        throw Events.streamNotFound(stream);
+      }
+      return;
+    }
     connection
         .connect()
         .execute(client -> {
@@ -71,6 +82,25 @@ final class ReadCommand extends ConsoleCommand {
           }
           return true;
         });
+  }
+
+  /** Returns false if the stream does not exist. */
+  private boolean printFrom(EventLog log) {
+    boolean isAll = stream.equals(Requests.ALL);
+    Read read = isAll ? Read.matching(EventQuery.ALL) : Read.stream(stream);
+    read = backwards ? read.backwards() : read;
+    long next = from < 0 ? read.from() : from - (isAll && backwards ? 1 : 0);
+    long remaining = max == null ? Long.MAX_VALUE : max;
+    while (next >= 0 && remaining > 0 && !console().out().checkError()) {
+      Page page = log.read(read.from(next).atMost((int) Math.min(remaining, Read.MAX_EVENTS)));
+      page.events().forEach(event -> Events.print(output(), event));
+      if (page.end()) {
+        return isAll || page.last() != Page.NONE;
+      }
+      remaining -= page.events().size();
+      next = page.next();
+    }
+    return true;
   }
 
   private void print(ReadResp response) {

@@ -6,6 +6,7 @@ import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.monitoring.StatsResp;
 import dev.trimaran.events.client.operations.ScavengeResp;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,9 @@ import picocli.CommandLine.Option;
       "Reclaims the disk space of deleted and expired events.",
       "A scavenge removes from disk the events that were deleted or that exceed a stream's maximum"
           + " age or count. It runs on all nodes, and this command waits for the result."
-          + " Interrupting this command does not stop the scavenge."
+          + " Interrupting this command does not stop the scavenge.",
+      "With --db, this command itself erases the data of deleted and truncated events, and their"
+          + " snapshots. Their rows remain."
     },
     footer = {"", "Examples:", "  trimaran stream scavenge", "  trimaran stream scavenge --stop"})
 final class ScavengeCommand extends ConsoleCommand {
@@ -34,6 +37,7 @@ final class ScavengeCommand extends ConsoleCommand {
   private static final int MAX_OTHER_REPORTS = 40;
 
   @Mixin private final EventOptions connection = new EventOptions();
+  @Mixin private final PostgresOption postgres = new PostgresOption();
 
   @Option(names = "--no-wait", description = "Start the scavenge and return immediately.")
   boolean noWait;
@@ -48,6 +52,11 @@ final class ScavengeCommand extends ConsoleCommand {
 
   @Override
   public void run() {
+    if (postgres.isSet()) {
+      long erased = postgres.call(PostgresEventLog::scavenge);
+      output().result(Map.of("erased", erased), "erased events and snapshots: " + erased);
+      return;
+    }
     if (stop != null) {
       String id = stop;
       String stopped =

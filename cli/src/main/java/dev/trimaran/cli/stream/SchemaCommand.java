@@ -10,8 +10,10 @@ import picocli.CommandLine.Option;
 /** {@code trimaran stream schema}. */
 @Command(
     name = "schema",
-    description =
-        "Prints the SQL that creates an event log in PostgreSQL, for a tool such as Flyway.",
+    description = {
+      "Prints the SQL that creates an event log in PostgreSQL, for a tool such as Flyway.",
+      "For the tables of projections, see trimaran proj schema."
+    },
     footer = {"", "Example:", "  trimaran stream schema --schema bank"})
 final class SchemaCommand extends ConsoleCommand {
 
@@ -21,11 +23,16 @@ final class SchemaCommand extends ConsoleCommand {
       description = "Database schema of the log's tables (default: trimaran).")
   String schema = PostgresEventLog.DEFAULT_SCHEMA;
 
+  @Option(
+      names = "--upgrade",
+      description = "Print only the migration that updates the functions of an existing log.")
+  boolean upgrade;
+
   @Override
   public void run() {
     String sql;
     try {
-      sql = PostgresEventLog.schemaSql(schema);
+      sql = upgrade ? PostgresEventLog.migrationSql(schema) : PostgresEventLog.schemaSql(schema);
     } catch (IllegalArgumentException e) {
       throw TrimaranException.usage(String.valueOf(e.getMessage()), "correct --schema");
     }

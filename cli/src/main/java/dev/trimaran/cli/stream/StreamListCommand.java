@@ -1,5 +1,6 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.admin.migration.events.PostgresStreams;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.events.EventClient;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Option;
 final class StreamListCommand extends ConsoleCommand {
 
   @Mixin private final EventOptions connection = new EventOptions();
+  @Mixin private final PostgresOption postgres = new PostgresOption();
 
   @Option(
       names = "--max",
@@ -35,7 +37,10 @@ final class StreamListCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    List<String> names = connection.connect().execute(this::names);
+    List<String> names =
+        postgres.isSet()
+            ? PostgresStreams.names(postgres.source(), system, max)
+            : connection.connect().execute(this::names);
     output().result(Map.of("streams", names), out -> names.forEach(out::println));
   }
 

@@ -34,6 +34,7 @@ public final class PostgresImporter {
   private final PostgresLog source;
   private final PositionedTarget target;
   private final PrefixComparison comparison;
+  private final ImportedErasures erasures;
 
   /** The incarnation of the source from which the target's events are known to come. */
   private String incarnation = "";
@@ -41,10 +42,11 @@ public final class PostgresImporter {
   /** The position of the target's next event. */
   private long next;
 
-  private PostgresImporter(ImportJob job, PostgresLog source, PositionedTarget target) {
+  private PostgresImporter(ImportJob job, PostgresLog source, StoreClient store) {
     this.job = job;
     this.source = source;
-    this.target = target;
+    this.target = new PositionedTarget(store);
+    this.erasures = new ImportedErasures(store, job.target().config().get().timeout());
     this.comparison = new PrefixComparison(source, target);
   }
 
@@ -60,12 +62,13 @@ public final class PostgresImporter {
     }
     try (var source = new PostgresLog(database, job);
         var target = StoreClient.target(job)) {
-      return new PostgresImporter(job, source, new PositionedTarget(target)).run();
+      return new PostgresImporter(job, source, target).run();
     }
   }
 
   private ImportReport run() {
     incarnation = source.head().incarnation();
+    long scavenged = source.lastScavenge();
     awaitAccounts();
     synchronize();
     long before = comparison.events();
@@ -83,6 +86,11 @@ public final class PostgresImporter {
       job.progress().status("following: " + comparison.events() + " events imported");
       isLast = job.awaitCutover(EventImporter.POLL_INTERVAL);
       head = catchUp();
+    }
+    if (source.lastScavenge() != scavenged) {
+      // A scavenge may have erased events that were already compared.
+      comparison.restart();
+      synchronize();
     }
     return report(Math.max(0, comparison.events() - before));
   }
@@ -107,6 +115,9 @@ public final class PostgresImporter {
         comparison.restart();
       }
       synchronize();
+      if (next < head.end()) {
+        erasures.checkMasterKey(source);
+      }
       if (copy(head.end())) {
         synchronize();
         if (next >= head.end() && source.head().incarnation().equals(incarnation)) {
@@ -134,6 +145,7 @@ public final class PostgresImporter {
     var events = new PositionPage.Cursor(from -> source.read(from, true));
     while (next < end) {
       List<RecordedEvent> batch = nextBatch(events, end);
+      erasures.repeat(batch.getFirst());
       if (!target.write(batch)) {
         if (target.end() == next) {
           throw PositionedTarget.diverged(
@@ -157,7 +169,8 @@ public final class PostgresImporter {
         event = PositionedTarget.filler(at, event == null ? 0 : event.getCreated());
       }
       bytes += event.getSerializedSize();
-      if (bytes > EventCopier.BATCH_BYTES && !batch.isEmpty()) {
+      if ((bytes > EventCopier.BATCH_BYTES || ImportedErasures.isForget(event))
+          && !batch.isEmpty()) {
         break;
       }
       batch.add(event);
@@ -183,6 +196,11 @@ public final class PostgresImporter {
           "the source still accepts writes; before you use the target, execute "
               + source.cutoverSql()
               + " and run this command again");
+    } else if (comparison.needsScavenge && head.end() == next) {
+      erasures.scavenge(comparison.staleSnapshots);
+      report.note(
+          "the source was scavenged during the import, so a scavenge of the target has been started;"
+              + " it skips the current log file, so run trimaran stream scavenge again later");
     }
     return report;
   }

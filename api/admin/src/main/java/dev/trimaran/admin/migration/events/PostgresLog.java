@@ -53,6 +53,12 @@ final class PostgresLog implements AutoCloseable {
         AND database = (SELECT oid FROM pg_database WHERE datname = current_database())\
       """;
 
+  private static final String SUBJECTS =
+      """
+      SELECT (SELECT min(tag) FROM %1$s.event_tags WHERE tag > chr(1) || '$subject:') < chr(1) || '$subject;'
+        OR EXISTS (SELECT FROM %1$s.events WHERE type = '$SubjectForgotten')\
+      """;
+
   private final PostgresSource source;
   private final ImportJob job;
   private final String schema;
@@ -77,8 +83,13 @@ final class PostgresLog implements AutoCloseable {
   PostgresLog(PostgresSource source, ImportJob job) {
     this.source = source;
     this.job = job;
-    this.schema =
-        '"' + source.schema().orElse(PostgresEventLog.DEFAULT_SCHEMA).replace("\"", "\"\"") + '"';
+    this.schema = quotedSchema(source);
+  }
+
+  static String quotedSchema(PostgresSource source) {
+    return '"'
+        + source.schema().orElse(PostgresEventLog.DEFAULT_SCHEMA).replace("\"", "\"\"")
+        + '"';
   }
 
   /** Returns the statement that waits for running appends and makes the log reject writes. */
@@ -106,6 +117,19 @@ final class PostgresLog implements AutoCloseable {
     }
     long end = Math.max(PostgresEventLog.FIRST_POSITION, row.getLong(1) + 1);
     return new Head(end, row.getBoolean(2), row.getString(4));
+  }
+
+  /** Returns whether any event has, or has had, a data subject. */
+  boolean hasSubjects() {
+    return query(SUBJECTS, row -> row.getBoolean(1)).getFirst();
+  }
+
+  /** Returns the position at which the latest scavenge is recorded, or 0. */
+  long lastScavenge() {
+    return query(
+            "SELECT max(position + 0) FROM %1$s.events WHERE type = '$Scavenged'",
+            row -> row.getLong(1))
+        .getFirst();
   }
 
   /** Returns whether a transaction is appending, or has appended without committing yet. */

@@ -3,13 +3,15 @@ package dev.trimaran.admin.migration.events;
 import dev.trimaran.events.client.log.RecordedEvent;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies that the target's log is a prefix of the source's. Events are immutable, so each
- * position is compared once, and a cutover has to compare only the last few events.
+ * Verifies that the target's log is a prefix of the source's. Only an erasure changes an event, so
+ * each position is compared once, and a cutover has to compare only the last few events.
  */
 final class PrefixComparison {
 
@@ -23,6 +25,12 @@ final class PrefixComparison {
   private long next;
 
   private long events;
+
+  /** Whether the target has data that the source has scavenged after it was copied. */
+  boolean needsScavenge;
+
+  /** The snapshot streams whose latest snapshot is such data. */
+  final Set<String> staleSnapshots = new HashSet<>();
 
   PrefixComparison(PostgresLog source, PositionedTarget target) {
     this.source = source;
@@ -39,6 +47,8 @@ final class PrefixComparison {
     removed.clear();
     next = 0;
     events = 0;
+    needsScavenge = false;
+    staleSnapshots.clear();
   }
 
   /** Compares the remaining positions below {@code end}, and throws at the first difference. */
@@ -60,7 +70,7 @@ final class PrefixComparison {
         RecordedEvent tagged = taggedCopies.at(next);
         copy = tagged == null ? copies.at(next) : tagged;
       }
-      if (original == null ? !fillsGap(copy) : !original.equals(copy)) {
+      if (original == null ? !fillsGap(copy) : !isCopy(original, copy)) {
         throw PositionedTarget.diverged(difference(original, copy));
       }
       events += original == null ? 0 : 1;
@@ -69,6 +79,23 @@ final class PrefixComparison {
         onProgress.accept(next);
       }
     }
+  }
+
+  /** The target may lag behind an erasure, but must never have erased more than the source. */
+  private boolean isCopy(RecordedEvent original, @Nullable RecordedEvent copy) {
+    staleSnapshots.remove(original.getStream());
+    if (copy == null || !ImportedErasures.isErased(original)) {
+      return original.equals(copy);
+    }
+    if (ImportedErasures.isScavenged(original) && !ImportedErasures.isScavenged(copy)) {
+      needsScavenge = true;
+      if (original.getStream().startsWith("snapshot-")) {
+        staleSnapshots.add(original.getStream());
+      }
+    }
+    var erased =
+        copy.getEvent().toBuilder().clearData().setMetadata(original.getEvent().getMetadata());
+    return original.equals(copy.toBuilder().setEvent(erased).build());
   }
 
   private static boolean isSystem(RecordedEvent event) {
