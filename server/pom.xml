@@ -28,6 +28,10 @@
           <groupId>dev.trimaran</groupId>
           <artifactId>trimaran-client</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>redis.clients</groupId>
+          <artifactId>jedis</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

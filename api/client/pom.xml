@@ -9,7 +9,7 @@
   </parent>
   <artifactId>trimaran-client</artifactId>
   <name>Trimaran Client</name>
-  <description>Connections to a Trimaran cluster: addresses, TLS, credentials, failover and failures</description>
+  <description>The Java API: locks, elections, jobs, maps, counters and the distributed cache</description>
 
   <properties>
     <module.name>dev.trimaran.client</module.name>
@@ -36,20 +36,6 @@
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-event-sourcing-toolkit</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-    </dependency>
-    <!-- The version that gRPC and Jedis need. Maven would otherwise choose protobuf-java-util's older one. -->
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-      <version>2.14.0</version>
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>

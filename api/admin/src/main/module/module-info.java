@@ -2,15 +2,26 @@
 open module dev.trimaran.admin {
   requires transitive dev.trimaran.client;
   requires transitive java.sql;
+  requires transitive redis.clients.jedis;
+  requires com.google.protobuf.util;
   requires dev.trimaran.cache.core;
   requires dev.trimaran.pki;
 
+  // Jedis is an automatic module, which cannot declare that it needs these.
+  requires org.apache.commons.pool2;
+  requires org.slf4j;
+
   exports dev.trimaran.admin.backup;
+  exports dev.trimaran.admin.connection.cache;
+  exports dev.trimaran.admin.connection.events;
+  exports dev.trimaran.admin.connection.kv;
+  exports dev.trimaran.admin.connection.member;
   exports dev.trimaran.admin.demo;
   exports dev.trimaran.admin.format;
   exports dev.trimaran.admin.local;
   exports dev.trimaran.admin.local.directory;
   exports dev.trimaran.admin.local.fault;
+  exports dev.trimaran.admin.local.layout;
   exports dev.trimaran.admin.local.process;
   exports dev.trimaran.admin.local.restore;
   exports dev.trimaran.admin.local.security;
@@ -22,4 +33,5 @@ open module dev.trimaran.admin {
   exports dev.trimaran.admin.migration.model;
   exports dev.trimaran.admin.migration.redis;
   exports dev.trimaran.admin.model;
+  exports dev.trimaran.admin.text;
 }

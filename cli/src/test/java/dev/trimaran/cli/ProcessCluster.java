@@ -3,9 +3,9 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.admin.text.JsonReader;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
-import dev.trimaran.client.text.JsonReader;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.testsupport.Await;

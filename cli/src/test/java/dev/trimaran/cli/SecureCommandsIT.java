@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.admin.format.BackupManifest.Contents;
 import dev.trimaran.admin.format.ClusterBackup;
+import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateAuthority;

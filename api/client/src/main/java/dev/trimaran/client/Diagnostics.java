@@ -2,7 +2,7 @@ package dev.trimaran.client;
 
 import dev.trimaran.client.api.Health;
 import dev.trimaran.client.api.Statistics;
-import dev.trimaran.client.cache.CacheConnection;
+import dev.trimaran.client.cache.SingleRequest;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.discovery.Locator;
 import dev.trimaran.client.failure.TrimaranException;
@@ -52,7 +52,7 @@ final class Diagnostics implements Statistics {
   private void probe(Service service) {
     switch (service) {
       case KV -> store.get(KvClient.bytes(probeKey));
-      case CACHE -> new CacheConnection(locator.locate(service), 0).execute(jedis -> jedis.ping());
+      case CACHE -> SingleRequest.send(locator.locate(service), "PING");
       case EVENTS -> events.read(Read.stream("trimaran-health").atMost(1).upToDate());
     }
   }

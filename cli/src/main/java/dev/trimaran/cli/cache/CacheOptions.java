@@ -1,11 +1,11 @@
 package dev.trimaran.cli.cache;
 
+import dev.trimaran.admin.connection.cache.CacheConnection;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import java.nio.file.Path;

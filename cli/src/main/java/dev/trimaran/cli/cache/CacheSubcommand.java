@@ -2,10 +2,10 @@ package dev.trimaran.cli.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.admin.connection.cache.InfoFields;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package dev.trimaran.cli.cache;
 
 import dev.trimaran.admin.backup.CacheExport;
 import dev.trimaran.admin.backup.RdbFormat;
+import dev.trimaran.admin.text.ByteSize;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.text.ByteSize;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

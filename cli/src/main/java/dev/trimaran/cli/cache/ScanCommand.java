@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cache;
 
+import dev.trimaran.admin.connection.cache.RedisReply;
 import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.cache.RedisReply;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
-import dev.trimaran.client.local.ClusterDirectory;
+import dev.trimaran.admin.local.layout.ClusterDirectory;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

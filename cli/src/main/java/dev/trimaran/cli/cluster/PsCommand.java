@@ -1,10 +1,10 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
-import dev.trimaran.client.local.Layout.Member;
-import dev.trimaran.client.local.NodeProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

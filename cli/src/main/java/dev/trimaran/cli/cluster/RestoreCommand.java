@@ -1,9 +1,9 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.format.ClusterBackup;
+import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.admin.local.restore.LocalRestore;
 import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.local.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

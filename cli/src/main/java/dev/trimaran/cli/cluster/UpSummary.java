@@ -1,11 +1,11 @@
 package dev.trimaran.cli.cluster;
 
 import dev.trimaran.admin.local.LocalCluster;
+import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.local.security.ClientExamples;
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.client.local.ClusterDirectory;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials;
 import java.io.PrintStream;
 import java.nio.file.Path;

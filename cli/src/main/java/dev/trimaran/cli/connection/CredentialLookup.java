@@ -1,5 +1,6 @@
 package dev.trimaran.cli.connection;
 
+import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.client.config.Credentials;
@@ -8,7 +9,6 @@ import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.discovery.PaddedPassword;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.local.LocalCredentials;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.admin.connection.kv.EtcdCall;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdMessage;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.model.Converters;
-import dev.trimaran.client.kv.EtcdMessage;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.admin.connection.kv.EtcdCall;
+import dev.trimaran.admin.connection.kv.EtcdClient;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdClient;
-import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.raft.client.KvException;
 import java.util.Locale;
 import java.util.Map;

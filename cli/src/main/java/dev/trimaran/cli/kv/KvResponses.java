@@ -1,6 +1,6 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;

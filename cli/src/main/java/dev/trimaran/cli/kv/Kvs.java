@@ -1,7 +1,7 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.client.kv.EtcdMessage;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.trimaran.cli.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.admin.connection.kv.EtcdCall;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdMessage;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;

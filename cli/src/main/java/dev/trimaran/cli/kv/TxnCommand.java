@@ -1,11 +1,11 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.admin.connection.kv.EtcdCall;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

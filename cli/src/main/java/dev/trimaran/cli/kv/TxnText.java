@@ -2,8 +2,8 @@ package dev.trimaran.cli.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.EtcdMessage;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

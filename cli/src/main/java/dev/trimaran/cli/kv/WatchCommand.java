@@ -1,10 +1,10 @@
 package dev.trimaran.cli.kv;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.Watch;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.member;
 
+import dev.trimaran.admin.connection.member.Listings;
+import dev.trimaran.admin.connection.member.MemberClient;
 import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.admin.member.ChangeMonitor;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.member.Listings;
-import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberChange;

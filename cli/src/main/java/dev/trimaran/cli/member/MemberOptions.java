@@ -1,10 +1,10 @@
 package dev.trimaran.cli.member;
 
+import dev.trimaran.admin.connection.member.MemberClient;
 import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.member.MemberClient;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

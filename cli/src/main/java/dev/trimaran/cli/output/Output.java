@@ -2,8 +2,8 @@ package dev.trimaran.cli.output;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.admin.text.Json;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.text.Json;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.Base64;

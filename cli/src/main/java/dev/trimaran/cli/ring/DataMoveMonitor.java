@@ -106,7 +106,7 @@ final class DataMoveMonitor {
         ring.nodes().stream()
             .anyMatch(node -> node.number("planned") > 0 && !RingState.isAlive(node));
     return (isAnyNodeDown || ring.health().moving() == 0)
-        && RingReply.fetch(connection.connect(), List.of("PLAN")).parts("nodes").stream()
+        && connection.connect().ring(List.of("PLAN")).parts("nodes").stream()
             .allMatch(node -> node.number("would_hold") == planned(ring, node.text("name")));
   }
 

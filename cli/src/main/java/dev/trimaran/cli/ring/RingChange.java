@@ -77,7 +77,7 @@ abstract sealed class RingChange extends ConsoleCommand {
               && existing.filter(node -> node.text("state").equals("active")).isPresent();
       if (starter.isEmpty()
           || existing.filter(node -> node.text("state").equals("leaving")).isPresent()) {
-        RingReply.fetch(connection.connect(), List.of("ADD", name));
+        connection.connect().ring(List.of("ADD", name));
       }
       DataMoveMonitor move = new DataMoveMonitor(connection, output(), before, name);
       if (starter.isPresent()) {
@@ -168,8 +168,7 @@ abstract sealed class RingChange extends ConsoleCommand {
     public void run() throws IOException, InterruptedException {
       RingState before = RingState.fetch(connection);
       boolean isVoter = before.node(name).filter(node -> node.number("voter") == 1).isPresent();
-      RingReply.fetch(
-          connection.connect(), lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
+      connection.connect().ring(lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
       Optional<LocalRing> local = local();
       if (local.isPresent()) {
         local.get().setLeaving(name, true);

@@ -56,7 +56,7 @@ abstract sealed class RingQuery extends ConsoleCommand {
 
     @Override
     public void run() {
-      RingReply location = RingReply.fetch(connection.connect(), List.of("LOOKUP", key));
+      RingReply location = connection.connect().ring(List.of("LOOKUP", key));
       Table table =
           new Table("SLOT", "SHARD", "PRIMARY", "REPLICAS", "EPOCH")
               .row(
@@ -96,7 +96,7 @@ abstract sealed class RingQuery extends ConsoleCommand {
       List<String> words = new ArrayList<>(List.of("PLAN"));
       removed.forEach(name -> words.addAll(List.of("REMOVE", name)));
       added.forEach(name -> words.addAll(List.of("ADD", name)));
-      RingReply plan = RingReply.fetch(connection.connect(), words);
+      RingReply plan = connection.connect().ring(words);
       output().result(plan.data(), out -> print(out, plan));
     }
 

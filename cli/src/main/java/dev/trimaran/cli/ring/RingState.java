@@ -21,7 +21,7 @@ record RingState(RingReply reply) {
   record Range(int firstSlot, int lastSlot, String primary, List<String> replicas) {}
 
   static RingState fetch(CacheOptions connection) {
-    return new RingState(RingReply.fetch(connection.connect(), List.of("SHOW")));
+    return new RingState(connection.connect().ring(List.of("SHOW")));
   }
 
   List<RingReply> nodes() {

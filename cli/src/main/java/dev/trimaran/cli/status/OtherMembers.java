@@ -1,13 +1,13 @@
 package dev.trimaran.cli.status;
 
+import dev.trimaran.admin.connection.kv.EndpointStatus;
+import dev.trimaran.admin.connection.kv.EtcdCall;
+import dev.trimaran.admin.connection.kv.EtcdClient;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.EndpointStatus;
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdClient;
-import dev.trimaran.client.kv.EtcdMessage;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;
 import java.util.ArrayList;

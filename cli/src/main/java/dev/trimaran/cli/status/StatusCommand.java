@@ -1,5 +1,8 @@
 package dev.trimaran.cli.status;
 
+import dev.trimaran.admin.connection.kv.EndpointStatus;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
+import dev.trimaran.admin.text.ByteSize;
 import dev.trimaran.cli.connection.ClusterOptions;
 import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.model.ExitCode;
@@ -9,9 +12,6 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
-import dev.trimaran.client.kv.EndpointStatus;
-import dev.trimaran.client.kv.EtcdMessage;
-import dev.trimaran.client.text.ByteSize;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.admin.connection.events.EventClient;
+import dev.trimaran.admin.text.Json;
 import dev.trimaran.cli.output.Output;
-import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.text.Json;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.io.PrintStream;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.stream;
 
-import static dev.trimaran.client.events.EventClient.identifier;
+import static dev.trimaran.admin.connection.events.EventClient.identifier;
 
+import dev.trimaran.admin.connection.events.EventClient;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.persistent.DeleteReq;
 import dev.trimaran.events.client.persistent.GetInfoReq;

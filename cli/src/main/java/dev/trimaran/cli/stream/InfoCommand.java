@@ -1,7 +1,7 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.admin.connection.events.EventClient;
 import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.admin.connection.events.EventClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
-import dev.trimaran.client.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.monitoring.StatsResp;
 import dev.trimaran.events.client.operations.ScavengeResp;

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.admin.connection.events.EventClient;
 import dev.trimaran.admin.migration.events.PostgresStreams;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.streams.ReadResp;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

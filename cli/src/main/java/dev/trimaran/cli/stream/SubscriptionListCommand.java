@@ -1,8 +1,8 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.admin.connection.events.EventClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
-import dev.trimaran.client.events.EventClient;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;

@@ -2,7 +2,7 @@ package dev.trimaran.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.client.text.Json;
+import dev.trimaran.admin.text.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -33,6 +33,8 @@ class ModuleDescriptorsTest {
 
   private static final Map<String, ModuleReference> MODULES = new HashMap<>();
 
+  private static final String CLIENT = "dev.trimaran.client";
+
   @BeforeAll
   static void findModules() {
     add(ModuleFinder.ofSystem());
@@ -70,6 +72,14 @@ class ModuleDescriptorsTest {
   }
 
   @Test
+  void theClientExportsOnlyItsApi() {
+    assertThat(find(CLIENT).descriptor().exports())
+        .filteredOn(export -> !export.isQualified())
+        .extracting(ModuleDescriptor.Exports::source)
+        .containsExactlyInAnyOrder(CLIENT, CLIENT + ".api", CLIENT + ".failure");
+  }
+
+  @Test
   void anIncompleteDescriptorIsReported() throws IOException {
     assertThat(violations(ModuleDescriptor.newModule("dev.trimaran.io").build()))
         .contains("does not export dev.trimaran.io.net", "cannot read org.slf4j");
@@ -83,7 +93,8 @@ class ModuleDescriptorsTest {
       for (String file : jar.list().filter(name -> name.matches("dev/[^-]+\\.class")).toList()) {
         var type = ClassFile.of().parse(jar.open(file).orElseThrow().readAllBytes());
         String own = type.thisClass().asSymbol().packageName();
-        if (module.exports().stream().noneMatch(export -> export.source().equals(own))) {
+        if (!module.name().equals(CLIENT)
+            && module.exports().stream().noneMatch(export -> export.source().equals(own))) {
           found.add("does not export " + own);
         }
         for (var constant : type.constantPool()) {
@@ -100,7 +111,10 @@ class ModuleDescriptorsTest {
 
   private static void addPackages(Requires required, Set<String> readable) {
     ModuleDescriptor module = find(required.name()).descriptor();
-    readable.addAll(module.packages());
+    readable.addAll(
+        module.isAutomatic()
+            ? module.packages()
+            : module.exports().stream().map(ModuleDescriptor.Exports::source).toList());
     module.requires().stream()
         .filter(next -> next.modifiers().equals(Set.of(Requires.Modifier.TRANSITIVE)))
         .forEach(next -> addPackages(next, readable));

@@ -2,6 +2,7 @@ package dev.trimaran.admin.backup;
 
 import static dev.trimaran.admin.model.ProgressListener.UNKNOWN;
 
+import dev.trimaran.admin.connection.kv.KeyWitness;
 import dev.trimaran.admin.format.BackupManifest.Contents;
 import dev.trimaran.admin.format.BackupManifest.Store;
 import dev.trimaran.admin.format.ClusterBackup;
@@ -14,7 +15,6 @@ import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
-import dev.trimaran.client.kv.KeyWitness;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;

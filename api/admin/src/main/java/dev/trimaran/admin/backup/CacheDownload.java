@@ -3,9 +3,9 @@ package dev.trimaran.admin.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.client.cache.CacheConnection;
-import dev.trimaran.client.cache.InfoFields;
-import dev.trimaran.client.cache.RedisReply;
+import dev.trimaran.admin.connection.cache.CacheConnection;
+import dev.trimaran.admin.connection.cache.InfoFields;
+import dev.trimaran.admin.connection.cache.RedisReply;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;

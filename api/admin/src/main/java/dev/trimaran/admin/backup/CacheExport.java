@@ -2,17 +2,17 @@ package dev.trimaran.admin.backup;
 
 import static dev.trimaran.admin.model.ProgressListener.UNKNOWN;
 
+import dev.trimaran.admin.connection.cache.CacheConnection;
+import dev.trimaran.admin.connection.cache.InfoFields;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.admin.model.ProgressListener.Unit;
+import dev.trimaran.admin.text.ByteSize;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
-import dev.trimaran.client.cache.CacheConnection;
-import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
-import dev.trimaran.client.text.ByteSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,10 +1,10 @@
 package dev.trimaran.admin.backup;
 
+import dev.trimaran.admin.connection.events.EventConnection;
 import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.client.config.ServiceConfig;
-import dev.trimaran.client.events.EventConnection;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;

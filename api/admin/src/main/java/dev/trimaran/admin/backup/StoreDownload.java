@@ -1,6 +1,8 @@
 package dev.trimaran.admin.backup;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.admin.connection.kv.KeyWitness;
+import dev.trimaran.admin.connection.kv.KvConnection;
 import dev.trimaran.admin.format.BackupManifest;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.admin.model.ProgressListener.Unit;
@@ -9,8 +11,6 @@ import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdError;
-import dev.trimaran.client.kv.KeyWitness;
-import dev.trimaran.client.kv.KvConnection;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;

@@ -1,10 +1,10 @@
 package dev.trimaran.admin.demo;
 
-import static dev.trimaran.client.events.EventClient.identifier;
+import static dev.trimaran.admin.connection.events.EventClient.identifier;
 
+import dev.trimaran.admin.connection.events.EventClient;
+import dev.trimaran.admin.connection.events.GroupSettings;
 import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.events.EventClient;
-import dev.trimaran.client.events.GroupSettings;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc.PersistentSubscriptionsBlockingV2Stub;

@@ -1,8 +1,8 @@
 package dev.trimaran.admin.demo;
 
+import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.local.process.StoreLeader;
-import dev.trimaran.client.local.ClusterDirectory;
-import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.retry.Retry;
 import java.time.Duration;
 import java.util.List;

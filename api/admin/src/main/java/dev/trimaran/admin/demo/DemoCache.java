@@ -3,8 +3,8 @@ package dev.trimaran.admin.demo;
 import static dev.trimaran.admin.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.admin.connection.cache.CacheConnection;
 import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.transport.ClientConfigs;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -36,7 +36,7 @@ final class DemoCache implements RecordedLoad.Target {
   private Connection connect() {
     return new Connection(
         HostAndPort.from(endpoints.get(node++ % endpoints.size())),
-        ClientConfigs.jedis(credentials).timeoutMillis(TIMEOUT_MS).build());
+        CacheConnection.jedis(credentials).timeoutMillis(TIMEOUT_MS).build());
   }
 
   private synchronized @Nullable Object send(Protocol.Command command, String... words) {

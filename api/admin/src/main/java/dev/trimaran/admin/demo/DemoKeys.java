@@ -3,9 +3,9 @@ package dev.trimaran.admin.demo;
 import static dev.trimaran.admin.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdClient;
-import dev.trimaran.client.kv.EtcdMessage;
+import dev.trimaran.admin.connection.kv.EtcdCall;
+import dev.trimaran.admin.connection.kv.EtcdClient;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Locale;

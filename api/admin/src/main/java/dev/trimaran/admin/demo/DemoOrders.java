@@ -3,7 +3,7 @@ package dev.trimaran.admin.demo;
 import static dev.trimaran.admin.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.client.text.Json;
+import dev.trimaran.admin.text.Json;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ContentType;

@@ -1,7 +1,7 @@
 package dev.trimaran.admin.demo;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
-import dev.trimaran.client.text.Json;
+import dev.trimaran.admin.text.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

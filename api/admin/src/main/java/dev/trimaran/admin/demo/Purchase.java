@@ -1,6 +1,6 @@
 package dev.trimaran.admin.demo;
 
-import dev.trimaran.client.text.Json;
+import dev.trimaran.admin.text.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

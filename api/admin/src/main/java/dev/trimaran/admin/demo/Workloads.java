@@ -1,10 +1,10 @@
 package dev.trimaran.admin.demo;
 
+import dev.trimaran.admin.connection.kv.EtcdClient;
+import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.kv.EtcdClient;
-import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;

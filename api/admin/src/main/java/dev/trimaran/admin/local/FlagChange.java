@@ -2,8 +2,8 @@ package dev.trimaran.admin.local;
 
 import dev.trimaran.admin.local.directory.SavedFlags;
 import dev.trimaran.admin.local.directory.ServerFlags;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout.Member;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.trimaran.admin.local;
 
+import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

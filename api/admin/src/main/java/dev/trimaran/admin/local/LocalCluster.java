@@ -2,11 +2,11 @@ package dev.trimaran.admin.local;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.local.fault.ProcessFaults;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
-import dev.trimaran.client.local.NodeProcess;
 import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -1,17 +1,17 @@
 package dev.trimaran.admin.local;
 
+import dev.trimaran.admin.connection.member.Listings;
+import dev.trimaran.admin.connection.member.MemberClient;
 import dev.trimaran.admin.local.directory.SavedFlags;
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.local.fault.ProcessFaults;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.local.process.PortCheck;
 import dev.trimaran.admin.local.process.Readiness;
 import dev.trimaran.admin.local.process.Spawner;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
-import dev.trimaran.client.member.Listings;
-import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberChange;

@@ -1,8 +1,8 @@
 package dev.trimaran.admin.local;
 
+import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.admin.local.process.PortCheck;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

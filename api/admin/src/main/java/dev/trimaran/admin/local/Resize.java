@@ -1,19 +1,19 @@
 package dev.trimaran.admin.local;
 
+import dev.trimaran.admin.connection.member.Listings;
+import dev.trimaran.admin.connection.member.MemberClient;
 import dev.trimaran.admin.local.LocalMembers.NewNode;
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.local.fault.ProcessFaults;
+import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.admin.member.ChangeMonitor;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
-import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials;
-import dev.trimaran.client.local.NodeProcess;
-import dev.trimaran.client.member.Listings;
-import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;

@@ -1,8 +1,8 @@
 package dev.trimaran.admin.local;
 
 import dev.trimaran.admin.local.directory.ServerFlags;
+import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.trimaran.admin.local;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.admin.local.security.LocalSecurity;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

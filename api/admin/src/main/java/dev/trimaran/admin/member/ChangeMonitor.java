@@ -1,9 +1,9 @@
 package dev.trimaran.admin.member;
 
+import dev.trimaran.admin.connection.member.Listings;
+import dev.trimaran.admin.connection.member.MemberClient;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.member.Listings;
-import dev.trimaran.client.member.MemberClient;
 import dev.trimaran.client.retry.Retry;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;

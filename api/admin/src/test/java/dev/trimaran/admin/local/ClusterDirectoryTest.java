@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.client.local.LocalCredentials;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.local.ClusterDirectory;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The failures of long-lived connections to the cache. */
-final class CacheFailures {
+public final class CacheFailures {
   private CacheFailures() {}
 
   static TrimaranException ofReply(String address, String text) {
@@ -26,7 +26,7 @@ final class CacheFailures {
       case OUT_OF_MEMORY ->
           TrimaranException.failed(
               "CACHE_FULL", text, "raise the cache's memory limit, or enable eviction");
-      default -> CacheConnection.errorReply(address, text);
+      default -> errorReply(address, text);
     };
   }
 
@@ -107,5 +107,22 @@ final class CacheFailures {
 
   static TrimaranException closed() {
     return TrimaranException.wrongState("CLOSED", "the client is closed", "create a new client");
+  }
+
+  /** Converts an error reply for a caller that does not retry. */
+  public static TrimaranException errorReply(String address, String text) {
+    return switch (RedisError.of(text)) {
+      case TLS_REQUIRED -> TransportErrors.tlsRequired(address);
+      case DENIED ->
+          TrimaranException.denied(
+              "DENIED", text, "check the password and the permissions of the user");
+      case OUTCOME_UNKNOWN ->
+          TrimaranException.outcomeUnknown(
+              "INDEFINITE", text, "check whether the write was applied before you retry it");
+      case UNKNOWN_COMMAND ->
+          new TrimaranException.Rejected(
+              TrimaranException.Rejected.Reason.UNSUPPORTED, "REFUSED", text, "");
+      default -> TrimaranException.failed("REFUSED", text, "");
+    };
   }
 }

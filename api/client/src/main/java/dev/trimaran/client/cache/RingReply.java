@@ -1,7 +1,5 @@
 package dev.trimaran.client.cache;
 
-import dev.trimaran.client.failure.Phrase;
-import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,19 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param data the fields; hyphens in their names are replaced by underscores, as in JSON output
  */
 public record RingReply(Map<String, Object> data) {
-
-  /** Sends {@code RING} with the given arguments. */
-  public static RingReply fetch(CacheConnection connection, List<String> words) {
-    try {
-      return of(connection.request("RING", words));
-    } catch (TrimaranException e) {
-      if (e.is(TrimaranException.Rejected.Reason.UNSUPPORTED)) {
-        throw e.withMessage("this server has no ring: it is Redis or an older release of Trimaran")
-            .withHint(Phrase.SELECT_RING);
-      }
-      throw e;
-    }
-  }
 
   /** Parses a list of alternating names and values. */
   public static RingReply of(@Nullable Object reply) {

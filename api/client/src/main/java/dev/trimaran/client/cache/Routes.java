@@ -8,14 +8,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import redis.clients.jedis.util.JedisClusterCRC16;
 
 /**
  * Chooses the node for a key. Every node forwards requests, so an outdated choice costs time but is
  * never wrong. This class is thread-safe, but only one thread may call {@link #update}.
  */
 final class Routes {
-  private static final int SLOTS = 16_384;
 
   /** After this many older tables in a row, the cluster has evidently been created again. */
   private static final int MAX_OLDER_TABLES = 16;
@@ -36,7 +34,7 @@ final class Routes {
     List<String> primaries = table.primaries();
     String primary =
         primaries.get(
-            primaries.size() == 1 ? 0 : JedisClusterCRC16.getSlot(key) * primaries.size() / SLOTS);
+            primaries.size() == 1 ? 0 : HashSlots.of(key) * primaries.size() / HashSlots.COUNT);
     if (!primary.isEmpty() && !hasFailed(primary)) {
       return primary;
     }

@@ -1,7 +1,7 @@
 /**
  * Clients of the cache, or of another server of the Redis protocol. Tools use {@link
- * dev.trimaran.client.cache.CacheConnection}, which connects for each request. Applications use
- * {@link dev.trimaran.client.cache.Caches}:
+ * dev.trimaran.admin.connection.cache.CacheConnection}, which connects for each request.
+ * Applications use {@link dev.trimaran.client.cache.Caches}:
  *
  * <pre>
  *   TypedCache ──► Entries ──► Nodes ──► Link ──► Wire

@@ -6,8 +6,7 @@ import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.ClusterDirectory;
-import dev.trimaran.client.local.Layout;
+import dev.trimaran.client.local.ClusterFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -58,11 +57,11 @@ public final class Clusters {
    * @throws TrimaranException if the directory contains no cluster
    */
   public static ClusterConfig inDirectory(Path directory, Duration timeout) {
-    var cluster = new ClusterDirectory(directory);
-    Layout layout = cluster.requireMembers();
+    var cluster = new ClusterFiles(directory);
+
     Map<Service, ServiceConfig> found = new EnumMap<>(Service.class);
     for (Service service : Service.values()) {
-      List<String> addresses = layout.endpoints(service);
+      List<String> addresses = cluster.addresses(service);
       if (!addresses.isEmpty()) {
         Credentials credentials =
             PaddedPassword.resolve(service, cluster.credentials(service), () -> addresses);

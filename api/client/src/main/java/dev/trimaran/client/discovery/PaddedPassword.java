@@ -3,10 +3,12 @@ package dev.trimaran.client.discovery;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
+import dev.trimaran.client.cache.SingleRequest;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.GrpcLogin;
-import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.transport.GrpcChannels;
 import dev.trimaran.client.transport.HttpConnection;
 import io.grpc.ManagedChannel;
@@ -15,10 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Removes the white space around a password, as the server does, unless the stored password
@@ -51,7 +49,7 @@ public final class PaddedPassword {
               case CACHE -> cacheRejects(address, stripped);
             };
         return isRejected ? given : stripped;
-      } catch (IOException | StatusRuntimeException | JedisException ignored) {
+      } catch (IOException | StatusRuntimeException | TrimaranException.Unreachable ignored) {
         // Ask the next node. If none responds, the command's own request reports the cause.
 
       }
@@ -86,12 +84,11 @@ public final class PaddedPassword {
   }
 
   private static boolean cacheRejects(String address, Credentials login) {
-    var config = ClientConfigs.jedis(login).timeoutMillis((int) TIMEOUT.toMillis());
     try {
-      new Jedis(HostAndPort.from(address), config.build()).close();
+      SingleRequest.send(new ServiceConfig(List.of(address), login, TIMEOUT), "HELLO", 3);
       return false;
-    } catch (JedisDataException ignored) {
-      return true;
+    } catch (TrimaranException.Denied | TrimaranException.Rejected e) {
+      return e instanceof TrimaranException.Denied;
     }
   }
 }

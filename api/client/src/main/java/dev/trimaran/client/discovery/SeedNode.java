@@ -1,11 +1,9 @@
 package dev.trimaran.client.discovery;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.tls.ClientTls;
-import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.cache.RingReply;
+import dev.trimaran.client.cache.SingleRequest;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
@@ -13,13 +11,12 @@ import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdMessage;
-import dev.trimaran.client.kv.KvConnection;
-import dev.trimaran.client.member.Listings;
-import dev.trimaran.client.text.JsonReader;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -118,13 +115,7 @@ public final class SeedNode {
         && TransportErrors.acceptsTls(address)) {
       throw config.advise(TransportErrors.tlsRequired(address));
     }
-    try {
-      return JsonReader.read(response.body().getBytes(UTF_8)) instanceof Map<?, ?> map
-          ? map
-          : Map.of();
-    } catch (IOException e) {
-      return Map.of();
-    }
+    return JsonObjects.read(response.body());
   }
 
   /** Returns whether the node runs a system. All members of a cluster run the same systems. */
@@ -209,25 +200,46 @@ public final class SeedNode {
   private static List<String> nodes(Service service, ServiceConfig config) {
     try {
       return switch (service) {
-        case KV ->
-            new KvConnection(config)
-                .execute(EtcdCall.MEMBERS, new EtcdMessage()).messages("members").stream()
-                    .flatMap(member -> member.texts("clientURLs").stream())
-                    .map(Listings::address)
-                    .toList();
+        case KV -> memberUrls(config).map(url -> url.replaceFirst("^https?://", "")).toList();
         case EVENTS ->
             list(json(config.addresses().getFirst(), "/gossip", config).get("members")).stream()
                 .map(member -> gossipAddress((Map<?, ?>) member))
                 .toList();
         case CACHE ->
-            RingReply.fetch(new CacheConnection(config, 0), List.of("SHOW")).parts("nodes").stream()
+            RingReply.of(SingleRequest.send(config, "RING", "SHOW")).parts("nodes").stream()
                 .map(node -> node.text("plain"))
                 .toList();
       };
-    } catch (TrimaranException e) {
+    } catch (TrimaranException | KvException e) {
       // A standalone cache has no ring. Any lasting failure is reported by the caller's own
       // request.
       return List.of();
+    }
+  }
+
+  /**
+   * Tries the JSON gateway first, so that an application that uses only the cache does not load
+   * gRPC.
+   */
+  private static Stream<String> memberUrls(ServiceConfig config) {
+    try {
+      var gateway =
+          new HttpConnection(
+              config.addresses().getFirst(), config.credentials().withoutLogin(), config.timeout());
+      if (JsonObjects.read(gateway.post("/v3/cluster/member/list", "{}").body()).get("members")
+          instanceof List<?> members) {
+        return members.stream()
+            .flatMap(member -> list(((Map<?, ?>) member).get("clientURLs")).stream())
+            .map(String::valueOf);
+      }
+    } catch (IOException ignored) {
+      // The server may have no gateway.
+    }
+    var settings =
+        KvClientConfig.of(config.addresses()).withTimeout(config.timeout()).withoutWaiting();
+    try (KvClient client = ClientConfigs.kvClient(settings, config.credentials())) {
+      return KvClient.join(client.members()).getMembersList().stream()
+          .flatMap(member -> member.getClientURLsList().stream());
     }
   }
 

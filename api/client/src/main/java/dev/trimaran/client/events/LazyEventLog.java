@@ -3,6 +3,7 @@ package dev.trimaran.client.events;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -11,6 +12,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +61,9 @@ public final class LazyEventLog implements EventLog {
       connections.add(
           new Connection(
               config.addresses(),
-              new EventConnection(config).log(),
+              RemoteEventLog.connect(
+                  ClientConfigs.remote(config.addresses(), config.credentials())
+                      .withTimeout(config.timeout())),
               new AtomicBoolean(connections.isEmpty())));
     }
     return connections.getLast();

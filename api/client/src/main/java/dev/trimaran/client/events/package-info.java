@@ -1,4 +1,4 @@
-/** Connections to the event store, or to KurrentDB. */
+/** The event log of a client. */
 @NullMarked
 package dev.trimaran.client.events;
 

@@ -1,22 +1,15 @@
 package dev.trimaran.client.kv;
 
 import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.config.ServiceConfig;
-import dev.trimaran.client.transport.GrpcChannels;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
 import dev.trimaran.raft.client.etcd.AuthenticateRequest;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.Status;
-import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Logs in to the key-value store for code that uses gRPC stubs directly. */
@@ -62,26 +55,5 @@ public final class GrpcLogin {
     }
     return ClientInterceptors.intercept(
         channel, MetadataUtils.newAttachHeadersInterceptor(headers));
-  }
-
-  static <T> T onOneNode(ServiceConfig config, KvConnection.NodeWork<T> work)
-      throws IOException, InterruptedException {
-    KvException failure = null;
-    for (String address : config.addresses()) {
-      ManagedChannel channel = GrpcChannels.builder(address, config.credentials()).build();
-      try {
-        return work.run(
-            authorized(channel, token(channel, config.credentials(), config.timeout())));
-      } catch (StatusException | StatusRuntimeException e) {
-        KvException next = KvException.of(Status.fromThrowable(e), true);
-        // The answer of a running node explains more than a refused connection to another node.
-        if (failure == null || next.kind() != KvException.Kind.UNREACHABLE) {
-          failure = next;
-        }
-      } finally {
-        channel.shutdownNow();
-      }
-    }
-    throw Objects.requireNonNull(failure);
   }
 }

@@ -1,19 +1,34 @@
 package dev.trimaran.client.kv;
 
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvException;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts failed key-value requests to errors with a cause and a suggested next step. */
-final class RequestErrors {
+public final class RequestErrors {
 
   private RequestErrors() {}
 
-  static TrimaranException of(KvException failure, List<String> endpoints) {
+  /** Converts the failure of a request to the given addresses. This can block. */
+  public static TrimaranException of(
+      KvException failure, ServiceConfig config, List<String> addresses) {
+    boolean isConnectionFailure =
+        failure.kind() == KvException.Kind.UNREACHABLE
+            || failure.kind() == KvException.Kind.NO_ANSWER && failure.definite();
+    return config.advise(
+        (isConnectionFailure
+                ? TransportErrors.of(addresses, config.credentials(), failure)
+                : Optional.<TrimaranException>empty())
+            .orElseGet(() -> of(failure, addresses)));
+  }
+
+  private static TrimaranException of(KvException failure, List<String> endpoints) {
     if (TransportErrors.isOtherProtocol(failure)) {
       return Service.KV.wrongProtocolError(String.join(", ", endpoints));
     }
@@ -56,7 +71,7 @@ final class RequestErrors {
   }
 
   /** Returns the error for a request that timed out because no node knows a leader. */
-  static TrimaranException leaderless(KvException failure, String reason) {
+  public static TrimaranException leaderless(KvException failure, String reason) {
     return failure.definite() ? unavailable(reason) : indefinite(reason);
   }
 

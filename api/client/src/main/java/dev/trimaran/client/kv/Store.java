@@ -244,9 +244,8 @@ public final class Store implements AutoCloseable {
                   + " and start the servers with --auto-compaction-retention 1h")
           .causedBy(failure);
     }
-    return new KvConnection(Objects.requireNonNull(connection).config)
-        .error(failure)
-        .causedBy(failure);
+    ServiceConfig config = Objects.requireNonNull(connection).config;
+    return RequestErrors.of(failure, config, config.addresses()).causedBy(failure);
   }
 
   /** Returns whether a failure of this class is the given error of the server. */

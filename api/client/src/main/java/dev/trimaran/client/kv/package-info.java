@@ -1,17 +1,4 @@
-/**
- * Connections to the key-value store or to etcd; start with {@link
- * dev.trimaran.client.kv.KvConnection}.
- *
- * <p>Loading a gRPC client takes several times as long as the rest of a short command. {@code
- * EtcdClient} therefore prefers the JSON gateway, an HTTP interface to the etcd API that both
- * Trimaran and etcd provide. Calling the gateway needs only the JDK's HTTP client. Messages keep
- * the field names and encoding of the gateway (see {@link dev.trimaran.client.kv.EtcdMessage}).
- *
- * <pre>
- * KvConnection ── EtcdClient ─┬─ GatewayRequest ── HTTP, such as POST /v3/kv/put
- *                             └─ GrpcFallback ──── gRPC, if the gateway cannot be used
- * </pre>
- */
+/** The connection of the Java API to the key-value store or to etcd. */
 @NullMarked
 package dev.trimaran.client.kv;
 

@@ -59,7 +59,7 @@ public final class LocalCredentials {
    * cluster or a cluster that was created without {@code --secure}.
    */
   public static Optional<LocalCredentials> in(Path directory) {
-    return new ClusterDirectory(directory).credentials();
+    return new ClusterFiles(directory).credentials();
   }
 
   public Path certificates() {
@@ -120,7 +120,7 @@ public final class LocalCredentials {
         "BAD_CERTIFICATES",
         problem,
         "renew the cluster's certificates, as the user who created it, with: trimaran up "
-            + new ClusterDirectory(directory).dirOption());
+            + new ClusterFiles(directory).dirOption());
   }
 
   /** Returns the file whose first line is the password. */

@@ -1,7 +1,4 @@
-/**
- * JSON and byte sizes as text. The JSON classes load much faster than a JSON library, which matters
- * to a short-lived process.
- */
+/** The names of locks, maps, jobs and caches. */
 @NullMarked
 package dev.trimaran.client.text;
 

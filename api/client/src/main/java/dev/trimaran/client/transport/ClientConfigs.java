@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.RedisProtocol;
 
 /**
  * Converts {@link Credentials} to the configuration of each client library. All methods throw a
@@ -55,20 +53,6 @@ public final class ClientConfigs {
   /** Returns the context for the JDK's HTTP clients. The credentials must use TLS. */
   public static SSLContext sslContext(Credentials credentials) {
     return tls(credentials).context();
-  }
-
-  /** Returns the start of a configuration for the cache, which uses RESP2. */
-  public static DefaultJedisClientConfig.Builder jedis(Credentials credentials) {
-    // Spring Boot selects Jedis 7, which has no resp2().
-    DefaultJedisClientConfig.Builder config =
-        DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP2);
-    if (credentials.usesTls()) {
-      config.ssl(true).sslSocketFactory(sslContext(credentials).getSocketFactory());
-    }
-    if (credentials.hasLogin()) {
-      config.password(credentials.password());
-    }
-    return credentials.user().isEmpty() ? config : config.user(credentials.user());
   }
 
   /** Returns the toolkit's configuration for the event store at the given addresses. */

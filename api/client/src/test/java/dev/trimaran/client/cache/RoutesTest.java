@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RoutesTest {
@@ -42,5 +43,13 @@ class RoutesTest {
   void ignoresAdvertisedAddressesBehindAForwardedPort() {
     routes.update("a:2", ring(1, "b"));
     assertThat(routes.nodes(List.of("a:2"))).containsExactly("a:2");
+  }
+
+  @Test
+  void computesTheSlotsOfRedisCluster() {
+    assertThat(
+            Stream.of("123456789", "foo", "a{foo}{b}", "foo{}{bar}", "")
+                .map(key -> HashSlots.of(key.getBytes(UTF_8))))
+        .containsExactly(0x31c3, 12182, 12182, 8363, 0);
   }
 }

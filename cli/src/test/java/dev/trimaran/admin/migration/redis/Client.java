@@ -2,7 +2,7 @@ package dev.trimaran.admin.migration.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.admin.connection.cache.InfoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

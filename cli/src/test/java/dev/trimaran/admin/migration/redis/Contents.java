@@ -1,6 +1,6 @@
 package dev.trimaran.admin.migration.redis;
 
-import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.admin.connection.cache.InfoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

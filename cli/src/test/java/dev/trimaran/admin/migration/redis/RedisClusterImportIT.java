@@ -2,11 +2,11 @@ package dev.trimaran.admin.migration.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.admin.migration.redis.OriginalServer.Release;
 import dev.trimaran.cli.ProcessCluster;
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.local.ClusterDirectory;
 import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.nio.file.Files;

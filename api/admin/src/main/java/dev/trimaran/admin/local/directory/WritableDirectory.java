@@ -2,13 +2,13 @@ package dev.trimaran.admin.local.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.ClusterDirectory;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
-import dev.trimaran.client.local.NodeProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;

@@ -1,11 +1,11 @@
 package dev.trimaran.admin.local.fault;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.admin.local.process.StoreLeader;
 import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout.Member;
-import dev.trimaran.client.local.NodeProcess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.trimaran.admin.local.fault;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
-import dev.trimaran.client.text.Json;
-import dev.trimaran.client.text.JsonReader;
+import dev.trimaran.admin.text.Json;
+import dev.trimaran.admin.text.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.trimaran.admin.local.fault;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.admin.local.process.Spawner;
 import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials.Password;
-import dev.trimaran.client.local.NodeProcess;
 import dev.trimaran.client.transport.HttpConnection;
 import java.io.IOException;
 import java.net.HttpURLConnection;

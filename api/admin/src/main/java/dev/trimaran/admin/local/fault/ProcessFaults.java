@@ -2,10 +2,10 @@ package dev.trimaran.admin.local.fault;
 
 import dev.trimaran.admin.local.directory.SavedFlags;
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.admin.local.process.Spawner;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout.Member;
-import dev.trimaran.client.local.NodeProcess;
 import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -2,17 +2,17 @@ package dev.trimaran.admin.local.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.admin.connection.kv.EndpointStatus;
+import dev.trimaran.admin.connection.kv.EtcdCall;
+import dev.trimaran.admin.connection.kv.EtcdClient;
+import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.EndpointStatus;
-import dev.trimaran.client.kv.EtcdCall;
-import dev.trimaran.client.kv.EtcdClient;
-import dev.trimaran.client.kv.EtcdMessage;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.retry.Retry;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;

@@ -1,11 +1,11 @@
 package dev.trimaran.admin.local.process;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.local.security.LocalSecurity;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,10 +1,10 @@
 package dev.trimaran.admin.local.process;
 
+import dev.trimaran.admin.connection.kv.EndpointStatus;
+import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.kv.EndpointStatus;
-import dev.trimaran.client.local.ClusterDirectory;
-import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;

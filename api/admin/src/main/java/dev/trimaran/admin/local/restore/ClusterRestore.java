@@ -1,8 +1,8 @@
 package dev.trimaran.admin.local.restore;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.trimaran.admin.local.security;
 
-import static dev.trimaran.client.local.ClusterDirectory.shellQuote;
+import static dev.trimaran.admin.local.layout.ClusterDirectory.shellQuote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
 import java.net.URLEncoder;

@@ -2,13 +2,13 @@ package dev.trimaran.admin.local.security;
 
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.tls.CertificateNames;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.ClusterDirectory;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateAuthority;

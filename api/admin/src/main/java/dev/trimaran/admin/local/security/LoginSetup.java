@@ -3,15 +3,15 @@ package dev.trimaran.admin.local.security;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
+import dev.trimaran.admin.connection.kv.KvConnection;
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.GrpcLogin;
-import dev.trimaran.client.kv.KvConnection;
-import dev.trimaran.client.local.Layout.Member;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.client.retry.Retry;

@@ -1,9 +1,9 @@
 package dev.trimaran.admin.migration.etcd;
 
+import dev.trimaran.admin.connection.kv.KeyWitness;
 import dev.trimaran.admin.migration.job.ImportState;
 import dev.trimaran.admin.migration.job.SourceHistory;
 import dev.trimaran.admin.migration.model.ImportReport;
-import dev.trimaran.client.kv.KeyWitness;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.trimaran.admin.migration.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.admin.connection.kv.KvConnection;
 import dev.trimaran.admin.migration.job.ImportJob;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdError;
-import dev.trimaran.client.kv.KvConnection;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;

@@ -1,6 +1,6 @@
 package dev.trimaran.admin.migration.events;
 
-import dev.trimaran.client.events.EventClient;
+import dev.trimaran.admin.connection.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.log.RecordedEvent;

@@ -1,6 +1,6 @@
 package dev.trimaran.admin.migration.events;
 
-import static dev.trimaran.client.events.EventClient.identifier;
+import static dev.trimaran.admin.connection.events.EventClient.identifier;
 
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;

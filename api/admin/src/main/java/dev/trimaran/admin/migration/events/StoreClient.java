@@ -1,10 +1,10 @@
 package dev.trimaran.admin.migration.events;
 
-import static dev.trimaran.client.events.EventClient.identifier;
+import static dev.trimaran.admin.connection.events.EventClient.identifier;
 
+import dev.trimaran.admin.connection.events.EventConnection;
 import dev.trimaran.admin.migration.job.ImportJob;
 import dev.trimaran.admin.migration.model.Source;
-import dev.trimaran.client.events.EventConnection;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;

@@ -1,7 +1,7 @@
 package dev.trimaran.admin.migration.redis;
 
+import dev.trimaran.admin.connection.cache.InfoFields;
 import dev.trimaran.admin.migration.job.ImportJob;
-import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.Collection;

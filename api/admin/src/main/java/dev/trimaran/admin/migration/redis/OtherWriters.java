@@ -1,8 +1,8 @@
 package dev.trimaran.admin.migration.redis;
 
+import dev.trimaran.admin.connection.cache.CacheConnection;
 import dev.trimaran.admin.migration.job.ImportState;
 import dev.trimaran.admin.migration.model.Target;
-import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.HashMap;
 import java.util.Map;

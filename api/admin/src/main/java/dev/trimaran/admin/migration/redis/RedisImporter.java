@@ -1,11 +1,11 @@
 package dev.trimaran.admin.migration.redis;
 
+import dev.trimaran.admin.connection.cache.CacheConnection;
 import dev.trimaran.admin.migration.job.ImportJob;
 import dev.trimaran.admin.migration.job.ImportState;
 import dev.trimaran.admin.migration.job.OwnedData;
 import dev.trimaran.admin.migration.job.SourceGuard;
 import dev.trimaran.admin.migration.model.ImportReport;
-import dev.trimaran.client.cache.CacheConnection;
 import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import java.util.List;

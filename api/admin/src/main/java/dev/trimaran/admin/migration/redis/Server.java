@@ -2,7 +2,7 @@ package dev.trimaran.admin.migration.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.client.cache.InfoFields;
+import dev.trimaran.admin.connection.cache.InfoFields;
 import dev.trimaran.client.cache.RedisError;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;

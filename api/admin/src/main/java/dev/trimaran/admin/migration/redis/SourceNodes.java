@@ -1,12 +1,11 @@
 package dev.trimaran.admin.migration.redis;
 
+import dev.trimaran.admin.connection.cache.CacheConnection;
+import dev.trimaran.admin.connection.cache.InfoFields;
 import dev.trimaran.admin.migration.model.Source;
-import dev.trimaran.client.cache.CacheConnection;
-import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
-import dev.trimaran.client.transport.ClientConfigs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -86,7 +85,7 @@ final class SourceNodes implements AutoCloseable {
     // Unlike CacheConnection, this sets no client name, which the source's user may not be allowed
     // to do.
     var config =
-        ClientConfigs.jedis(node.credentials())
+        CacheConnection.jedis(node.credentials())
             .timeoutMillis((int) node.timeout().toMillis())
             .build();
     Connection connection = null;

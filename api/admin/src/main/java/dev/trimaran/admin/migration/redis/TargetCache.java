@@ -1,5 +1,6 @@
 package dev.trimaran.admin.migration.redis;
 
+import dev.trimaran.admin.connection.cache.InfoFields;
 import dev.trimaran.cache.core.commands.dump.Payloads;
 import dev.trimaran.cache.core.commands.spec.RequestBuilder;
 import dev.trimaran.cache.core.commands.stream.StreamPayload;
@@ -8,7 +9,6 @@ import dev.trimaran.cache.core.commands.stream.StreamValue;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
-import dev.trimaran.client.cache.InfoFields;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.trimaran.admin.local.fault;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.client.text.JsonReader;
+import dev.trimaran.admin.text.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

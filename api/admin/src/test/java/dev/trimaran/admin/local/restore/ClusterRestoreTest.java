@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.Layout;
-import dev.trimaran.client.local.Layout.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

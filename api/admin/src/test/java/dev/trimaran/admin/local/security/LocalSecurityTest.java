@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
 import dev.trimaran.client.config.Service;
-import dev.trimaran.client.local.Layout;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.pki.CertificateDirectory;
