@@ -183,7 +183,7 @@ public final class CacheListener {
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_WATER_MARK)
         .childOption(
-            ChannelOption.RECVBUF_ALLOCATOR,
+            ChannelOption.RCVBUF_ALLOCATOR, // Netty 4.1 has only this name.
             new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1))
         .childHandler(
             new ChannelInitializer<Channel>() {
