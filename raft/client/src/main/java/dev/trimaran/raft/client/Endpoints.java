@@ -1,53 +1,43 @@
 package dev.trimaran.raft.client;
 
+import com.google.protobuf.ByteString;
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.Durations;
 import dev.trimaran.base.retry.NodeSelector;
 import dev.trimaran.base.tls.Tls;
-import io.grpc.Channel;
-import io.grpc.ChannelCredentials;
-import io.grpc.ClientInterceptors;
-import io.grpc.ConnectivityState;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.Status;
-import io.grpc.TlsChannelCredentials;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
+import dev.trimaran.raft.client.etcd.KVGrpc;
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.RangeResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Holds one gRPC channel per server address (endpoint) and selects the endpoint for each attempt of
- * a call. This class is thread-safe.
+ * Holds one connection per server address (endpoint) and selects the endpoint for each attempt of a
+ * call. This class is thread-safe.
  */
 final class Endpoints implements AutoCloseable {
-
-  private static final Metadata.Key<String> TOKEN =
-      Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-
-  private static final Metadata.Key<String> HAS_LEADER =
-      Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
-
-  /** etcd and Trimaran accept a ping every five seconds, and gRPC's minimum is ten. */
-  private static final long PING_SECONDS = 10;
 
   private final KvClientConfig config;
   private final boolean requiresLeader;
   private final Optional<Tls> tls;
-  private final ChannelCredentials credentials;
 
   /** Both lists only grow, so that the index in a running call stays valid. */
   private final List<String> addresses = new CopyOnWriteArrayList<>();
 
-  private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
+  private final List<NodeConnection> nodes = new CopyOnWriteArrayList<>();
+
+  private record Probe(long sentNanos, CompletableFuture<RangeResponse> reply) {}
+
+  private final Map<Integer, Probe> probes = new ConcurrentHashMap<>();
 
   private final AtomicInteger cursor = new AtomicInteger();
 
@@ -64,8 +54,7 @@ final class Endpoints implements AutoCloseable {
         security.tls.isPresent() || config.requiresTls()
             ? Optional.of(load(security))
             : Optional.empty();
-    this.credentials =
-        tls.map(Endpoints::credentials).orElseGet(InsecureChannelCredentials::create);
+
     use(config);
   }
 
@@ -81,17 +70,21 @@ final class Endpoints implements AutoCloseable {
     for (String address : next.addresses()) {
       int index = addresses.indexOf(address);
       if (index < 0 || indexes.contains(index)) {
-        index = channels.size();
-        channels.add(open(address));
+        index = nodes.size();
+        nodes.add(new GrpcConnection(address, tls, config, requiresLeader));
         addresses.add(address);
       }
       indexes.add(index);
     }
     active.stream()
         .filter(index -> !indexes.contains(index))
-        .forEach(index -> channels.get(index).enterIdle());
+        .forEach(index -> nodes.get(index).idle());
     active = indexes;
     selector = new NodeSelector<>(() -> indexes);
+  }
+
+  boolean requiresLeader() {
+    return requiresLeader;
   }
 
   boolean isClosed() {
@@ -111,30 +104,6 @@ final class Endpoints implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
-  }
-
-  private static ChannelCredentials credentials(Tls tls) {
-    return TlsChannelCredentials.newBuilder()
-        .keyManager(tls.keyManager())
-        .trustManager(tls.trustManager())
-        .build();
-  }
-
-  private ManagedChannel open(String address) {
-    NettyChannelBuilder builder =
-        NettyChannelBuilder.forTarget("dns:///" + address, credentials)
-            .directExecutor()
-            .disableRetry()
-            .maxInboundMessageSize(config.maxMessageBytes());
-    if (requiresLeader) {
-      Metadata headers = new Metadata();
-      headers.put(HAS_LEADER, "true");
-      builder
-          .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
-          .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-          .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS);
-    }
-    return builder.build();
   }
 
   int size() {
@@ -158,45 +127,33 @@ final class Endpoints implements AutoCloseable {
     return selector.nextAfter(failed);
   }
 
-  /**
-   * Returns the channel of an endpoint. If the channel is waiting before its next connection
-   * attempt, this method cancels the wait.
-   *
-   * @param token the token that calls on the channel carry, or {@link Tokens#NONE}
-   */
-  Channel channel(int index, String token) {
-    // A resumed TLS session consults neither keys nor trust, so it would not notice changed files.
-    tls.ifPresent(Tls::reloadIfDue);
-    ManagedChannel channel = channels.get(index);
-    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-      channel.resetConnectBackoff();
-    }
-    if (token.isEmpty()) {
-      return channel;
-    }
-    Metadata headers = new Metadata();
-    headers.put(TOKEN, token);
-    return ClientInterceptors.intercept(
-        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+  NodeConnection node(int index) {
+    return nodes.get(index);
   }
 
   /**
-   * Converts the status of a failed attempt to an exception, and names the cause of a failed TLS
-   * handshake.
-   *
-   * @param idempotent whether the attempt may be repeated even if it was executed
+   * Reads a key from a node. Watches share a recent probe, so that thousands of them do not flood
+   * the node.
    */
-  KvException failure(int index, Status status, boolean idempotent) {
-    Throwable cause = status.getCause();
-    if (tls.isEmpty() || cause == null || !GrpcFailures.isRejectedHandshake(cause)) {
-      return GrpcFailures.of(status, idempotent);
+  CompletableFuture<RangeResponse> probe(int index, ByteString key, String token) {
+    long intervalNanos = Durations.nanos(config.attemptTimeout());
+    var own = new Probe(System.nanoTime(), new CompletableFuture<>());
+    Probe used =
+        probes.merge(
+            index,
+            own,
+            (last, next) -> next.sentNanos - last.sentNanos < intervalNanos / 4 ? last : next);
+    if (used.equals(own)) {
+      var request = RangeRequest.newBuilder().setKey(key).setCountOnly(true).build();
+      node(index)
+          .send(
+              new NodeConnection.Method<>(KVGrpc.getRangeMethod(), true),
+              request,
+              token,
+              intervalNanos,
+              own.reply);
     }
-    String text =
-        "the TLS handshake with "
-            + addresses.get(index)
-            + " failed: "
-            + tls.get().explainAsClient(cause).message();
-    return GrpcFailures.of(Status.UNAVAILABLE.withDescription(text).withCause(cause), true);
+    return used.reply;
   }
 
   @Override
@@ -204,14 +161,6 @@ final class Endpoints implements AutoCloseable {
     synchronized (this) {
       isClosed = true;
     }
-    channels.forEach(ManagedChannel::shutdownNow);
-    for (ManagedChannel channel : channels) {
-      try {
-        channel.awaitTermination(1, TimeUnit.SECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return;
-      }
-    }
+    nodes.forEach(NodeConnection::close);
   }
 }

@@ -40,7 +40,14 @@ final class GrpcFailures {
       "etcdserver: authentication failed, invalid user ID or password";
   private static final String PERMISSION_DENIED = "etcdserver: permission denied";
 
+  /** The write that crosses the quota is applied, and gets the same error as those that are not. */
+  private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
+
   private GrpcFailures() {}
+
+  static boolean isOverload(KvException failure) {
+    return failure.text().equals("etcdserver: too many requests");
+  }
 
   /**
    * Converts the status of a failed attempt to an exception.
@@ -67,7 +74,10 @@ final class GrpcFailures {
           RESOURCE_EXHAUSTED,
           DATA_LOSS,
           UNIMPLEMENTED ->
-          new KvException(KvException.Kind.REFUSED, status, true);
+          new KvException(
+              KvException.Kind.REFUSED,
+              status,
+              idempotent || !NO_SPACE.equals(status.getDescription()));
       case UNAUTHENTICATED, PERMISSION_DENIED ->
           new KvException(KvException.Kind.DENIED, status, true);
       case UNAVAILABLE -> unavailable(status, idempotent);

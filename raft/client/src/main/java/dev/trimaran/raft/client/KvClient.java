@@ -1,7 +1,7 @@
 package dev.trimaran.raft.client;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.raft.client.UnaryCall.Method;
+import dev.trimaran.raft.client.NodeConnection.Method;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.raft.client.etcd.CompactionResponse;
@@ -26,14 +26,19 @@ import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.StatusRequest;
 import dev.trimaran.raft.client.etcd.StatusResponse;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client for a cluster that uses the etcd v3 protocol. It is thread-safe.
@@ -65,6 +70,8 @@ public final class KvClient implements AutoCloseable {
       new Method<>(KVGrpc.getDeleteRangeMethod(), false);
   private static final Method<TxnRequest, TxnResponse> TXN =
       new Method<>(KVGrpc.getTxnMethod(), false);
+  private static final Method<TxnRequest, TxnResponse> READ_TXN =
+      new Method<>(KVGrpc.getTxnMethod(), true);
   private static final Method<CompactionRequest, CompactionResponse> COMPACT =
       new Method<>(KVGrpc.getCompactMethod(), false);
   private static final Method<LeaseGrantRequest, LeaseGrantResponse> GRANT =
@@ -85,9 +92,22 @@ public final class KvClient implements AutoCloseable {
   private final KvClientConfig config;
   private final Endpoints endpoints;
   private final Tokens tokens;
+  private final Duration timeout;
+  private final @Nullable Consumer<CompletableFuture<?>> repetitions;
+
+  private KvClient(
+      KvClient shared, Duration timeout, @Nullable Consumer<CompletableFuture<?>> repetitions) {
+    this.config = shared.config;
+    this.endpoints = shared.endpoints;
+    this.tokens = shared.tokens;
+    this.timeout = timeout;
+    this.repetitions = repetitions;
+  }
 
   private KvClient(KvClientConfig config, KvSecurity security, boolean requiresLeader) {
     this.config = config;
+    this.timeout = config.timeout();
+    this.repetitions = null;
     this.endpoints = new Endpoints(config, security, requiresLeader);
     this.tokens =
         new Tokens(
@@ -134,6 +154,26 @@ public final class KvClient implements AutoCloseable {
    */
   public void setEndpoints(List<String> addresses) {
     endpoints.use(KvClientConfig.of(addresses));
+  }
+
+  /**
+   * Returns a view of this client whose calls have another timeout. Closing the view closes the
+   * client.
+   */
+  public KvClient withTimeout(Duration newTimeout) {
+    return new KvClient(this, newTimeout, repetitions);
+  }
+
+  /**
+   * Returns a view of this client for writes that may safely be applied several times, and late. It
+   * repeats them after a lost reply, and on another node if their node is silent. The first
+   * response counts.
+   *
+   * @param attempts receives the future result of each attempt before it is sent, and must not
+   *     block
+   */
+  public KvClient repeatingWrites(Consumer<CompletableFuture<?>> attempts) {
+    return new KvClient(this, timeout, Objects.requireNonNull(attempts, "attempts"));
   }
 
   /** Waits for a call and returns its result, or throws its {@link KvException}. */
@@ -183,7 +223,11 @@ public final class KvClient implements AutoCloseable {
 
   /** Executes a transaction atomically. */
   public CompletableFuture<TxnResponse> txn(TxnRequest request) {
-    return call(TXN, request);
+    boolean onlyReads =
+        request.getCompareCount() == 0
+            && request.getSuccessCount() > 0
+            && request.getSuccessList().stream().allMatch(RequestOp::hasRequestRange);
+    return call(onlyReads ? READ_TXN : TXN, request);
   }
 
   /** Discards the history of all keys before the revision given in the request. */
@@ -243,7 +287,8 @@ public final class KvClient implements AutoCloseable {
   }
 
   private <Q, R> CompletableFuture<R> call(Method<Q, R> method, Q request) {
-    return new UnaryCall<>(endpoints, tokens, config, method, request).start();
+    return new UnaryCall<>(endpoints, tokens, config, method, request, timeout, repetitions)
+        .start();
   }
 
   /** Cancels pending calls and closes the connections. */

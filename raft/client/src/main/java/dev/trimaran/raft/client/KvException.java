@@ -1,12 +1,13 @@
 package dev.trimaran.raft.client;
 
+import dev.trimaran.base.RequestFailure;
 import io.grpc.Status;
 
 /**
  * The failure of a call. After a failed write, use {@link #definite} to find out whether the write
  * may still have taken effect.
  */
-public final class KvException extends RuntimeException {
+public final class KvException extends RuntimeException implements RequestFailure {
 
   private static final long serialVersionUID = 1L;
 
@@ -19,7 +20,10 @@ public final class KvException extends RuntimeException {
      * leader. The request had no effect.
      */
     UNAVAILABLE,
-    /** The server rejected the request, which had no effect. */
+    /**
+     * The server rejected the request. It had no effect, except that a write which exceeds the
+     * quota may have been applied.
+     */
     REFUSED,
     /** Authentication or authorization failed. The request had no effect. */
     DENIED,
@@ -87,5 +91,15 @@ public final class KvException extends RuntimeException {
       return reason == null ? status.getCode().name() : reason;
     }
     return description;
+  }
+
+  @Override
+  public boolean isDefinite() {
+    return definite;
+  }
+
+  @Override
+  public boolean isTransient() {
+    return kind == Kind.REFUSED ? GrpcFailures.isOverload(this) : kind != Kind.DENIED;
   }
 }

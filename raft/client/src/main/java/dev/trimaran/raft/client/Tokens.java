@@ -4,14 +4,11 @@ import dev.trimaran.base.Durations;
 import dev.trimaran.raft.client.etcd.AuthGrpc;
 import dev.trimaran.raft.client.etcd.AuthenticateRequest;
 import dev.trimaran.raft.client.etcd.AuthenticateResponse;
-import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -67,14 +64,27 @@ final class Tokens {
       logins.put(endpoint, token);
     }
     KvSecurity.Login user = login.orElseThrow();
-    AuthGrpc.newStub(endpoints.channel(endpoint, NONE))
-        .withDeadlineAfter(Durations.nanos(timeout), TimeUnit.NANOSECONDS)
-        .authenticate(
-            AuthenticateRequest.newBuilder()
-                .setName(user.user())
-                .setPassword(user.password())
-                .build(),
-            new LoginResponse(endpoint, token));
+    var reply = new CompletableFuture<AuthenticateResponse>();
+    var unused =
+        reply.whenComplete((response, thrown) -> {
+          if (thrown == null || AUTH_DISABLED.equals(thrown.getMessage())) {
+            String value = thrown == null ? response.getToken() : NONE;
+            current.set(value);
+            token.complete(value);
+          } else {
+            token.completeExceptionally(thrown);
+          }
+        });
+    var request =
+        AuthenticateRequest.newBuilder().setName(user.user()).setPassword(user.password()).build();
+    endpoints
+        .node(endpoint)
+        .send(
+            new NodeConnection.Method<>(AuthGrpc.getAuthenticateMethod(), true),
+            request,
+            NONE,
+            Durations.nanos(timeout),
+            reply);
     return token;
   }
 
@@ -89,41 +99,5 @@ final class Tokens {
       current.compareAndSet(token, null);
     }
     return login.isPresent();
-  }
-
-  private final class LoginResponse implements StreamObserver<AuthenticateResponse> {
-
-    private final int endpoint;
-    private final CompletableFuture<String> token;
-
-    LoginResponse(int endpoint, CompletableFuture<String> token) {
-      this.endpoint = endpoint;
-      this.token = token;
-    }
-
-    private void accept(String value) {
-      current.set(value);
-      token.complete(value);
-    }
-
-    @Override
-    public void onNext(AuthenticateResponse response) {
-      accept(response.getToken());
-    }
-
-    @Override
-    public void onError(Throwable cause) {
-      Status status = Status.fromThrowable(cause);
-      if (AUTH_DISABLED.equals(status.getDescription())) {
-        accept(NONE);
-      } else {
-        token.completeExceptionally(endpoints.failure(endpoint, status, true));
-      }
-    }
-
-    @Override
-    public void onCompleted() {
-      // The stub reports a unary call without a response through onError.
-    }
   }
 }

@@ -2,24 +2,26 @@ package dev.trimaran.raft.client;
 
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.retry.ExponentialBackoff;
-import io.grpc.Attributes;
-import io.grpc.CallOptions;
-import io.grpc.ClientStreamTracer;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
+import dev.trimaran.raft.client.NodeConnection.Method;
 import io.grpc.Status;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A single call, which tries the endpoints in turn until it completes or times out. */
+/**
+ * One request, with its deadline and its retry loop. It tries the endpoints in turn until it
+ * completes or times out. Only the latest attempt drives the loop, but a late response to an
+ * earlier attempt counts too.
+ */
 final class UnaryCall<Q, R> {
 
-  private static final Status NO_RESPONSE =
-      Status.INTERNAL.withDescription("the server ended the call without a response");
   private static final Status LOGIN_TIMEOUT =
       Status.DEADLINE_EXCEEDED.withDescription("the login did not complete within the timeout");
 
@@ -32,38 +34,6 @@ final class UnaryCall<Q, R> {
   /** A round needs this much time. A write sent just before the deadline has an unknown outcome. */
   private static final long MIN_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
-  /**
-   * An RPC method.
-   *
-   * @param idempotent whether the method may be retried when its outcome is unknown
-   */
-  record Method<Q, R>(MethodDescriptor<Q, R> descriptor, boolean idempotent) {}
-
-  /**
-   * Records whether an attempt was actually sent on an established connection. If it was not, the
-   * request cannot have been executed and is safe to retry.
-   *
-   * <p>The gRPC status alone does not reveal this. A node that is still starting may accept a
-   * connection and close it before any request is sent, and so may a proxy in front of a stopped
-   * node. The resulting status is the same as for a connection that is lost in the middle of a
-   * call.
-   */
-  private static final class Transmission extends ClientStreamTracer.Factory {
-
-    private volatile boolean wasSent;
-
-    @Override
-    public ClientStreamTracer newClientStreamTracer(
-        ClientStreamTracer.StreamInfo info, Metadata headers) {
-      return new ClientStreamTracer() {
-        @Override
-        public void streamCreated(Attributes transport, Metadata sent) {
-          wasSent = true;
-        }
-      };
-    }
-  }
-
   private final Endpoints endpoints;
   private final Tokens tokens;
   private final KvClientConfig config;
@@ -71,6 +41,20 @@ final class UnaryCall<Q, R> {
   private final Q request;
   private final long deadlineNanos;
   private final CompletableFuture<R> outcome = new CompletableFuture<>();
+
+  /**
+   * Receives the attempts of a write that may be applied several times. Null for any other request.
+   */
+  private final @Nullable Consumer<CompletableFuture<?>> repetitions;
+
+  /** The attempts of such a write. */
+  private final List<CompletableFuture<R>> writes = new ArrayList<>(0);
+
+  /** Guarded by this, so that no attempt begins after the caller has seen a response. */
+  private boolean isAnswered;
+
+  /** The cluster may only be slow, so each silent attempt doubles the wait before the next. */
+  private int silentAttempts;
 
   private int endpoint;
   private int attempts;
@@ -86,13 +70,20 @@ final class UnaryCall<Q, R> {
   private @Nullable KvException failureToReport;
 
   UnaryCall(
-      Endpoints endpoints, Tokens tokens, KvClientConfig config, Method<Q, R> method, Q request) {
+      Endpoints endpoints,
+      Tokens tokens,
+      KvClientConfig config,
+      Method<Q, R> method,
+      Q request,
+      Duration timeout,
+      @Nullable Consumer<CompletableFuture<?>> repetitions) {
+    this.repetitions = method.idempotent() ? null : repetitions;
     this.endpoints = endpoints;
     this.tokens = tokens;
     this.config = config;
     this.method = method;
     this.request = request;
-    this.deadlineNanos = System.nanoTime() + Durations.nanos(config.timeout());
+    this.deadlineNanos = System.nanoTime() + Durations.nanos(timeout);
     this.endpoint = endpoints.first();
   }
 
@@ -101,11 +92,16 @@ final class UnaryCall<Q, R> {
     return outcome;
   }
 
-  /** Makes one attempt. Attempts never overlap, so the fields need no lock. */
+  /** Returns an executor that avoids the common pool, which the application may keep busy. */
+  static Executor after(long nanos) {
+    return CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run);
+  }
+
+  /** Makes one attempt. The steps of the loop never overlap, so their fields need no lock. */
   private void attempt() {
     long remainingNanos = deadlineNanos - System.nanoTime();
     if (remainingNanos <= 0) {
-      outcome.completeExceptionally(timeoutFailure());
+      fail(timeoutFailure());
       return;
     }
     String token = tokens.current();
@@ -136,40 +132,78 @@ final class UnaryCall<Q, R> {
 
   private void send(String token, long remainingNanos) {
     long timeout = method.idempotent() && endpoints.size() > 1 ? attemptNanos() : remainingNanos;
-    var transmission = new Transmission();
-    CallOptions options =
-        CallOptions.DEFAULT
-            .withDeadlineAfter(Math.min(remainingNanos, timeout), TimeUnit.NANOSECONDS)
-            .withStreamTracerFactory(transmission);
-    ClientCalls.asyncUnaryCall(
-        endpoints.channel(endpoint, token).newCall(method.descriptor(), options),
-        request,
-        new StreamObserver<>() {
-          @Override
-          public void onNext(R response) {
-            outcome.complete(response);
+    var reply = new CompletableFuture<R>();
+    if (!begin(reply)) {
+      return;
+    }
+    var step = new CompletableFuture<Optional<KvException>>();
+    var unused =
+        reply.whenComplete((response, thrown) -> {
+          if (thrown instanceof KvException failure) {
+            step.complete(Optional.of(failure));
+            return;
           }
-
-          @Override
-          public void onError(Throwable cause) {
-            Status status = Status.fromThrowable(cause);
-            boolean wasNotSent =
-                status.getCode() == Status.Code.UNAVAILABLE && !transmission.wasSent;
-            if (shouldRenew(token, status)) {
-              attempt();
-            } else {
-              onAttemptFailed(
-                  endpoints.failure(endpoint, status, method.idempotent() || wasNotSent));
-            }
+          synchronized (this) {
+            isAnswered = true;
           }
-
-          @Override
-          public void onCompleted() {
-            if (!outcome.isDone()) {
-              onAttemptFailed(GrpcFailures.of(NO_RESPONSE, method.idempotent()));
-            }
-          }
+          outcome.complete(response);
+          step.complete(Optional.empty());
         });
+    endpoints.node(endpoint).send(method, request, token, Math.min(remainingNanos, timeout), reply);
+    if (repetitions != null
+        && attemptNanos() < (remainingNanos - MIN_ROUND_NANOS) >> silentAttempts) {
+      var unusedTimer =
+          step.completeOnTimeout(
+              Optional.empty(), attemptNanos() << silentAttempts, TimeUnit.NANOSECONDS);
+    }
+    var unusedNext = step.thenAccept(failure -> proceed(token, failure));
+  }
+
+  private synchronized boolean begin(CompletableFuture<R> reply) {
+    if (isAnswered || outcome.isCancelled()) {
+      return false;
+    }
+    if (repetitions != null) {
+      writes.add(reply);
+      repetitions.accept(reply);
+    }
+    return true;
+  }
+
+  /** Takes the next step after an attempt has succeeded, failed or stayed silent. */
+  private void proceed(String token, Optional<KvException> failure) {
+    if (failure.isPresent() && shouldRenew(token, statusOf(failure.get()))) {
+      attempt();
+    } else if (failure.isPresent()) {
+      onAttemptFailed(failure.get());
+    } else if (!outcome.isDone()) {
+      silentAttempts++;
+      endpoint = endpoints.nextAfter(endpoint);
+      attempt();
+    }
+  }
+
+  private static Status statusOf(KvException failure) {
+    return failure.code().toStatus().withDescription(failure.text()).withCause(failure.getCause());
+  }
+
+  /** A failure is definite only if every attempt has definitely failed. */
+  private void fail(KvException failure) {
+    boolean isInDoubt =
+        writes.stream()
+            .anyMatch(write ->
+                !(write.isCompletedExceptionally()
+                    && ((KvException) write.exceptionNow()).definite()));
+    outcome.completeExceptionally(
+        isInDoubt && failure.definite()
+            ? new KvException(KvException.Kind.NO_ANSWER, statusOf(failure), false)
+            : failure);
+  }
+
+  private boolean mayRetry(KvException failure) {
+    return failure.mayRetry()
+        || (repetitions != null && failure.isTransient())
+        || (endpoints.requiresLeader() && GrpcFailures.isOverload(failure));
   }
 
   /**
@@ -193,12 +227,12 @@ final class UnaryCall<Q, R> {
   }
 
   private void onAttemptFailed(KvException failure) {
-    if (!failure.mayRetry() || endpoints.isClosed()) {
+    if (!mayRetry(failure) || endpoints.isClosed()) {
       if (!failure.definite()) {
         endpoints.nextAfter(
             endpoint); // Otherwise every later write would wait for the same silent node.
       }
-      outcome.completeExceptionally(failure);
+      fail(failure);
       return;
     }
     KvException previous = failureToReport;
@@ -220,11 +254,11 @@ final class UnaryCall<Q, R> {
                 && endsRound
                 && chosen.kind() == KvException.Kind.UNREACHABLE;
     if (failFast || endsRound && pause + MIN_ROUND_NANOS >= deadlineNanos - System.nanoTime()) {
-      outcome.completeExceptionally(chosen);
+      fail(chosen);
     } else if (pause == 0) {
       attempt();
     } else {
-      CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS).execute(this::attempt);
+      after(pause).execute(this::attempt);
     }
   }
 
@@ -243,7 +277,6 @@ final class UnaryCall<Q, R> {
     KvException previous = failureToReport;
     return previous != null
         ? previous
-        : new KvException(
-            KvException.Kind.NO_ANSWER, Status.DEADLINE_EXCEEDED, method.idempotent());
+        : new KvException(KvException.Kind.NO_ANSWER, Status.DEADLINE_EXCEEDED, true);
   }
 }

@@ -1,16 +1,10 @@
 package dev.trimaran.raft.client;
 
 import dev.trimaran.base.retry.ExponentialBackoff;
-import dev.trimaran.raft.client.etcd.KVGrpc;
-import dev.trimaran.raft.client.etcd.RangeRequest;
-import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
-import dev.trimaran.raft.client.etcd.WatchGrpc;
-import dev.trimaran.raft.client.etcd.WatchRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
 import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -104,28 +98,19 @@ public final class Watch implements AutoCloseable {
       source.hasResponded = false;
       return;
     }
-    KVGrpc.newStub(
-            endpoints.channel(
-                source.index, Objects.requireNonNullElse(tokens.current(), source.token)))
-        .withDeadlineAfter(interval.toMillis(), TimeUnit.MILLISECONDS)
-        .range(
-            RangeRequest.newBuilder().setKey(request.getKey()).setCountOnly(true).build(),
-            new StreamObserver<>() {
-              @Override
-              public void onNext(RangeResponse response) {}
-
-              @Override
-              public void onCompleted() {}
-
-              @Override
-              public void onError(Throwable cause) {
-                KvException failure =
-                    endpoints.failure(source.index, Status.fromThrowable(cause), true);
-                if (failure.mayRetry()) {
-                  onStreamFailure(source, failure);
-                }
-              }
-            });
+    String token = Objects.requireNonNullElse(tokens.current(), source.token);
+    // Asynchronously, because the thread that completes a shared probe may hold another watch's
+    // monitor.
+    var unused =
+        endpoints
+            .probe(source.index, request.getKey(), token)
+            .whenCompleteAsync(
+                (response, thrown) -> {
+                  if (thrown instanceof KvException failure && failure.mayRetry()) {
+                    onStreamFailure(source, failure);
+                  }
+                },
+                UnaryCall.after(0));
   }
 
   private synchronized void onLogin(@Nullable Throwable thrown) {
@@ -146,8 +131,8 @@ public final class Watch implements AutoCloseable {
   private void cancelStream() {
     Stream canceled = stream;
     stream = null;
-    if (canceled != null && canceled.requests != null) {
-      canceled.requests.onError(Status.CANCELLED.asRuntimeException());
+    if (canceled != null) {
+      canceled.cancel.run();
     }
   }
 
@@ -178,6 +163,7 @@ public final class Watch implements AutoCloseable {
     advanceRevision(response);
     if (response.getCreated()) {
       if (created) {
+        listener.resumed();
         return;
       }
       created = true;
@@ -257,39 +243,33 @@ public final class Watch implements AutoCloseable {
     endpoint = endpoints.nextAfter(endpoint);
     // Every attempt waits, because nodes that accept the watch and then fail never end a round.
     long pause = ExponentialBackoff.FAILOVER.jitteredNanos(failures, ThreadLocalRandom.current());
-    CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS).execute(this::open);
+    UnaryCall.after(pause).execute(this::open);
   }
 
   /** One gRPC stream. Its callbacks are ignored once it is not the current stream. */
-  private final class Stream implements StreamObserver<WatchResponse> {
+  private final class Stream implements WatchListener {
 
     private final int index = endpoint;
     private final String token;
     private boolean hasResponded;
-    private @Nullable StreamObserver<WatchRequest> requests;
+    private Runnable cancel = () -> {};
 
     Stream(String token) {
       this.token = token;
     }
 
     void start(WatchCreateRequest create) {
-      requests = WatchGrpc.newStub(endpoints.channel(index, token)).watch(this);
-      requests.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
+      cancel = endpoints.node(index).watch(create, token, this);
     }
 
     @Override
-    public void onNext(WatchResponse response) {
+    public void response(WatchResponse response) {
       onResponse(this, response);
     }
 
     @Override
-    public void onError(Throwable cause) {
-      onStreamFailure(this, endpoints.failure(index, Status.fromThrowable(cause), true));
-    }
-
-    @Override
-    public void onCompleted() {
-      onError(Status.UNAVAILABLE.withDescription("the server ended the watch").asException());
+    public void ended(KvException reason) {
+      onStreamFailure(this, reason);
     }
   }
 }

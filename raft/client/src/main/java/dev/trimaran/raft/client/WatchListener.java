@@ -20,4 +20,10 @@ public interface WatchListener {
    * requested revision was compacted.
    */
   void ended(KvException reason);
+
+  /**
+   * Called when the watch has reconnected, before any further response. The cluster may have been
+   * replaced meanwhile.
+   */
+  default void resumed() {}
 }

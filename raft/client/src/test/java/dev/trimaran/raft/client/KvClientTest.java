@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.FakeServer.Reply;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -211,5 +214,56 @@ class KvClientTest {
   void anEndpointThatIsNone(String endpoint) {
     assertThatThrownBy(() -> KvClientConfig.of(List.of(endpoint)))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void aRepeatableWriteLeavesASilentNode() throws IOException {
+    FakeServer other = server();
+    List<CompletableFuture<?>> attempts = new CopyOnWriteArrayList<>();
+    FakeServer silent = server(Collections.nCopies(20, Reply.silence()).toArray(Reply[]::new));
+    var config =
+        KvClientConfig.of(List.of(silent.endpoint(), other.endpoint()))
+            .withAttemptTimeout(Duration.ofMillis(20));
+    KvClient.join(
+        client(config).withTimeout(Await.TIMEOUT).repeatingWrites(attempts::add).put("k", "v"));
+    assertThat(attempts.getFirst()).isNotDone();
+    assertThat(other.puts()).isPositive();
+  }
+
+  @Test
+  void aRejectionIsNotDefiniteAfterALostReplyOrAtTheQuota() throws IOException {
+    KvClient client =
+        client(
+            server(
+                    Reply.failing(
+                        Status.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"),
+                    Reply.failing(Status.UNAVAILABLE, "closed"),
+                    Reply.failing(Status.NOT_FOUND, "no lease"))
+                .endpoint());
+    assertThat(failure(client).isDefinite()).isFalse();
+    assertThat(failure(client.repeatingWrites(attempt -> {})).isDefinite()).isFalse();
+  }
+
+  @Test
+  void anOverloadIsTransient() throws IOException {
+    Reply overload = Reply.failing(Status.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
+    FakeServer server = server(overload, overload);
+    assertThat(failure(client(server.endpoint())).isTransient()).isTrue();
+    try (var client =
+        KvClient.connectRequiringLeader(
+            KvClientConfig.of(List.of(server.endpoint())).withTimeout(Await.TIMEOUT),
+            KvSecurity.none())) {
+      KvClient.join(client.put("k", "v"));
+    }
+    assertThat(server.puts()).isEqualTo(3);
+  }
+
+  @Test
+  void acceptsIpv6AddressesAndUnderscores() throws IOException {
+    FakeServer server = server();
+    KvClient.join(
+        client(server.endpoint().replace("127.0.0.1", "[::ffff:127.0.0.1]"), "never_used:2379")
+            .put("k", "v"));
+    assertThat(server.puts()).isEqualTo(1);
   }
 }

@@ -1,12 +1,13 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.base.RequestFailure;
 import dev.trimaran.raft.node.requests.Failure;
 
 /**
  * The failure of a request to a {@link RaftNode}. Use {@link #definite} to find out whether the
  * command may still have been applied.
  */
-public final class RaftException extends RuntimeException {
+public final class RaftException extends RuntimeException implements RequestFailure {
 
   private static final long serialVersionUID = 1L;
 
@@ -58,5 +59,15 @@ public final class RaftException extends RuntimeException {
       case NO_LEADER, OVERLOADED, DISK_FULL, TRANSFER, TOO_LARGE -> true;
       case TIMEOUT, STOPPED -> false;
     };
+  }
+
+  @Override
+  public boolean isDefinite() {
+    return definite();
+  }
+
+  @Override
+  public boolean isTransient() {
+    return reason != Reason.TOO_LARGE && reason != Reason.STOPPED;
   }
 }

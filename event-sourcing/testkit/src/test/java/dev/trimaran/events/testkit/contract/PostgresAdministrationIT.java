@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresAdministrationIT {
   private static PostgresServer server;
 
-  private final String url = server.newDatabase();
+  private final String url = newDatabase();
   private final JdbcDatabase owner = new JdbcDatabase(url);
   private final PostgresEventLog log = PostgresEventLog.open(owner);
   private final EventStore store = Residents.store(log);
@@ -137,6 +137,10 @@ class PostgresAdministrationIT {
     assertThat(sql(as("reports"), "SELECT street || count FROM moves, total")).contains("Fir3");
     assertThatThrownBy(() -> sql(as("reports"), "SELECT id FROM moves"))
         .hasMessageContaining("denied");
+  }
+
+  private static String newDatabase() throws SQLException {
+    return server.newDatabase();
   }
 
   private static String databaseOf(String url) {

@@ -1,10 +1,12 @@
 package dev.trimaran.events.toolkit.log;
 
+import dev.trimaran.base.RequestFailure;
+
 /**
  * Thrown when the event store cannot complete a request. A concurrency conflict does not cause this
  * exception; it is returned as an {@link AppendResult}.
  */
-public final class EventLogException extends RuntimeException {
+public final class EventLogException extends RuntimeException implements RequestFailure {
 
   private static final long serialVersionUID = 1;
 
@@ -41,5 +43,15 @@ public final class EventLogException extends RuntimeException {
 
   public Kind kind() {
     return kind;
+  }
+
+  @Override
+  public boolean isDefinite() {
+    return kind != Kind.INDEFINITE;
+  }
+
+  @Override
+  public boolean isTransient() {
+    return kind == Kind.UNAVAILABLE || kind == Kind.INDEFINITE;
   }
 }

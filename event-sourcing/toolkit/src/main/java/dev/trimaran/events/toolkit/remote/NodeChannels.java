@@ -3,12 +3,12 @@ package dev.trimaran.events.toolkit.remote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.tls.Tls;
+import dev.trimaran.events.client.dns.DnsChannels;
 import dev.trimaran.events.client.failover.CallOutcome;
 import dev.trimaran.events.client.failover.FailoverClient;
 import dev.trimaran.events.client.failover.RetryPolicy;
 import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import io.grpc.Channel;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import java.util.Base64;
@@ -60,7 +60,7 @@ final class NodeChannels implements AutoCloseable {
   }
 
   private static ManagedChannel channel(RemoteConfig config, String node) {
-    return Grpc.newChannelBuilder("dns:///" + node, config.transport())
+    return DnsChannels.builder(node, config.transport())
         .disableRetry()
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .maxInboundMessageSize(Integer.MAX_VALUE)

@@ -1,10 +1,12 @@
 package dev.trimaran.raft.core.model;
 
+import dev.trimaran.base.RequestFailure;
+
 /**
  * The failure of a membership change. Use {@link #definite} to find out whether the change may
  * still take effect.
  */
-public final class MemberChangeException extends RuntimeException {
+public final class MemberChangeException extends RuntimeException implements RequestFailure {
 
   private static final long serialVersionUID = 1L;
 
@@ -47,5 +49,15 @@ public final class MemberChangeException extends RuntimeException {
   /** Returns true if the change was rejected before anything was appended to the log. */
   public boolean definite() {
     return reason != Reason.OUTCOME_UNKNOWN;
+  }
+
+  @Override
+  public boolean isDefinite() {
+    return definite();
+  }
+
+  @Override
+  public boolean isTransient() {
+    return reason != Reason.UNSUPPORTED && reason != Reason.INVALID;
   }
 }

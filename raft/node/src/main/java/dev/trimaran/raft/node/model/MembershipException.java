@@ -1,10 +1,12 @@
 package dev.trimaran.raft.node.model;
 
+import dev.trimaran.base.RequestFailure;
+
 /**
  * The failure of a membership change. The member list is unchanged, unless the reason is {@link
  * Reason#OUTCOME_UNKNOWN}. The message says what failed and what to do next.
  */
-public final class MembershipException extends RuntimeException {
+public final class MembershipException extends RuntimeException implements RequestFailure {
 
   private static final long serialVersionUID = 1L;
 
@@ -47,5 +49,25 @@ public final class MembershipException extends RuntimeException {
   /** Returns the reason for the failure. */
   public Reason reason() {
     return reason;
+  }
+
+  @Override
+  public boolean isDefinite() {
+    return reason != Reason.OUTCOME_UNKNOWN;
+  }
+
+  @Override
+  public boolean isTransient() {
+    return switch (reason) {
+      case NOT_CAUGHT_UP, NO_QUORUM, UPGRADE_PENDING, UNAVAILABLE, OUTCOME_UNKNOWN -> true;
+      case NOT_FOUND,
+          INVALID,
+          DUPLICATE_ID,
+          DUPLICATE_NAME,
+          DUPLICATE_ADDRESS,
+          TOO_MANY_MEMBERS,
+          NOT_LEARNER ->
+          false;
+    };
   }
 }
