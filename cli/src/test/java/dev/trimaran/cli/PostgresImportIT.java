@@ -196,27 +196,24 @@ class PostgresImportIT {
 
     Path key =
         Files.writeString(Files.createTempFile(directory, "master", ".key"), "ab".repeat(32));
-    try (var store =
-        new InProcessCluster(directory, 1, "--roles=events", "--events-master-key-file=" + key)
-            .startAll()) {
-      var running =
-          new RunningCommand(command + " --follow --endpoints " + store.addresses())
-              .awaitNote("following changes");
-      onSource("forget bob --yes");
-      move("home-2", "bob", "Fir");
-      source.delete("home-3", ExpectedRevision.ANY);
-      assertThat(onSource("scavenge")).contains("erased events and snapshots: 2");
-      assertThat(onSource("read $all")).contains("Fir").doesNotContain("Elm", "Oak", "Ash");
-      execute("UPDATE %s.event_log SET read_only = true");
+    target.recreate("--events-master-key-file=" + key);
+    var running =
+        new RunningCommand(command + " --follow --endpoints " + target.addresses())
+            .awaitNote("following changes");
+    onSource("forget bob --yes");
+    move("home-2", "bob", "Fir");
+    source.delete("home-3", ExpectedRevision.ANY);
+    assertThat(onSource("scavenge")).contains("erased events and snapshots: 2");
+    assertThat(onSource("read $all")).contains("Fir").doesNotContain("Elm", "Oak", "Ash");
+    execute("UPDATE %s.event_log SET read_only = true");
 
-      assertThat(running.assertSucceeds()).contains(EQUAL);
-      Await.until(
-          "the scavenge is complete",
-          () -> !store.attempt("stream read $all").success().contains("Ash"));
-      assertThat(store.attempt("stream read $all").success())
-          .contains("Fir")
-          .doesNotContain("Elm", "Oak");
-    }
+    assertThat(running.assertSucceeds())
+        .contains(EQUAL, "a scavenge of the target has been started");
+    assertThat(target.attempt("stream read snapshot-home-3").failure()).contains("snapshot-home-3");
+    assertThat(target.attempt("stream read snapshot-home-2").success()).contains("Fir");
+    assertThat(target.attempt("stream read $all").success())
+        .contains("Fir")
+        .doesNotContain("Elm", "Oak");
   }
 
   @Test

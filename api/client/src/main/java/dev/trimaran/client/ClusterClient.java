@@ -37,9 +37,15 @@ final class ClusterClient implements Trimaran {
   private final Maps maps;
   private final Caches caches;
   private final LazyEventLog events;
-  private final Diagnostics diagnostics;
+  private final HealthChecks health;
+  private final Statistics statistics;
 
-  ClusterClient(Locator locator, String namespace, Duration timeout, Duration sessionTtl) {
+  ClusterClient(
+      Locator locator,
+      String namespace,
+      Duration timeout,
+      Duration cacheTimeout,
+      Duration sessionTtl) {
     this.locator = locator;
     this.store = new Store(() -> locator.locate(Service.KV), timeout);
     this.session = new Session(store, sessionTtl);
@@ -47,9 +53,11 @@ final class ClusterClient implements Trimaran {
     this.locks = new Locks(store, session, workers);
     this.jobs = new Jobs(store, session, workers, namespace, InstantSource.system());
     this.maps = new Maps(store, session, workers, namespace);
-    this.caches = new Caches(() -> locator.locate(Service.CACHE), namespace);
+    this.caches =
+        new Caches(() -> locator.locate(Service.CACHE).withTimeout(cacheTimeout), namespace);
     this.events = new LazyEventLog(() -> locator.locate(Service.EVENTS));
-    this.diagnostics = new Diagnostics(locator, store, session, events, namespace);
+    this.health = new HealthChecks(locator, store, jobs, caches, events, namespace);
+    this.statistics = new ClientStatistics(store, session);
     locator.onStoreMoved(moved -> store.refresh());
   }
 
@@ -91,13 +99,13 @@ final class ClusterClient implements Trimaran {
 
   @Override
   public Health health() {
-    return diagnostics.health(
-        Stream.concat(jobs.problems().stream(), workers.problems().stream()).toList());
+    return new Health(
+        Stream.concat(health.problems().stream(), workers.problems().stream()).toList());
   }
 
   @Override
   public Statistics statistics() {
-    return diagnostics;
+    return statistics;
   }
 
   @Override

@@ -131,8 +131,9 @@ public interface Trimaran extends AutoCloseable {
   EventLog events();
 
   /**
-   * Sends a read to each system that this client has used, or to the first configured system if it
-   * has used none. Failures are returned, not thrown. Each read can take as long as the timeout.
+   * Checks each system that this client has used, or the first configured system if it has used
+   * none. The key-value store must also accept writes. Failures are returned, not thrown. Once the
+   * client has connected, this takes at most a quarter of the timeout.
    */
   Health health();
 

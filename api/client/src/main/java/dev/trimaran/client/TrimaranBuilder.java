@@ -42,6 +42,7 @@ public final class TrimaranBuilder {
   private Credentials credentials = Credentials.NONE;
   private String namespace = "trimaran/";
   private Duration timeout = Duration.ofSeconds(10);
+  private Optional<Duration> cacheTimeout = Optional.empty();
   private Duration sessionTtl = Duration.ofSeconds(10);
 
   TrimaranBuilder() {}
@@ -58,6 +59,17 @@ public final class TrimaranBuilder {
    * store of Trimaran 0.3.0; use {@link #redis} and {@link #eventStore} for them.
    */
   public TrimaranBuilder uri(String uri) {
+    String scheme = uri.strip().split("://", 2)[0].toLowerCase(Locale.ROOT);
+    for (Service other : List.of(Service.CACHE, Service.EVENTS)) {
+      if (other.hasScheme(scheme) && !Service.KV.hasScheme(scheme)) {
+        throw TrimaranException.invalid(
+            "BAD_ENDPOINT",
+            "a %s:// URI is an address of the %s, not of a cluster"
+                .formatted(scheme, other.title()),
+            "pass it to Trimaran.builder().%s(...)"
+                .formatted(other == Service.CACHE ? "redis" : "eventStore"));
+      }
+    }
     String[] parts = uri.strip().split("\\?", 2);
     if (parts.length == 1 || uri.contains("@") || !Endpoints.isClusterUri(uri)) {
       seeds = Optional.of(Endpoints.parse(Service.KV, uri));
@@ -198,12 +210,25 @@ public final class TrimaranBuilder {
    * <p>Discovery on first use can take as long again.
    */
   public TrimaranBuilder timeout(Duration duration) {
+    timeout = checkedTimeout(duration);
+    return this;
+  }
+
+  /**
+   * Sets the timeout of a request to the cache, which is the general timeout by default. Once keys
+   * have been unavailable for this long, calls for them fail at once until the outage ends.
+   */
+  public TrimaranBuilder cacheTimeout(Duration duration) {
+    cacheTimeout = Optional.of(checkedTimeout(duration));
+    return this;
+  }
+
+  private static Duration checkedTimeout(Duration duration) {
     require(
         duration.compareTo(MIN_TIMEOUT) >= 0 && duration.compareTo(MAX_DURATION) <= 0,
         "the timeout " + duration + " is out of range",
         "use 1 millisecond to 1 day");
-    timeout = duration;
-    return this;
+    return duration;
   }
 
   /**
@@ -249,7 +274,7 @@ public final class TrimaranBuilder {
     Map<Service, Credentials> logins = new EnumMap<>(Service.class);
     Stream.of(Service.values()).forEach(service -> logins.put(service, given(service)));
     var locator = new Locator(fixed, seeds.map(nodes -> config(Service.KV, nodes)), logins);
-    return new ClusterClient(locator, namespace, timeout, sessionTtl);
+    return new ClusterClient(locator, namespace, timeout, cacheTimeout.orElse(timeout), sessionTtl);
   }
 
   private ServiceConfig config(Service service, Endpoints endpoints) {

@@ -65,4 +65,10 @@ class TrimaranBuilderTest {
     client.close();
     assertThatThrownBy(counter::get).hasFieldOrPropertyWithValue("code", "CLOSED");
   }
+
+  @Test
+  void aRedisUriNamesTheMethodThatTakesIt() {
+    assertThatThrownBy(() -> Trimaran.connect("redis://127.0.0.1"))
+        .hasMessageContaining("builder().redis(");
+  }
 }

@@ -3,6 +3,7 @@ package dev.trimaran.cli.output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.text.Json;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.PrintStream;
 import java.util.Arrays;
@@ -81,12 +82,13 @@ public final class Output {
 
   /** Writes an error to standard error. */
   public void error(TrimaranException failure) {
-    TrimaranException error = failure.rephrase(FlagPhrases::of);
+    TrimaranException error = Failures.rephrase(failure, FlagPhrases::of);
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("code", error.code());
     body.put("message", error.message());
     body.put("hint", error.hint());
-    body.put("definite", error.isDefinite());
+    // In this output, a read or a wait that timed out is definite.
+    body.put("definite", !error.code().equals("INDEFINITE"));
     Map<String, Object> document = Map.of("error", body);
     switch (format) {
       case table -> {

@@ -10,6 +10,7 @@ import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -131,7 +132,7 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
             checks.isPresent()
                 ? "check that a majority of the members is running, and see the node's log"
                 : error.hint();
-        output().error(error.reword(message, hint));
+        output().error(Failures.reword(error, message, hint));
         isDenied |= error instanceof Denied;
       } else {
         hasResponse = true;

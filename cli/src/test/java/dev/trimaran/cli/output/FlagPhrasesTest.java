@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,8 @@ class FlagPhrasesTest {
             TrimaranException.class, () -> Endpoints.parse(Service.KV, "https://root:hush@a:1"));
     assertThat(failure.message() + failure.hint()).doesNotContain("--");
     var shown =
-        failure.withHint(failure.hint() + "; node count").asTransient().rephrase(FlagPhrases::of);
+        Failures.rephrase(
+            failure.withHint(failure.hint() + "; node count").asTransient(), FlagPhrases::of);
     assertThat(shown.message()).endsWith("pass the user to --user");
     assertThat(shown.hint()).endsWith("as in --endpoints 127.0.0.1:2379; node count");
   }

@@ -37,6 +37,9 @@ public final class EndpointsRoute {
     for (Role role : config.roles()) {
       fields.put(role.name().toLowerCase(Locale.ROOT), addresses(config, role));
     }
+    if (config.roles().contains(Role.CACHE) && config.cache().ring().isPresent()) {
+      fields.put("cacheMode", "ring");
+    }
     return JsonMapper.shared().writeValueAsString(fields);
   }
 

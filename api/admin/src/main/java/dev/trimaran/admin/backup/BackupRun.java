@@ -203,7 +203,8 @@ final class BackupRun {
     String previous = hasPrevious ? "the previous backup in " + directory + " is unchanged" : "";
     TrimaranException error =
         isIndefinite ? TrimaranException.failed("NO_BACKUP", message, hint) : cause;
-    return error.reword(
+    return Failures.reword(
+        error,
         "the backup failed while " + step + ": " + message,
         hint.isEmpty() || previous.isEmpty() ? hint + previous : hint + "; " + previous);
   }

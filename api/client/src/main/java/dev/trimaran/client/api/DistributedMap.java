@@ -81,6 +81,9 @@ public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
    * difference to the current entries instead. If the listener throws an exception, or an entry
    * cannot be decoded, the failure is logged and the watch continues with the next change.
    *
+   * <p>If the cluster is unavailable, this returns after a quarter of the timeout, and the watch
+   * starts in the background.
+   *
    * <p>A watch keeps the map's keys in memory, and about 4 MiB of undelivered changes. It reads
    * further changes from the store's history when the listener has caught up.
    */

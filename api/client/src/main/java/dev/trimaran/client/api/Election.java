@@ -18,8 +18,8 @@ public interface Election {
     boolean isLeader();
 
     /**
-     * Stops campaigning. Interrupts a running task and waits for it, up to the client's timeout.
-     * Leadership ends when the task returns.
+     * Stops campaigning. Unless the task itself calls this, interrupts a running task and waits for
+     * it, up to the client's timeout. Leadership ends when the task returns.
      */
     @Override
     void close();

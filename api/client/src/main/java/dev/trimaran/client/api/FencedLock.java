@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 
 /**
- * A cluster-wide lock that serves its waiters in order. It is not reentrant: a second acquisition
- * waits for the first, even on the same thread.
+ * A cluster-wide lock that serves its waiters in order. A client has at most 32 waiters in that
+ * order; its further threads join in turn. It is not reentrant: a second acquisition waits for the
+ * first, even on the same thread.
  *
  * <p>The {@code wait} of a method limits the wait for other holders. The client's timeout applies
  * to each request in addition. An interrupt causes a {@link TrimaranException} with the code {@code

@@ -27,8 +27,8 @@ public interface Job extends AutoCloseable {
   boolean reset();
 
   /**
-   * Stops the job on this instance. Interrupts a running task and waits for it, up to the client's
-   * timeout.
+   * Stops the job on this instance. Unless the task itself calls this, interrupts a running task
+   * and waits for it, up to the client's timeout.
    */
   @Override
   void close();

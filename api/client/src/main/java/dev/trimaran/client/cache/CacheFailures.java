@@ -26,6 +26,11 @@ public final class CacheFailures {
       case OUT_OF_MEMORY ->
           TrimaranException.failed(
               "CACHE_FULL", text, "raise the cache's memory limit, or enable eviction");
+      case TOO_LARGE ->
+          TrimaranException.failed(
+              "REFUSED",
+              "the value is too large for the cache",
+              "split the value, or raise the server's proto-max-bulk-len");
       default -> errorReply(address, text);
     };
   }
@@ -91,10 +96,31 @@ public final class CacheFailures {
   }
 
   static TrimaranException outcomeUnknown(TrimaranException cause) {
-    return TrimaranException.outcomeUnknown(
+    return new TrimaranException.OutcomeUnknown(
         "INDEFINITE",
         cause.message() + "; the write may or may not take effect",
+        cause.message(),
         "check whether the write was applied before you retry it");
+  }
+
+  /** Returns the failure of a call that is not sent, because an earlier call has waited in vain. */
+  static TrimaranException stillOut(TrimaranException earlier) {
+    String message = "the cache is still unavailable (" + earlier.detail() + ")";
+    String hint = "the request was not sent; calls resume when a probe in the background succeeds";
+    return earlier instanceof Unreachable
+        ? TrimaranException.unreachable(message, hint)
+        : TrimaranException.unavailable(message, hint);
+  }
+
+  /** Returns the failure of a call that has already changed some of its keys. */
+  static TrimaranException partlyApplied(TrimaranException cause) {
+    return cause.isDefinite()
+        ? TrimaranException.outcomeUnknown(
+                cause.code(),
+                cause.message() + "; some of the keys have been changed",
+                cause.hint())
+            .causedBy(cause)
+        : cause;
   }
 
   static TrimaranException unsupported(String message, String hint) {

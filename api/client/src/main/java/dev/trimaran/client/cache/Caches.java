@@ -7,6 +7,7 @@ import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.queue.Turns;
 import dev.trimaran.client.text.Names;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class Caches implements AutoCloseable {
 
   final Nodes nodes;
   final Flights flights = new Flights();
+  final Turns turns = new Turns();
 
   /** False once the server has turned out not to know {@code GETLEASE}. */
   volatile boolean hasLeases = true;
@@ -54,6 +56,15 @@ public final class Caches implements AutoCloseable {
     String own = prefix + Names.escape(name).replace("{", "%7B") + "/";
     Region region = regions.computeIfAbsent(new Key(own.getBytes(UTF_8)), Region::new);
     return new TypedCache<>(this, new Entries(nodes, region, options), keys, values);
+  }
+
+  /** Throws if any keys are known to be unavailable, or no node responds. */
+  public void checkHealth() {
+    nodes.callForAllKeys(Lane.PLAIN_READS, prefix.getBytes(UTF_8), "PING");
+  }
+
+  public boolean hasConnected() {
+    return nodes.hasConnected();
   }
 
   private final class Invalidations implements Link.Invalidations {

@@ -1,6 +1,7 @@
 package dev.trimaran.client.cache;
 
 import dev.trimaran.client.api.CacheOptions;
+import dev.trimaran.client.failure.TrimaranException.Rejected;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -54,7 +55,14 @@ final class Entries {
   /** Returns the server's value or {@link Resp#NIL} for each key of a page. */
   List<Object> fetch(List<Key> page) {
     if (near != null) {
-      return fetchInto(near, page);
+      try {
+        return fetchInto(near, page);
+      } catch (Rejected e) {
+        // When it is full, Redis up to 7.2 rejects even the reads of a transaction.
+        if (!e.code().equals("CACHE_FULL")) {
+          throw e;
+        }
+      }
     }
     List<byte[]> commands = new ArrayList<>(page.size());
     page.forEach(key -> commands.add(Resp.command("GET", region.name(key))));
@@ -135,8 +143,17 @@ final class Entries {
   void scan(Consumer<List<Key>> found) {
     Object cursor = "0";
     do {
-      byte[] command = Resp.command("SCAN", cursor, "MATCH", region.pattern(), "COUNT", PAGE_KEYS);
-      List<?> reply = (List<?>) nodes.callAll(reads, region.prefix, List.of(command)).getFirst();
+      List<?> reply =
+          (List<?>)
+              nodes.callForAllKeys(
+                  reads,
+                  region.prefix,
+                  "SCAN",
+                  cursor,
+                  "MATCH",
+                  region.pattern(),
+                  "COUNT",
+                  PAGE_KEYS);
       cursor = Resp.toText(reply.get(0));
       found.accept(
           ((List<?>) reply.get(1)).stream().map(name -> region.key((byte[]) name)).toList());

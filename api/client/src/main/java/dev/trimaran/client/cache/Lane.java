@@ -4,6 +4,7 @@ import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.ServiceConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The purpose of a connection. Reads have their own connections, so they do not queue behind
@@ -13,6 +14,11 @@ import java.util.List;
  *     a read
  */
 record Lane(Kind kind, boolean quorum) {
+  static final Lane PLAIN_READS = new Lane(Kind.READ, false);
+  static final List<Lane> ALL =
+      Stream.of(Kind.values())
+          .flatMap(kind -> Stream.of(new Lane(kind, false), new Lane(kind, true)))
+          .toList();
 
   enum Kind {
     /** Commands that may be repeated. */

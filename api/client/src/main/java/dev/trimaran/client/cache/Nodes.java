@@ -1,13 +1,20 @@
 package dev.trimaran.client.cache;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -36,10 +43,14 @@ final class Nodes {
   private final Supplier<ServiceConfig> configs;
   private final Link.Invalidations invalidations;
   private final Routes routes = new Routes();
+  private final Outages outages = new Outages(routes);
   private final Map<Target, Link> links = new ConcurrentHashMap<>();
   private final Semaphore probeSoon = new Semaphore(0);
   private final AtomicReference<@Nullable Thread> prober = new AtomicReference<>();
   private volatile boolean closed;
+
+  /** Why the addresses could not be discovered. While it is set, only the prober tries again. */
+  private volatile @Nullable TrimaranException undiscovered;
 
   /** Whether a caller has sent anything since the last probe. An idle client sends no probes. */
   private volatile boolean used;
@@ -54,13 +65,37 @@ final class Nodes {
 
   ServiceConfig config() {
     checkOpen();
-    return configs.get();
+    TrimaranException earlier = undiscovered;
+    if (earlier != null) {
+      throw CacheFailures.stillOut(earlier);
+    }
+    return discover();
+  }
+
+  private ServiceConfig discover() {
+    try {
+      ServiceConfig config = configs.get();
+      if (undiscovered != null) {
+        undiscovered = null;
+      }
+      return config;
+    } catch (TrimaranException e) {
+      undiscovered = CacheFailures.mayPass(e) ? e : null;
+      if (undiscovered != null) {
+        requestProbe();
+      }
+      throw e;
+    }
   }
 
   void checkOpen() {
     if (closed) {
       throw CacheFailures.closed();
     }
+  }
+
+  boolean hasConnected() {
+    return prober.get() != null;
   }
 
   String nodeOf(byte[] key) {
@@ -78,82 +113,79 @@ final class Nodes {
    * are sent again.
    */
   List<Object> callAll(Lane lane, byte[] key, List<byte[]> commands) {
-    long start = System.nanoTime();
+    checkOpen();
+    outages.check(key, lane);
+    return execute(new Call(lane, key, commands, true));
+  }
+
+  /**
+   * Sends a read that concerns the whole cache to the primary of a key. It fails while any key is
+   * out.
+   */
+  Object callForAllKeys(Lane lane, byte[] key, Object... words) {
+    checkOpen();
+    outages.checkAll();
+    return execute(new Call(lane, key, List.of(Resp.command(words)), false)).getFirst();
+  }
+
+  private List<Object> execute(Call call) {
+    Lane lane = call.lane;
+    byte[] key = call.key;
     ServiceConfig config = config();
-    long deadline = start + config.timeout().toNanos();
+    long deadline = System.nanoTime() + config.timeout().toNanos();
     markUsed();
-    var call = new Call(lane, commands);
+
     var backoff = new Backoff();
     for (int attempts = 1; ; attempts++) {
       String address = routes.choose(key, config.addresses());
-      TrimaranException failure = attempt(call, address, key, deadline);
+      TrimaranException failure = attempt(call, address, deadline);
       if (failure == null) {
+        if (call.isForKey) {
+          outages.answered(key, lane);
+        }
         return call.replies;
       }
       if (failure.isTransient() && !Thread.currentThread().isInterrupted()) {
         routes.markFailed(address);
-        requestProbe();
+        suspect(call);
       }
       // A wrong certificate or port may concern only one node.
       boolean mayPass =
           CacheFailures.mayPass(failure)
               || failure.isTransient() && attempts < routes.nodes(config.addresses()).size();
       boolean retries = mayPass && !(lane.writes() && failure instanceof OutcomeUnknown);
-      if (retries && deadline - System.nanoTime() > 0) {
-        backoff.pause();
+      try {
+        if (retries && deadline - System.nanoTime() > 0) {
+          outages.check(key, lane);
+          backoff.pause();
+        }
+      } catch (TrimaranException e) {
+        throw call.failing(e);
       }
-      if (!retries || deadline - System.nanoTime() <= 0) {
+      boolean hasTimedOut = deadline - System.nanoTime() <= 0;
+      if (hasTimedOut
+          && CacheFailures.mayPass(failure)
+          && (call.isForKey || failure instanceof TrimaranException.Unreachable)) {
+        call.suspects.forEach(suspect -> suspect.confirm(failure));
+        requestProbe();
+      }
+      if (!retries || hasTimedOut) {
         TrimaranException own = config.advise(failure);
         own.fillInStackTrace();
-        throw own;
+        throw call.failing(own);
       }
       config = config();
     }
   }
 
-  /** The commands of a call that remain to be executed, and the replies to the others. */
-  private static final class Call {
-    final Lane lane;
-    List<byte[]> remaining;
-    final List<Object> replies = new ArrayList<>(1);
-
-    Call(Lane lane, List<byte[]> commands) {
-      this.lane = lane;
-      remaining = commands;
+  private void suspect(Call call) {
+    if (call.suspects.isEmpty()) {
+      call.suspects = outages.suspect(call.key, call.lane);
     }
-
-    /** Records replies, and returns the failure that restricts a retry the most, if any. */
-    @Nullable TrimaranException accept(String address, List<Object> received, Link link) {
-      TrimaranException worst = null;
-      List<byte[]> rejected = new ArrayList<>();
-      for (int i = 0; i < received.size(); i++) {
-        if (received.get(i) instanceof Resp.Failure(String text)) {
-          TrimaranException failure = CacheFailures.ofReply(address, text);
-          if (!lane.writes()) {
-            replies.clear();
-            return failure;
-          }
-          if (RedisError.of(text) == RedisError.READ_ONLY) {
-            link.close(
-                failure); // After a failover of Redis, the host name may lead to the new primary.
-          }
-          if (worst == null
-              || worst.is(Rejected.Reason.UNAVAILABLE)
-              || failure instanceof OutcomeUnknown) {
-            worst = failure;
-          }
-          rejected.add(remaining.get(i));
-        } else {
-          replies.add(received.get(i));
-        }
-      }
-      remaining = rejected;
-      return worst;
-    }
+    requestProbe();
   }
 
-  private @Nullable TrimaranException attempt(
-      Call call, String address, byte[] key, long deadline) {
+  private @Nullable TrimaranException attempt(Call call, String address, long deadline) {
     if (Thread.currentThread().isInterrupted()) {
       return CacheFailures.interrupted();
     }
@@ -161,8 +193,8 @@ final class Nodes {
     Link link = link(new Target(address, call.lane), config);
     Exchange exchange = link.submit(call.remaining);
     while (!link.await(exchange, Math.min(REVIEW_NANOS, deadline - System.nanoTime()))) {
-      requestProbe();
-      String best = routes.choose(key, config.addresses());
+      suspect(call);
+      String best = routes.choose(call.key, config.addresses());
       boolean hasMoved = !best.equals(address) && !routes.hasFailed(best);
       if (deadline - System.nanoTime() <= 0
           || Thread.currentThread().isInterrupted()
@@ -219,14 +251,15 @@ final class Nodes {
   private void probeInTurn() {
     try {
       for (int turn = 0; !closed; ) {
-        if (used) {
+        boolean isOut = undiscovered != null || !outages.confirmed().isEmpty();
+        if (used || isOut) {
           used = false;
           probe(turn++);
         }
         links.values().forEach(Link::poll);
         links.values().removeIf(link -> link.failure() != null);
         Thread.sleep(MIN_PROBE_INTERVAL_MS);
-        if (probeSoon.tryAcquire(PROBE_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+        if (probeSoon.tryAcquire(isOut ? 0 : PROBE_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
           probeSoon.drainPermits();
         }
       }
@@ -238,10 +271,11 @@ final class Nodes {
   /** Finds out whether one node works, and which primaries it knows. */
   private void probe(int turn) {
     try {
-      ServiceConfig config = config();
+      ServiceConfig config = discover();
+      probeOutages(config);
       List<String> all = routes.nodes(config.addresses());
       String address = all.get(Math.floorMod(turn, all.size()));
-      Link link = link(new Target(address, new Lane(Lane.Kind.READ, false)), config);
+      Link link = link(new Target(address, Lane.PLAIN_READS), config);
       Exchange exchange =
           link.submit(List.of(hasRing ? Resp.command("RING", "SHOW") : Resp.command("PING")));
       link.await(exchange, PROBE_TIMEOUT_NANOS);
@@ -260,6 +294,57 @@ final class Nodes {
       }
     } catch (RuntimeException e) {
       LOG.debug("Cannot update the cache's routes", e);
+    }
+  }
+
+  /**
+   * Ends the outages that are over. After a failure, the node's other outages wait for a later
+   * round.
+   */
+  private void probeOutages(ServiceConfig config) {
+    List<Outages.Suspect> open = new ArrayList<>(outages.confirmed());
+    Collections.shuffle(open);
+    Set<String> failed = new HashSet<>();
+    for (Outages.Suspect outage : open) {
+      byte[] key = outage.key;
+      String primary = routes.servingPrimary(key);
+      if (failed.contains(primary)) {
+        continue;
+      }
+      Lane lane = outage.scope.lane();
+      var call =
+          new Call(
+              lane,
+              key,
+              List.of(Resp.command(lane.isReadOnly() ? "GET" : "DEL", unusedKeyBeside(key))),
+              true);
+      String address = routes.choose(key, config.addresses());
+      TrimaranException failure =
+          attempt(
+              call,
+              address,
+              System.nanoTime() + Math.max(PROBE_TIMEOUT_NANOS, config.timeout().toNanos() / 3));
+      if (failure == null || !CacheFailures.mayPass(failure)) {
+        outages.end(outage);
+        outages.answered(key, lane);
+      } else {
+        failed.add(primary);
+        if (!(failure instanceof Rejected)) {
+          routes.markFailed(address);
+        }
+      }
+    }
+  }
+
+  /** Returns a key that does not exist, with the same prefix and in the same shard. */
+  private byte[] unusedKeyBeside(byte[] key) {
+    String marker = "#probe-" + UUID.randomUUID() + "-";
+    for (int i = 0; ; i++) {
+      byte[] suffix = (marker + i).getBytes(UTF_8);
+      byte[] other = ByteBuffer.allocate(key.length + suffix.length).put(key).put(suffix).array();
+      if (routes.shard(other) == routes.shard(key)) {
+        return other;
+      }
     }
   }
 

@@ -14,7 +14,8 @@ public enum RedisError {
   TEMPORARY(
       "^(EXECABORT Transaction discarded because of: )?"
           + "(CLUSTERDOWN|TRYAGAIN|MOVED|ASK|LOADING|BUSY|MASTERDOWN|NOREPLICAS) "),
-  OUT_OF_MEMORY("^OOM"),
+  OUT_OF_MEMORY("^(EXECABORT Transaction discarded because of: )?OOM"),
+  TOO_LARGE("^ERR Protocol error: invalid bulk length"),
   WRONG_TYPE("^WRONGTYPE"),
   TLS_REQUIRED("^ERR this port requires TLS"),
   READ_ONLY("^READONLY "),

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +58,17 @@ final class Resp {
     };
   }
 
-  /** Consumes one reply. If it is incomplete, consumes nothing and returns null. */
-  static @Nullable Object parse(ByteBuffer in) throws StreamCorruptedException {
+  /**
+   * Consumes one reply. If it is incomplete, consumes nothing and returns null.
+   *
+   * @param nested receives the pushes that Redis up to 6.2.6 sends inside another reply, possibly
+   *     several times
+   */
+  static @Nullable Object parse(ByteBuffer in, Consumer<Object> nested)
+      throws StreamCorruptedException {
     int start = in.position();
     try {
-      Object reply = value(in, 0);
+      Object reply = value(in, 0, nested);
       if (reply == null) {
         in.position(start);
       }
@@ -71,7 +78,8 @@ final class Resp {
     }
   }
 
-  private static @Nullable Object value(ByteBuffer in, int depth) throws StreamCorruptedException {
+  private static @Nullable Object value(ByteBuffer in, int depth, Consumer<Object> nested)
+      throws StreamCorruptedException {
     if (!in.hasRemaining()) {
       return null;
     }
@@ -92,11 +100,12 @@ final class Resp {
       case '_' -> NIL;
       case '-' -> new Failure(text);
       case ':' -> Long.valueOf(text);
-      default -> sized(in, type, Integer.parseInt(text), depth);
+      default -> sized(in, type, Integer.parseInt(text), depth, nested);
     };
   }
 
-  private static @Nullable Object sized(ByteBuffer in, byte type, int size, int depth)
+  private static @Nullable Object sized(
+      ByteBuffer in, byte type, int size, int depth, Consumer<Object> nested)
       throws StreamCorruptedException {
     if (size < 0) {
       return NIL;
@@ -105,12 +114,16 @@ final class Resp {
       return take(in, size);
     }
     List<Object> elements = new ArrayList<>();
-    for (long left = type == '%' ? 2L * size : size; left > 0; left--) {
-      Object element = value(in, depth + 1);
+    while (elements.size() < (type == '%' ? 2L * size : size)) {
+      Object element = value(in, depth + 1, nested);
       if (element == null) {
         return null;
       }
-      elements.add(element);
+      if (element instanceof Push) {
+        nested.accept(element);
+      } else {
+        elements.add(element);
+      }
     }
     return type == '>' ? new Push(elements) : elements;
   }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -19,9 +20,14 @@ final class Routes {
   private static final int MAX_OLDER_TABLES = 16;
 
   /** The nodes' addresses, and the address of each shard's primary or an empty string. */
-  private record Table(long version, List<String> nodes, List<String> primaries) {}
+  private record Table(
+      long version, List<String> nodes, List<String> primaries, Set<String> unavailable) {
+    int shard(byte[] key) {
+      return primaries.size() == 1 ? 0 : HashSlots.of(key) * primaries.size() / HashSlots.COUNT;
+    }
+  }
 
-  private volatile Table table = new Table(0, List.of(), List.of(""));
+  private volatile Table table = new Table(0, List.of(), List.of(""), Set.of());
   private int olderTables;
 
   /** The nodes to avoid, numbered in the order of their latest failures. */
@@ -31,10 +37,8 @@ final class Routes {
 
   /** Returns the key's primary, else any working node, else the node that failed longest ago. */
   String choose(byte[] key, List<String> configured) {
-    List<String> primaries = table.primaries();
-    String primary =
-        primaries.get(
-            primaries.size() == 1 ? 0 : HashSlots.of(key) * primaries.size() / HashSlots.COUNT);
+    Table known = table;
+    String primary = known.primaries.get(known.shard(key));
     if (!primary.isEmpty() && !hasFailed(primary)) {
       return primary;
     }
@@ -42,6 +46,20 @@ final class Routes {
         ? Collections.min(
             nodes(configured), Comparator.comparing(node -> failed.getOrDefault(node, 0L)))
         : configured.getFirst();
+  }
+
+  int shard(byte[] key) {
+    return table.shard(key);
+  }
+
+  /**
+   * Returns the key's primary, or an empty string if that is unknown or the shard is known to be
+   * unavailable.
+   */
+  String servingPrimary(byte[] key) {
+    Table known = table;
+    int shard = known.shard(key);
+    return known.unavailable.contains(Integer.toString(shard)) ? "" : known.primaries.get(shard);
   }
 
   List<String> nodes(List<String> configured) {
@@ -77,7 +95,12 @@ final class Routes {
     boolean isUsable = from.equals(addresses.get(ring.text("self"))) && !primaries.isEmpty();
     if (isUsable
         && (ring.number("version") >= table.version() || ++olderTables > MAX_OLDER_TABLES)) {
-      table = new Table(ring.number("version"), List.copyOf(addresses.values()), primaries);
+      table =
+          new Table(
+              ring.number("version"),
+              List.copyOf(addresses.values()),
+              primaries,
+              Set.copyOf(ring.texts("unavailable")));
       olderTables = 0;
     }
   }

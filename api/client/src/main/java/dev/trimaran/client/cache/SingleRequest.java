@@ -16,7 +16,7 @@ public final class SingleRequest {
   public static Object send(ServiceConfig config, Object... words) {
     TrimaranException failure = null;
     for (String address : config.addresses()) {
-      var link = new Link(address, new Lane(Lane.Kind.READ, false), config, new Untracked());
+      var link = new Link(address, Lane.PLAIN_READS, config, new Untracked());
       try {
         Exchange exchange = link.submit(List.of(Resp.command(words)));
         link.await(exchange, config.timeout().toNanos());

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +174,14 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
 
   private Optional<V> update(K typedKey, List<?> expiry, UnaryOperator<Optional<V>> change) {
     Key key = key(typedKey);
+    return caches.turns.take(
+        new Key(region.name(key)),
+        caches.nodes.config().timeout(),
+        () -> updateInTurn(typedKey, key, expiry, change));
+  }
+
+  private Optional<V> updateInTurn(
+      K typedKey, Key key, List<?> expiry, UnaryOperator<Optional<V>> change) {
     long deadline = System.nanoTime() + caches.nodes.config().timeout().toNanos();
     for (var backoff = new Backoff(); ; backoff.pause()) {
       byte[] old = entries.read("GET", region.name(key)) instanceof byte[] bytes ? bytes : null;
@@ -280,19 +289,41 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
       Key encoded = newKey(key);
       commands.put(encoded, entries.command("SET", encoded, List.of(encode(value)), expiry));
     });
-    for (List<Key> page : entries.pages(commands.keySet())) {
-      region.puts.add(entries.write(page, key -> Objects.requireNonNull(commands.get(key))));
+    inPages(
+        region.puts,
+        changed -> {
+          for (List<Key> page : entries.pages(commands.keySet())) {
+            changed.add(entries.write(page, key -> Objects.requireNonNull(commands.get(key))));
+          }
+        });
+  }
+
+  /**
+   * Runs writes that count the keys which they change. After the first change, no failure is
+   * definite.
+   */
+  private static void inPages(LongAdder statistic, Consumer<LongAdder> writes) {
+    var changed = new LongAdder();
+    try {
+      writes.accept(changed);
+    } catch (TrimaranException e) {
+      throw changed.sum() > 0 ? CacheFailures.partlyApplied(e) : e;
+    } finally {
+      statistic.add(changed.sum());
     }
   }
 
   @Override
   public void clear() {
     try {
-      entries.scan(found -> {
-        for (List<Key> page : entries.pages(found)) {
-          region.removals.add(entries.write(page, key -> entries.command("DEL", key, NONE, NONE)));
-        }
-      });
+      inPages(
+          region.removals,
+          changed ->
+              entries.scan(found -> {
+                for (List<Key> page : entries.pages(found)) {
+                  changed.add(entries.write(page, key -> entries.command("DEL", key, NONE, NONE)));
+                }
+              }));
     } finally {
       region.invalidateAll();
     }

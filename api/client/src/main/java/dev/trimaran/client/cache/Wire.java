@@ -149,7 +149,9 @@ final class Wire {
 
   private void parse(Consumer<Object> replies) throws IOException {
     received.flip();
-    for (Object reply = Resp.parse(received); reply != null; reply = Resp.parse(received)) {
+    for (Object reply = Resp.parse(received, replies);
+        reply != null;
+        reply = Resp.parse(received, replies)) {
       replies.accept(reply);
     }
     if (received.position() == 0) {

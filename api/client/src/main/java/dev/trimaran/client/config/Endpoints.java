@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.tls.ClientTls;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import java.net.URL;
@@ -228,11 +229,13 @@ public record Endpoints(
 
   private static TrimaranException invalidAddress(Service service, String text, String reason) {
     String redacted = text.replaceFirst("^(\\s*[A-Za-z+]+://)?.*@", "$1***@");
-    return TrimaranException.invalid(
+    return Failures.mentioning(
+        TrimaranException.invalid(
             "BAD_ENDPOINT",
             "cannot use the address '" + redacted + "': " + reason,
-            "specify a host and a port, " + Phrase.EXAMPLE_HOST + ":" + service.defaultPort())
-        .mentioning(Phrase.EXAMPLE_HOST, Phrase.MOVE_USER);
+            "specify a host and a port, " + Phrase.EXAMPLE_HOST + ":" + service.defaultPort()),
+        Phrase.EXAMPLE_HOST,
+        Phrase.MOVE_USER);
   }
 
   /** Returns the addresses without the credentials. */

@@ -36,6 +36,12 @@ public record ServiceConfig(
     return new ServiceConfig(others, credentials, timeout, clientName, hints);
   }
 
+  public ServiceConfig withTimeout(Duration other) {
+    return other.equals(timeout)
+        ? this
+        : new ServiceConfig(addresses, credentials, other, clientName, hints);
+  }
+
   /** Returns the failure with the hint that {@link #hints} chooses. */
   public TrimaranException advise(TrimaranException failure) {
     return failure.withHint(hints.apply(failure));

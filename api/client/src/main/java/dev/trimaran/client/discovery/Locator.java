@@ -249,7 +249,7 @@ public final class Locator implements AutoCloseable {
     ServiceConfig seed = all.withAddresses(List.of(address));
     SeedNode node;
     try {
-      node = SeedNode.ask(seed);
+      node = SeedNode.ask(seed).among(all);
     } catch (TrimaranException e) {
       if (!e.is(Rejected.Reason.UNSUPPORTED)) {
         throw e;

@@ -148,8 +148,39 @@ public final class SeedNode {
               + own
               + ", but another node responds there");
     }
-    Stream<String> others = nodes(service, config).stream().filter(this::isUsable);
+    List<String> listed = nodes(service, config);
+    boolean isRingHidden =
+        service == Service.CACHE && listed.isEmpty() && "ring".equals(report.get("cacheMode"));
+    Stream<String> others =
+        (isRingHidden ? cachesOfMembers() : listed.stream()).filter(this::isUsable);
     return config.withAddresses(Stream.concat(Stream.of(own), others).distinct().toList());
+  }
+
+  /** Returns this node as one of the given seeds. */
+  SeedNode among(ServiceConfig all) {
+    return new SeedNode(all, address, report);
+  }
+
+  /** Asks each member for its own cache, because this user may not list the ring. */
+  private Stream<String> cachesOfMembers() {
+    Stream<String> members =
+        nodes(Service.KV, seeds.withAddresses(List.of(address))).stream().filter(this::isUsable);
+    List<String> others =
+        Stream.concat(members, seeds.addresses().stream())
+            .distinct()
+            .filter(other -> !other.equals(address))
+            .toList();
+    // Silent members must not use up the time of the whole discovery.
+    ServiceConfig brief =
+        seeds.withTimeout(seeds.timeout().dividedBy(4L * Math.max(1, others.size())));
+    return others.stream()
+        .flatMap(other -> {
+          try {
+            return Stream.of(ask(brief.withAddresses(List.of(other))).address(Service.CACHE));
+          } catch (TrimaranException e) {
+            return Stream.empty(); // A later discovery adds it.
+          }
+        });
   }
 
   /** Returns the address at which this client can reach a system of this node. */

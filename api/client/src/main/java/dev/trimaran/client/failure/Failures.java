@@ -9,8 +9,13 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.function.Function;
 
-/** Describes file and connection exceptions for users, without Java class names. */
+/**
+ * Words failures for users.
+ *
+ * @hidden for Trimaran's own modules
+ */
 public final class Failures {
 
   private Failures() {}
@@ -44,5 +49,22 @@ public final class Failures {
     return failure instanceof FileSystemException || failure.getMessage() == null
         ? reason(failure)
         : failure.getMessage();
+  }
+
+  /** Returns a copy with other texts. */
+  public static TrimaranException reword(
+      TrimaranException failure, String message, String newHint) {
+    return failure.copy(message, newHint);
+  }
+
+  /** Returns a copy that records which phrases its texts contain. */
+  public static TrimaranException mentioning(TrimaranException failure, Phrase... used) {
+    return failure.copyMentioning(used);
+  }
+
+  /** Returns a copy with a program's own wording for its phrases. */
+  public static TrimaranException rephrase(
+      TrimaranException failure, Function<Phrase, String> wording) {
+    return failure.copyRephrased(wording);
   }
 }

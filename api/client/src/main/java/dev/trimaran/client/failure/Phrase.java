@@ -2,7 +2,7 @@ package dev.trimaran.client.failure;
 
 /**
  * A part of a failure's text that refers to the caller's settings. A program with its own names for
- * the settings replaces it with {@link TrimaranException#rephrase}.
+ * the settings replaces it.
  */
 public enum Phrase {
   CHECK_NODES("check the addresses, and that the nodes are running"),

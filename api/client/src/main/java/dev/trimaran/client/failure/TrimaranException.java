@@ -1,12 +1,13 @@
 package dev.trimaran.client.failure;
 
+import dev.trimaran.base.RequestFailure;
 import java.util.function.Function;
 
 /**
  * A failed operation. The subclass says what the caller may conclude, the message says what failed
  * and why, and the hint says what to do next.
  */
-public abstract sealed class TrimaranException extends RuntimeException {
+public abstract sealed class TrimaranException extends RuntimeException implements RequestFailure {
 
   private static final long serialVersionUID = 1L;
 
@@ -19,7 +20,7 @@ public abstract sealed class TrimaranException extends RuntimeException {
     }
   }
 
-  /** No response arrived in time, so the request may or may not have taken effect. */
+  /** The request may or may not have taken effect, usually because no response arrived in time. */
   public static final class OutcomeUnknown extends TrimaranException {
     private static final long serialVersionUID = 1L;
 
@@ -171,7 +172,7 @@ public abstract sealed class TrimaranException extends RuntimeException {
     return new Unreachable(Unreachable.Reason.UNREACHABLE, message, hint);
   }
 
-  /** Reports a missing response. For a write, the code must be {@code INDEFINITE}. */
+  /** Reports a request that may have taken effect. */
   public static TrimaranException outcomeUnknown(String code, String message, String hint) {
     return new OutcomeUnknown(code, message, message, hint);
   }
@@ -207,15 +208,17 @@ public abstract sealed class TrimaranException extends RuntimeException {
     return this instanceof Rejected rejected && rejected.reason == reason;
   }
 
-  /** Returns false if a write may or may not have been applied. */
+  /** Returns false for an {@link OutcomeUnknown}. */
+  @Override
   public boolean isDefinite() {
-    return !code.equals("INDEFINITE");
+    return !(this instanceof OutcomeUnknown);
   }
 
   /**
    * Returns whether a later attempt may succeed. After an {@link OutcomeUnknown}, only idempotent
    * work may be repeated.
    */
+  @Override
   public boolean isTransient() {
     return this instanceof Unreachable
         || this instanceof OutcomeUnknown
@@ -230,11 +233,11 @@ public abstract sealed class TrimaranException extends RuntimeException {
           case OutcomeUnknown e -> new OutcomeUnknown("UNAVAILABLE", message(), e.detail, hint);
           default -> unavailable(message(), hint);
         };
-    return copy.mentioning(phrases);
+    return copy.copyMentioning(phrases);
   }
 
   /** Returns a failure with the same type, reason, code and stack trace, but other texts. */
-  public TrimaranException reword(String message, String newHint) {
+  TrimaranException copy(String message, String newHint) {
     TrimaranException copy =
         switch (this) {
           case Denied e -> new Denied(code, message, newHint);
@@ -259,32 +262,62 @@ public abstract sealed class TrimaranException extends RuntimeException {
   }
 
   public TrimaranException withMessage(String message) {
-    return reword(message, hint);
+    return copy(message, hint);
   }
 
   public TrimaranException withHint(String newHint) {
-    return reword(message(), newHint);
+    return copy(message(), newHint);
   }
 
   public TrimaranException withHint(Phrase newHint) {
-    return withHint(newHint.toString()).mentioning(newHint);
+    return withHint(newHint.toString()).copyMentioning(newHint);
   }
 
   /** Returns a copy that records which phrases its message and hint were built from. */
-  public TrimaranException mentioning(Phrase... used) {
+  TrimaranException copyMentioning(Phrase... used) {
     TrimaranException copy = withHint(hint);
     copy.phrases = used.clone();
     return copy;
   }
 
   /** Returns the failure with a program's own wording for the phrases that it mentions. */
-  public TrimaranException rephrase(Function<Phrase, String> wording) {
+  TrimaranException copyRephrased(Function<Phrase, String> wording) {
     String message = message();
     String newHint = hint;
     for (Phrase phrase : phrases) {
       message = message.replace(phrase.toString(), wording.apply(phrase));
       newHint = newHint.replace(phrase.toString(), wording.apply(phrase));
     }
-    return reword(message, newHint).mentioning();
+    return copy(message, newHint).copyMentioning();
+  }
+
+  /**
+   * Returns a copy with other texts.
+   *
+   * @deprecated use {@link #withMessage} and {@link #withHint(String)}
+   */
+  @Deprecated(since = "0.5.0")
+  public TrimaranException reword(String message, String newHint) {
+    return copy(message, newHint);
+  }
+
+  /**
+   * Returns a copy that records which phrases its texts contain.
+   *
+   * @deprecated serves only the {@code trimaran} command
+   */
+  @Deprecated(since = "0.5.0")
+  public TrimaranException mentioning(Phrase... used) {
+    return copyMentioning(used);
+  }
+
+  /**
+   * Returns a copy with a program's own wording for its phrases.
+   *
+   * @deprecated serves only the {@code trimaran} command
+   */
+  @Deprecated(since = "0.5.0")
+  public TrimaranException rephrase(Function<Phrase, String> wording) {
+    return copyRephrased(wording);
   }
 }

@@ -108,7 +108,7 @@ final class Claims {
     for (Last last = last(); problem(last, clock.instant()).isPresent(); last = last()) {
       wasBlocked = true;
       TxnRequest request = replace(last, clock.instant()).build();
-      if (store.writeIdempotent(periodKey, client -> client.txn(request)).getSucceeded()) {
+      if (store.writeIdempotent(client -> client.txn(request)).getSucceeded()) {
         break;
       }
     }

@@ -76,4 +76,8 @@ public final class Jobs {
     }
     return problems;
   }
+
+  public boolean isEmpty() {
+    return scheduled.isEmpty();
+  }
 }

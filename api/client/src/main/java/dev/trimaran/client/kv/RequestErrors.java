@@ -2,11 +2,13 @@ package dev.trimaran.client.kv;
 
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvException;
+import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +16,47 @@ import java.util.Optional;
 public final class RequestErrors {
 
   private RequestErrors() {}
+
+  /** Converts a failure for the Java API, whose users cannot pass flags or see the protocol. */
+  static TrimaranException forApplication(KvException failure, ServiceConfig config) {
+    if (EtcdError.NO_SPACE.matches(failure)) {
+      TrimaranException full = storeIsFull();
+      return failure.definite()
+          ? full
+          : TrimaranException.outcomeUnknown(
+              full.code(),
+              full.message() + ", and this write may be the one that has filled it",
+              full.hint());
+    }
+    if (failure.definite() && EtcdError.TOO_LARGE.matches(failure)) {
+      return TrimaranException.failed(
+          failure.code().name(),
+          "the entry is too large for the key-value store, whose limit is 1.5 MiB by default",
+          "split the value, or keep it elsewhere and store a reference");
+    }
+    if (failure.definite() && EtcdError.TOO_MANY_REQUESTS.matches(failure)) {
+      return unavailable(failure.text());
+    }
+    TrimaranException error = of(failure, config, config.addresses());
+    if (!failure.definite() || error.isDefinite()) {
+      return error;
+    }
+    String message =
+        failure.code() == Status.Code.DEADLINE_EXCEEDED
+            ? "no response from %s within %s ms"
+                .formatted(String.join(", ", config.addresses()), config.timeout().toMillis())
+            : error.message();
+    return new Rejected(Rejected.Reason.UNAVAILABLE, error.code(), message, error.hint());
+  }
+
+  /** Returns the failure of a call that a full store has left without an effect. */
+  public static TrimaranException storeIsFull() {
+    return TrimaranException.failed(
+        "NO_SPACE",
+        "the key-value store has reached its quota",
+        "remove entries, or raise the quota (an embedded member's memoryBudget);"
+            + " if the store does not compact by itself, compact it and disarm its alarm");
+  }
 
   /** Converts the failure of a request to the given addresses. This can block. */
   public static TrimaranException of(
@@ -57,11 +100,13 @@ public final class RequestErrors {
   private static TrimaranException unanswered(KvException failure, List<String> endpoints) {
     TrimaranException error =
         failure.definite()
-            ? TrimaranException.outcomeUnknown(
+            ? Failures.mentioning(
+                TrimaranException.outcomeUnknown(
                     "TIMEOUT",
                     "no response from " + String.join(", ", endpoints) + ": " + failure.text(),
-                    "check trimaran status, then try again, possibly with " + Phrase.LONGER_TIMEOUT)
-                .mentioning(Phrase.LONGER_TIMEOUT)
+                    "check trimaran status, then try again, possibly with "
+                        + Phrase.LONGER_TIMEOUT),
+                Phrase.LONGER_TIMEOUT)
             : indefinite(failure.text());
     // A closed connection can mean that the node crashed. It can also mean that the user specified
     // a peer port instead of a client port, so add a hint about ports.

@@ -3,20 +3,20 @@ package dev.trimaran.client.kv;
 import com.google.protobuf.ByteString;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.retry.Retry;
-import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.client.failure.TrimaranException.Rejected;
+import dev.trimaran.client.retry.Deadline;
 import dev.trimaran.raft.client.KvClient;
-import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,19 +24,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A long-lived, blocking client of the key-value store, which connects on first use. It is
  * thread-safe. Failures are {@link TrimaranException}s, and an interrupt leaves the status set.
+ * Retries are left to {@link KvClient}.
  */
 public final class Store implements AutoCloseable {
-  private static final Duration MAX_ATTEMPT = Duration.ofSeconds(2);
+  /**
+   * Further requests wait in the client. At the server, they would delay the session's renewals.
+   */
+  private static final int MAX_IN_FLIGHT = 256;
 
-  private record Connection(ServiceConfig config, KvClient client) {}
-
-  private final Supplier<ServiceConfig> location;
-  private final Duration timeout;
-  private final Duration attemptTimeout;
-  private final RequestCounts counts = new RequestCounts();
-  private final ReentrantLock connecting = new ReentrantLock();
-  private volatile @Nullable Connection connection;
-  private volatile boolean isClosed;
+  private final StoreConnection connection;
+  private final Semaphore slots;
+  private final Semaphore upkeepSlots;
+  private final @Nullable Deadline sharedDeadline;
 
   /**
    * Creates a store without connecting.
@@ -44,65 +43,67 @@ public final class Store implements AutoCloseable {
    * @param location returns the same object until the addresses change
    */
   public Store(Supplier<ServiceConfig> location, Duration timeout) {
-    this.location = location;
-    this.timeout = timeout;
-    Duration half = timeout.dividedBy(2);
-    this.attemptTimeout = half.compareTo(MAX_ATTEMPT) < 0 ? half : MAX_ATTEMPT;
+    this(
+        new StoreConnection(location, timeout),
+        new Semaphore(MAX_IN_FLIGHT, true),
+        new Semaphore(MAX_IN_FLIGHT, true),
+        null);
+  }
+
+  private Store(
+      StoreConnection connection,
+      Semaphore slots,
+      Semaphore upkeepSlots,
+      @Nullable Deadline sharedDeadline) {
+    this.connection = connection;
+    this.slots = slots;
+    this.upkeepSlots = upkeepSlots;
+    this.sharedDeadline = sharedDeadline;
   }
 
   /** Returns a store with its own connections, which the caller must close. */
   public Store separate(Duration ownTimeout) {
-    return new Store(location, ownTimeout);
+    return new Store(connection.location, ownTimeout);
+  }
+
+  /**
+   * Returns a view for releases and checks, which must not queue behind the application's new work.
+   */
+  public Store upkeep() {
+    return new Store(connection, upkeepSlots, upkeepSlots, sharedDeadline);
+  }
+
+  /** Returns a view whose requests share one deadline. */
+  public Store until(Deadline deadline) {
+    return new Store(connection, slots, upkeepSlots, deadline);
+  }
+
+  /** Starts the timeout of a call. Discovery comes first, and has its own timeout. */
+  public Deadline newDeadline() {
+    client();
+    return Deadline.after(timeout());
   }
 
   public RequestCounts counts() {
-    return counts;
+    return connection.counts;
+  }
+
+  public StoreHistory history() {
+    return connection.history;
   }
 
   public Duration timeout() {
-    return timeout;
+    return connection.timeout;
   }
 
   /** Returns the asynchronous client. Pass its failures to {@link #error}. */
   public KvClient client() {
-    Connection known = connection;
-    return !isClosed && known != null && known.config.equals(location.get())
-        ? known.client
-        : connect();
+    return connection.client();
   }
 
-  private KvClient connect() {
-    ServiceConfig config = location.get();
-    connecting.lock();
-    try {
-      if (isClosed) {
-        throw closed();
-      }
-      Connection known = connection;
-      KvClient client;
-      if (known == null) {
-        client =
-            KvClient.connectRequiringLeader(
-                KvClientConfig.of(config.addresses())
-                    .withTimeout(timeout)
-                    .withAttemptTimeout(attemptTimeout),
-                ClientConfigs.kvSecurity(config.credentials()));
-      } else {
-        client = known.client;
-        client.setEndpoints(config.addresses());
-      }
-      connection = new Connection(config, client);
-      return client;
-    } finally {
-      connecting.unlock();
-    }
-  }
-
-  /** Applies changed addresses now, for the sake of watches. Calls apply them anyway. */
+  /** Applies changed addresses to running watches. */
   public void refresh() {
-    if (connection != null && !isClosed) {
-      connect();
-    }
+    connection.refresh();
   }
 
   /** Reads one key. */
@@ -117,87 +118,115 @@ public final class Store implements AutoCloseable {
   /** Sends a request that changes no data. */
   public <R> R read(Function<KvClient, CompletableFuture<R>> request) {
     try {
-      return await(send(request));
+      return call(request);
     } catch (InterruptedException e) {
       throw interrupted();
     }
   }
 
-  /** Sends a write, and repeats it only if it definitely had no effect. */
+  /** Sends a write. An interrupt makes its outcome unknown. */
   public <R> R write(Function<KvClient, CompletableFuture<R>> request) {
     try {
-      return await(send(request));
+      return call(request);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unanswered("the thread was interrupted");
     }
   }
 
+  /** Sends a write that may safely be applied several times, and late. */
+  public <R> R writeIdempotent(Function<KvClient, CompletableFuture<R>> request) {
+    return writeIdempotent(request, attempt -> {});
+  }
+
   /**
-   * Sends a write that may safely be applied several times, and late. It is repeated after a lost
-   * reply, and on another node if its node is silent.
-   *
-   * @param key a key that the user may read, with which a silent node is probed
+   * Like {@link #writeIdempotent(Function)}, for a caller that must know what became of each
+   * attempt.
    */
-  public <R> R writeIdempotent(ByteString key, Function<KvClient, CompletableFuture<R>> request) {
-    client(); // Discovery has its own timeout.
-    long start = System.nanoTime();
-    Retry.Attempts attempts = Retry.BACKOFF.within(timeout).start();
-    TrimaranException unknown = null;
-    // The cluster may only be slow, so the reply to any attempt counts, and the attempts thin out.
-    var succeeded = new CompletableFuture<R>();
-    long silenceNanos = attemptTimeout.toNanos();
+  public <R> R writeIdempotent(
+      Function<KvClient, CompletableFuture<R>> request, Consumer<CompletableFuture<?>> attempts) {
+    return read(client -> request.apply(repeating(client, attempts)));
+  }
+
+  /**
+   * Returns the view of a client that repeats one write. Each attempt without a reply counts as a
+   * request.
+   */
+  public KvClient repeating(KvClient client, Consumer<CompletableFuture<?>> attempts) {
+    var latest = new AtomicReference<CompletableFuture<?>>();
+    return client.repeatingWrites(attempt -> {
+      CompletableFuture<?> previous = latest.getAndSet(attempt);
+      if (previous != null
+          && !(previous.isCompletedExceptionally()
+              && previous.exceptionNow() instanceof KvException e
+              && e.isDefinite())) {
+        var unused = counts().count(previous);
+      }
+      attempts.accept(attempt);
+    });
+  }
+
+  private <R> R call(Function<KvClient, CompletableFuture<R>> request) throws InterruptedException {
+    KvClient client = client();
+    Deadline deadline = sharedDeadline == null ? Deadline.after(timeout()) : sharedDeadline;
+    takeSlot(deadline);
     try {
-      do {
-        CompletableFuture<R> reply = send(request);
-        var unused = reply.thenAccept(succeeded::complete);
-        var answered = CompletableFuture.anyOf(reply, succeeded);
-        if (!completes(answered, Math.min(silenceNanos, remainingNanos(start)))) {
-          awaitReplyOrAnotherNode(answered, key, remainingNanos(start));
-          silenceNanos *= 2;
-        }
-        if (succeeded.isDone()) {
-          return succeeded.resultNow();
-        }
-        if (!reply.isDone()) {
-          unknown =
-              unanswered(
-                  "the key-value store did not respond within " + timeout.toMillis() + " ms");
-          continue;
-        }
-        try {
-          return await(reply);
-        } catch (TrimaranException e) {
-          if (e.isDefinite()) {
-            throw unknown != null && e.isTransient() ? unknown : e;
-          }
-          unknown = e;
-        }
-      } while (attempts.pause() && remainingNanos(start) > 0);
+      StoreHistory.Mark before = history().mark();
+      R response =
+          await(
+              counts()
+                  .count(
+                      request.apply(
+                          client.withTimeout(Duration.ofNanos(deadline.remainingNanos())))));
+      history().observe(before, response);
+      return response;
+    } finally {
+      slots.release();
+    }
+  }
+
+  /**
+   * Leaves time for the request itself. Otherwise, every write in a long queue would end with an
+   * unknown outcome.
+   */
+  private void takeSlot(Deadline deadline) {
+    try {
+      if (!slots.tryAcquire(deadline.remainingNanos() / 4 * 3, TimeUnit.NANOSECONDS)) {
+        throw new Rejected(
+            Rejected.Reason.UNAVAILABLE,
+            "OVERLOADED",
+            "the request was not sent, because "
+                + MAX_IN_FLIGHT
+                + " earlier requests are waiting for the key-value store",
+            "check health(), send fewer requests at a time, or increase the timeout");
+      }
     } catch (InterruptedException e) {
       throw interrupted();
     }
-    throw unknown;
   }
 
-  /** Unlike a write, a read moves the client on to a node that responds. */
-  private void awaitReplyOrAnotherNode(CompletableFuture<?> reply, ByteString key, long nanos)
-      throws InterruptedException {
-    var responded = new CompletableFuture<Boolean>();
-    var unused =
-        client()
-            .range(RangeRequest.newBuilder().setKey(key).setCountOnly(true).build())
-            .whenComplete((read, failure) -> {
-              if (!(failure instanceof KvException e && e.mayRetry())) {
-                responded.complete(true);
-              }
-            });
-    // The extra time lets the write report its own failure, which may be definite.
-    completes(CompletableFuture.anyOf(reply, responded), nanos + attemptTimeout.toNanos());
+  private <R> R await(CompletableFuture<R> reply) throws InterruptedException {
+    try {
+      return reply.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof KvException failure) {
+        throw error(failure);
+      }
+      throw new IllegalStateException("a key-value request failed unexpectedly", e);
+    } catch (InterruptedException e) {
+      reply.cancel(false); // Prevents further attempts.
+      throw e;
+    }
   }
 
-  private long remainingNanos(long startNanos) {
-    return timeout.toNanos() - (System.nanoTime() - startNanos);
+  /**
+   * Converts a failure of {@link #client}. This can block, so do not call it on a network thread.
+   */
+  public TrimaranException error(KvException failure) {
+    if (connection.isClosed()) {
+      return failure.definite() ? closed() : unanswered("the client was closed");
+    }
+    return RequestErrors.forApplication(failure, connection.config()).causedBy(failure);
   }
 
   /** Waits for a future, and returns whether it has succeeded or failed in time. */
@@ -209,43 +238,6 @@ public final class Store implements AutoCloseable {
     } catch (ExecutionException | TimeoutException e) {
       return future.isDone();
     }
-  }
-
-  private <R> CompletableFuture<R> send(Function<KvClient, CompletableFuture<R>> request) {
-    if (Thread.currentThread().isInterrupted()) {
-      throw interrupted();
-    }
-    return counts.count(request.apply(client()));
-  }
-
-  private <R> R await(CompletableFuture<R> reply) throws InterruptedException {
-    try {
-      return reply.get();
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof KvException failure) {
-        throw error(failure);
-      }
-      throw new IllegalStateException("a key-value request failed unexpectedly", e);
-    }
-  }
-
-  /**
-   * Converts a failure of {@link #client}. This can block, so do not call it on a network thread.
-   */
-  public TrimaranException error(KvException failure) {
-    if (isClosed) {
-      return failure.definite() ? closed() : unanswered("the client was closed");
-    }
-    if (EtcdError.NO_SPACE.matches(failure)) {
-      return TrimaranException.failed(
-              "NO_SPACE",
-              "the key-value store has reached its quota, or its disk is full: " + failure.text(),
-              "compact its history and disarm the alarm,"
-                  + " and start the servers with --auto-compaction-retention 1h")
-          .causedBy(failure);
-    }
-    ServiceConfig config = Objects.requireNonNull(connection).config;
-    return RequestErrors.of(failure, config, config.addresses()).causedBy(failure);
   }
 
   /** Returns whether a failure of this class is the given error of the server. */
@@ -273,15 +265,6 @@ public final class Store implements AutoCloseable {
 
   @Override
   public void close() {
-    connecting.lock();
-    try {
-      isClosed = true;
-      Connection known = connection;
-      if (known != null) {
-        known.client.close();
-      }
-    } finally {
-      connecting.unlock();
-    }
+    connection.close();
   }
 }

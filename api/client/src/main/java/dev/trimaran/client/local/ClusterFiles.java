@@ -3,6 +3,7 @@ package dev.trimaran.client.local;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
@@ -233,10 +234,15 @@ public class ClusterFiles {
   }
 
   protected TrimaranException noCluster() {
-    return TrimaranException.wrongState(
+    return Failures.mentioning(
+        TrimaranException.wrongState(
             "NO_CLUSTER",
             "there is no cluster in " + path,
-            "start one with: trimaran up " + dirOption() + "   (or " + Phrase.OTHER_DIRECTORY + ")")
-        .mentioning(Phrase.OTHER_DIRECTORY);
+            "start one with: trimaran up "
+                + dirOption()
+                + "   (or "
+                + Phrase.OTHER_DIRECTORY
+                + ")"),
+        Phrase.OTHER_DIRECTORY);
   }
 }

@@ -4,43 +4,58 @@ import com.google.protobuf.ByteString;
 import dev.trimaran.client.api.LockHandle;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdError;
+import dev.trimaran.client.kv.RequestErrors;
 import dev.trimaran.client.kv.Requests;
 import dev.trimaran.client.kv.Store;
+import dev.trimaran.client.lock.Contenders.View;
+import dev.trimaran.client.queue.PerKey;
+import dev.trimaran.client.retry.Deadline;
 import dev.trimaran.client.session.KeyChange;
 import dev.trimaran.client.session.OwnedKey;
 import dev.trimaran.client.session.Session;
 import dev.trimaran.client.text.Names;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.RangeRequest;
-import dev.trimaran.raft.client.etcd.RangeResponse;
-import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /** The contenders for one name. This class is thread-safe. */
 final class LockQueue {
   static final long FOREVER = Long.MAX_VALUE;
 
-  /** Enough to find a neighbor, unless keys of nested names lie in between. */
-  private static final int READ_LIMIT = 8;
+  /**
+   * Further threads of a client wait inside it, because each release costs a read of the whole
+   * queue.
+   */
+  private static final int MAX_WAITERS = 32;
 
-  /** Some contenders, in the requested order, as of a revision. */
-  record View(List<KeyValue> contenders, long revision) {}
+  /** What the queues of one client share. */
+  static final class Shared {
+    final PerKey<Semaphore> waiters = new PerKey<>(() -> new Semaphore(MAX_WAITERS, true));
+    final Map<ByteString, List<ByteString>> largeDirectories = new ConcurrentHashMap<>();
+  }
 
   final String name;
   private final Store store;
   private final Session session;
   private final ByteString prefix;
+  private final Shared shared;
 
-  LockQueue(Store store, Session session, String name) {
+  LockQueue(Store store, Session session, Shared shared, String name) {
     var unused = Names.escape(name); // Only validates: etcd's clients use the name as it is.
     this.store = store;
     this.session = session;
     this.name = name;
+    this.shared = shared;
     this.prefix = KvClient.bytes(name + "/");
   }
 
@@ -50,7 +65,25 @@ final class LockQueue {
 
   /** Returns empty after the wait. A waiter that loses its key or its session queues again. */
   Optional<LockHandle> acquire(ByteString value, long waitNanos, Runnable onQueued) {
-    long deadline = System.nanoTime() + waitNanos; // May overflow; only differences are used.
+    Deadline deadline = Deadline.after(Duration.ofNanos(waitNanos));
+    Semaphore places = shared.waiters.enter(name);
+    try {
+      if (!places.tryAcquire(waitNanos, TimeUnit.NANOSECONDS)) {
+        return Optional.empty();
+      }
+      try {
+        return queue(value, deadline, onQueued);
+      } finally {
+        places.release();
+      }
+    } catch (InterruptedException e) {
+      throw Store.interrupted();
+    } finally {
+      shared.waiters.leave(name);
+    }
+  }
+
+  private Optional<LockHandle> queue(ByteString value, Deadline deadline, Runnable onQueued) {
     for (boolean isFirst = true; ; isFirst = false) {
       OwnedKey key = session.lease().newKey(prefix);
       try {
@@ -62,6 +95,9 @@ final class LockQueue {
         throw Store.interrupted();
       } catch (RuntimeException | Error e) {
         key.abandon();
+        if (e instanceof TrimaranException failure && Store.is(failure, EtcdError.NO_SPACE)) {
+          throw RequestErrors.storeIsFull().causedBy(e);
+        }
         if (!(e instanceof TrimaranException failure
             && Store.is(failure, EtcdError.LEASE_NOT_FOUND))) {
           throw e;
@@ -69,23 +105,26 @@ final class LockQueue {
       }
       boolean wasLost = !key.isHeld();
       key.close();
-      if (!wasLost || !isFirst && deadline - System.nanoTime() <= 0) {
+      if (!wasLost || !isFirst && deadline.hasPassed()) {
         return Optional.empty();
       }
     }
   }
 
-  private boolean contend(OwnedKey key, ByteString value, long deadline, Runnable onQueued)
+  private boolean contend(OwnedKey key, ByteString value, Deadline deadline, Runnable onQueued)
       throws InterruptedException {
-    RequestOp readNewest = RequestOp.newBuilder().setRequestRange(newest()).build();
-    if (deadline - System.nanoTime() <= 0) {
+    Contenders contenders = contenders();
+    if (deadline.hasPassed()) {
       // A caller that does not wait stays out of the queue, where it would make a free lock look
       // taken.
       TxnResponse reply =
           key.create(
-              TxnRequest.newBuilder().addCompare(Requests.isEmpty(prefix)).addFailure(readNewest),
+              TxnRequest.newBuilder()
+                  .addAllCompare(contenders.areAbsent())
+                  .addAllFailure(contenders.readNewest()),
               value);
-      if (key.token() > 0 || !contenders(reply.getResponses(0).getResponseRange()).isEmpty()) {
+      if (key.token() > 0
+          || contenders.newestIn(reply).filter(view -> !view.contenders().isEmpty()).isPresent()) {
         return key.token() > 0;
       }
     }
@@ -93,27 +132,27 @@ final class LockQueue {
         key.create(
             TxnRequest.newBuilder()
                 .addCompare(Requests.createdAt(key.bytes(), 0))
-                .addSuccess(readNewest),
+                .addAllSuccess(contenders.readNewest()),
             value);
     onQueued.run();
-    RangeResponse before = reply.getResponses(0).getResponseRange();
-    View ahead = new View(contenders(before), key.token());
-    if (!reply.getSucceeded() || ahead.contenders.isEmpty() && before.getMore()) {
-      ahead = readAhead(key);
-    }
-    while (!ahead.contenders.isEmpty()) {
-      long remaining = deadline - System.nanoTime();
+    View ahead =
+        Optional.of(reply)
+            .filter(TxnResponse::getSucceeded)
+            .flatMap(contenders::newestIn)
+            .orElseGet(() -> readAhead(key));
+    while (!ahead.contenders().isEmpty()) {
+      long remaining = deadline.remainingNanos();
       if (remaining <= 0 || !key.isHeld()) {
         return false;
       }
-      KeyValue predecessor = ahead.contenders.getFirst();
+      KeyValue predecessor = ahead.contenders().getFirst();
       Optional<OwnedKey> local = key.lease().owner(predecessor);
       if (local.isPresent()) {
         Store.completes(CompletableFuture.anyOf(local.get().disowned(), key.disowned()), remaining);
       } else {
         KeyChange.await(
             store,
-            KeyChange.after(ahead.revision, predecessor.getKey()),
+            KeyChange.after(ahead.revision(), predecessor.getKey()),
             key.disowned(),
             remaining);
       }
@@ -126,49 +165,47 @@ final class LockQueue {
    * Returns the contenders before a key, nearest first, and marks the key as lost if it is gone.
    */
   private View readAhead(OwnedKey key) {
-    View view = read(newest().setMaxCreateRevision(key.token()), 2);
-    key.verify(view.contenders);
+    View view = contenders().read(RangeRequest.SortOrder.DESCEND, key.token(), 2);
+    key.verify(view.contenders());
     return new View(
-        view.contenders.stream().filter(other -> !other.getKey().equals(key.bytes())).toList(),
-        view.revision);
+        view.contenders().stream().filter(other -> !other.getKey().equals(key.bytes())).toList(),
+        view.revision());
   }
 
-  /** Returns the oldest contenders with their values. The first is the holder. */
+  /**
+   * Returns the holder with its value. A read of the values in the range would include nested
+   * entries.
+   */
   View oldest() {
-    return read(newest().setSortOrder(RangeRequest.SortOrder.ASCEND).setKeysOnly(false), 1);
+    while (true) {
+      View keys = contenders().read(RangeRequest.SortOrder.ASCEND, 0, 1);
+      if (keys.contenders().isEmpty()) {
+        return keys;
+      }
+      var request =
+          RangeRequest.newBuilder()
+              .setKey(keys.contenders().getFirst().getKey())
+              .setRevision(keys.revision());
+      try {
+        return new View(store.range(request.build()).getKvsList(), keys.revision());
+      } catch (TrimaranException e) {
+        if (!Store.is(e, EtcdError.COMPACTED)) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** Waits until the holder in a result of {@link #oldest}, or its value, may have changed. */
   void awaitChange(View view) throws InterruptedException {
     var watch =
-        view.contenders.isEmpty()
-            ? KeyChange.after(view.revision, prefix).setRangeEnd(Requests.endOf(prefix))
-            : KeyChange.after(view.revision, view.contenders.getFirst().getKey());
+        view.contenders().isEmpty()
+            ? KeyChange.after(view.revision(), prefix).setRangeEnd(Requests.endOf(prefix))
+            : KeyChange.after(view.revision(), view.contenders().getFirst().getKey());
     KeyChange.await(store, watch, new CompletableFuture<>(), FOREVER);
   }
 
-  private View read(RangeRequest.Builder request, int needed) {
-    RangeResponse reply = store.range(request.build());
-    if (reply.getMore() && contenders(reply).size() < needed) {
-      reply = store.range(request.clearLimit().build());
-    }
-    return new View(contenders(reply), reply.getHeader().getRevision());
-  }
-
-  private RangeRequest.Builder newest() {
-    return RangeRequest.newBuilder()
-        .setKey(prefix)
-        .setRangeEnd(Requests.endOf(prefix))
-        .setSortTarget(RangeRequest.SortTarget.CREATE)
-        .setSortOrder(RangeRequest.SortOrder.DESCEND)
-        .setKeysOnly(true)
-        .setLimit(READ_LIMIT);
-  }
-
-  /** Omits the keys of nested names, such as those of {@code a/b} in the range of {@code a}. */
-  private List<KeyValue> contenders(RangeResponse reply) {
-    return reply.getKvsList().stream()
-        .filter(found -> !found.getKey().substring(prefix.size()).toStringUtf8().contains("/"))
-        .toList();
+  private Contenders contenders() {
+    return new Contenders(store, prefix, shared.largeDirectories);
   }
 }

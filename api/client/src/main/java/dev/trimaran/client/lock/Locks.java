@@ -8,13 +8,12 @@ import dev.trimaran.client.session.Workers;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Creates the locks and elections of one client. It keeps no state for a lock that is not in use.
- */
+/** Creates the locks and elections of one client. */
 public final class Locks {
   private final Store store;
   private final Session session;
   private final Workers workers;
+  private final LockQueue.Shared shared = new LockQueue.Shared();
   private final Map<ThreadLock.Owner, ThreadLock.Hold> holds = new ConcurrentHashMap<>();
 
   public Locks(Store store, Session session, Workers workers) {
@@ -24,10 +23,10 @@ public final class Locks {
   }
 
   public FencedLock lock(String name) {
-    return new QueuedLock(new LockQueue(store, session, name), holds);
+    return new QueuedLock(new LockQueue(store, session, shared, name), holds);
   }
 
   public Election election(String name) {
-    return new QueuedElection(new LockQueue(store, session, name), workers);
+    return new QueuedElection(new LockQueue(store, session, shared, name), workers);
   }
 }

@@ -68,7 +68,7 @@ final class QueuedElection implements Election {
     return leaderIn(queue.oldest());
   }
 
-  private static Optional<String> leaderIn(LockQueue.View view) {
+  private static Optional<String> leaderIn(Contenders.View view) {
     return view.contenders().stream().findFirst().map(holder -> holder.getValue().toStringUtf8());
   }
 
@@ -80,7 +80,7 @@ final class QueuedElection implements Election {
         workers.start(
             "observer of " + queue.name,
             worker -> {
-              LockQueue.View view = queue.oldest();
+              Contenders.View view = queue.oldest();
               worker.recovered();
               Optional<String> leader = leaderIn(view);
               if (!leader.equals(reported.getAndSet(leader))) {

@@ -107,7 +107,8 @@ final class ThreadLock implements Lock {
   }
 
   private TrimaranException lost() {
-    return TrimaranException.wrongState(
+    return new Rejected(
+        Rejected.Reason.LOCK_LOST,
         "LOCK_LOST",
         "the lock '" + queue.name + "' was lost, so another holder may have run at the same time",
         "check the protected data; to prevent such writes, use acquire() and its fencing token");

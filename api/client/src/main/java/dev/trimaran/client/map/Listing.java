@@ -29,7 +29,9 @@ final class Listing implements Iterator<KeyValue> {
     this.store = store;
     this.request = request;
     page = store.range(request.setLimit(FIRST_PAGE_ENTRIES).build());
-    request.setRevision(page.getHeader().getRevision());
+    if (request.getRevision() == 0) {
+      request.setRevision(page.getHeader().getRevision());
+    }
   }
 
   long revision() {

@@ -1,8 +1,10 @@
 package dev.trimaran.client.map;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.client.kv.Store;
+import dev.trimaran.client.kv.StoreHistory;
 import dev.trimaran.client.session.Worker;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
@@ -19,13 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Delivers a map's entries and changes to one listener. After the first listing, only its worker
- * uses it.
- */
+/** Delivers a map's entries and changes to one listener. Other threads use only its futures. */
 final class MapWatcher implements Worker.Step {
   private static final Logger LOG = LoggerFactory.getLogger(MapWatcher.class);
 
@@ -34,13 +35,18 @@ final class MapWatcher implements Worker.Step {
     void changed(KeyValue entry, boolean isRemoved, long revision);
   }
 
+  /** Completes when the first attempt to list the map has succeeded or failed. */
+  final CompletableFuture<Boolean> firstListing = new CompletableFuture<>();
+
+  final CompletableFuture<Boolean> caughtUp = new CompletableFuture<>();
+
   private final Store store;
   private final MapLayout<?, ?> layout;
   private final Listener listener;
-  private final Runnable onCaughtUp;
+
   private final Queue<Event> pending = new ArrayDeque<>();
 
-  /** The keys that exist according to the delivered changes, with their revisions. */
+  /** The keys that exist according to the delivered changes, with their fingerprints. */
   private final Map<ByteString, Long> keys = new HashMap<>();
 
   /** The delivered and the pending changes together yield the map at this revision. */
@@ -49,28 +55,42 @@ final class MapWatcher implements Worker.Step {
   /** The highest delivered revision. A restore can bring back entries with lower revisions. */
   private long deliveredRevision;
 
-  MapWatcher(Store store, MapLayout<?, ?> layout, Listener listener, Runnable onCaughtUp) {
+  /** The store that {@link #revision} belongs to. */
+  private StoreHistory.Mark source;
+
+  private boolean wasDisconnected;
+
+  MapWatcher(Store store, MapLayout<?, ?> layout, Listener listener) {
     this.store = store;
     this.layout = layout;
     this.listener = listener;
-    this.onCaughtUp = onCaughtUp;
+    source = store.history().mark();
+  }
+
+  /** Another store can have another value at the same revision. */
+  private static long fingerprint(KeyValue entry) {
+    var checksum = new CRC32C();
+    checksum.update(entry.getValue().asReadOnlyByteBuffer());
+    return Long.rotateLeft(entry.getModRevision(), Integer.SIZE) ^ checksum.getValue();
   }
 
   /**
    * Queues the difference to the current entries. No changes may be pending. A failure changes
    * nothing.
    */
-  void list() {
+  private void list() {
+    StoreHistory.Mark before = store.history().mark();
     var listing = new Listing(store, layout.range());
     List<KeyValue> changed = new ArrayList<>();
     Set<ByteString> removed = new HashSet<>(keys.keySet());
     listing.forEachRemaining(entry -> {
       removed.remove(entry.getKey());
-      if (entry.getModRevision() != keys.getOrDefault(entry.getKey(), 0L)) {
+      if (fingerprint(entry) != keys.getOrDefault(entry.getKey(), 0L)) {
         changed.add(entry);
       }
     });
     revision = listing.revision();
+    source = before;
     changed.sort(Comparator.comparingLong(KeyValue::getModRevision));
     changed.forEach(entry -> pending.add(Event.newBuilder().setKv(entry).build()));
     for (ByteString key : removed) {
@@ -82,30 +102,74 @@ final class MapWatcher implements Worker.Step {
     }
   }
 
+  /**
+   * Returns whether the store can continue after {@link #revision}. A store that was created again
+   * has its old ID, and may already have passed that revision, so after a disconnection the entries
+   * are compared.
+   */
+  private boolean canResume() {
+    if (revision == 0) {
+      return false;
+    }
+    long current = store.get(layout.prefix()).getHeader().getRevision();
+    if (source.replaced().isDone()) {
+      return false;
+    }
+    try {
+      if (current >= revision && (!wasDisconnected || entriesAt(revision).equals(keys))) {
+        return true;
+      }
+      store.history().replace(source, layout.prefix().toStringUtf8() + " has another history");
+    } catch (TrimaranException e) {
+      if (!Store.is(e, EtcdError.COMPACTED)) {
+        throw e;
+      }
+    }
+    return false;
+  }
+
+  private Map<ByteString, Long> entriesAt(long past) {
+    Map<ByteString, Long> entries = new HashMap<>();
+    new Listing(store, layout.range().setRevision(past))
+        .forEachRemaining(entry -> entries.put(entry.getKey(), fingerprint(entry)));
+    return entries;
+  }
+
   @Override
   public void run(Worker worker) throws InterruptedException {
-    if (revision == 0) {
-      list();
+    if (!deliverPending(worker)) {
+      return;
     }
+    try {
+      if (!canResume()) {
+        list();
+      }
+      firstListing.complete(true);
+    } catch (RuntimeException | Error e) {
+      wasDisconnected = true;
+      firstListing.completeExceptionally(e);
+      throw e;
+    }
+    wasDisconnected = true;
     var request =
         WatchCreateRequest.newBuilder()
             .setKey(layout.prefix())
             .setRangeEnd(layout.end())
             .setStartRevision(revision)
             .setProgressNotify(true);
-    try (var buffer = WatchBuffer.open(store.client(), request.build())) {
+    try (var buffer = WatchBuffer.open(store.client(), request.build(), source.replaced())) {
       while (deliverPending(worker)) {
-        onCaughtUp.run();
+        caughtUp.complete(true);
         Optional<WatchResponse> response = buffer.take();
         if (response.isEmpty()) {
+          wasDisconnected = !buffer.hasOverflowed();
           buffer.failure().ifPresent(this::recover);
           return;
         }
         worker.recovered();
-        for (Event event : response.get().getEventsList()) {
-          pending.add(event);
-          revision = event.getKv().getModRevision();
-        }
+        pending.addAll(response.get().getEventsList());
+        revision = Math.max(revision, response.get().getHeader().getRevision());
+        store.history().advance(source, response.get().getHeader());
       }
     }
   }
@@ -114,7 +178,7 @@ final class MapWatcher implements Worker.Step {
     if (!EtcdError.COMPACTED.matches(failure)) {
       throw store.error(failure);
     }
-    list();
+    revision = 0;
   }
 
   /** Returns false if the watch was closed. */
@@ -141,7 +205,7 @@ final class MapWatcher implements Worker.Step {
     if (isRemoved) {
       keys.remove(entry.getKey());
     } else {
-      keys.put(entry.getKey(), entry.getModRevision());
+      keys.put(entry.getKey(), fingerprint(entry));
     }
     deliveredRevision = Math.max(deliveredRevision, entry.getModRevision());
     listener.changed(entry, isRemoved, deliveredRevision);

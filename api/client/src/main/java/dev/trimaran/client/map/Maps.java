@@ -5,6 +5,7 @@ import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
 import dev.trimaran.client.api.DistributedMap;
 import dev.trimaran.client.kv.Store;
+import dev.trimaran.client.queue.Turns;
 import dev.trimaran.client.session.Session;
 import dev.trimaran.client.session.Workers;
 import dev.trimaran.client.text.Names;
@@ -12,16 +13,14 @@ import dev.trimaran.raft.client.KvClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 
 /**
  * Creates the maps and counters of one client, and holds what they share. This class is
  * thread-safe.
  */
 public final class Maps {
-  private static final int COUNTER_STRIPES = 64;
 
   final Store store;
   final Session session;
@@ -30,9 +29,12 @@ public final class Maps {
   /** The latest registration of each key. */
   final Map<ByteString, SessionEntry> registrations = new ConcurrentHashMap<>();
 
+  final Turns turns = new Turns();
+
+  /** The first listings of new watches, with the prefixes of their maps. */
+  private final Map<CompletableFuture<?>, ByteString> startingWatches = new ConcurrentHashMap<>();
+
   private final String namespace;
-  private final List<ReentrantLock> counterTurns =
-      Stream.generate(() -> new ReentrantLock(true)).limit(COUNTER_STRIPES).toList();
 
   public Maps(Store store, Session session, Workers workers, String namespace) {
     this.store = store;
@@ -47,13 +49,32 @@ public final class Maps {
             KvClient.bytes(namespace + "maps/" + Names.escape(name) + "/"),
             Objects.requireNonNull(keys, "keys"),
             Objects.requireNonNull(values, "values"));
-    return new StoredMap<>(this, layout, new Writer(store, List.of()));
+    return new StoredMap<>(this, layout, new Writer(this, List.of()));
   }
 
   public Counter counter(String name) {
     return new StoredCounter(
-        store,
-        KvClient.bytes(namespace + "counters/" + Names.escape(name)),
-        counterTurns.get(Math.floorMod(name.hashCode(), COUNTER_STRIPES)));
+        new Writer(this, List.of()), KvClient.bytes(namespace + "counters/" + Names.escape(name)));
+  }
+
+  /**
+   * Makes writes to a map wait for a watch's first attempt to list it, so that the watch sees each
+   * of them.
+   */
+  void holdWrites(ByteString prefix, CompletableFuture<?> listed) {
+    startingWatches.put(listed, prefix);
+    var unused = listed.whenComplete((result, failure) -> startingWatches.remove(listed));
+  }
+
+  void awaitWatchesOf(ByteString key) {
+    try {
+      for (var watch : startingWatches.entrySet()) {
+        if (key.startsWith(watch.getValue())) {
+          Store.completes(watch.getKey(), store.timeout().toNanos());
+        }
+      }
+    } catch (InterruptedException e) {
+      throw Store.interrupted();
+    }
   }
 }

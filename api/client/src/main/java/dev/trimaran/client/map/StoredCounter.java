@@ -4,13 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
 import dev.trimaran.client.kv.Requests;
-import dev.trimaran.client.kv.Store;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.mvcc.KeyValue;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** A counter that is stored as a decimal number in one key. */
 final class StoredCounter implements Counter {
@@ -19,16 +15,9 @@ final class StoredCounter implements Counter {
   private final Writer writer;
   private final ByteString key;
 
-  /**
-   * The threads of a client take turns, because only one of their concurrent attempts could
-   * succeed.
-   */
-  private final ReentrantLock turn;
-
-  StoredCounter(Store store, ByteString key, ReentrantLock turn) {
-    this.writer = new Writer(store, List.of());
+  StoredCounter(Writer writer, ByteString key) {
+    this.writer = writer;
     this.key = key;
-    this.turn = turn;
   }
 
   @Override
@@ -43,23 +32,12 @@ final class StoredCounter implements Counter {
 
   @Override
   public long addAndGet(long delta) {
-    try {
-      if (!turn.tryLock(writer.store().timeout().toNanos(), TimeUnit.NANOSECONDS)) {
-        throw Writer.contention(key);
-      }
-    } catch (InterruptedException e) {
-      throw Store.interrupted();
-    }
-    try {
-      return writer.update(
-          key,
-          current -> {
-            long sum = Math.addExact(number(current), delta);
-            return new Writer.Step<>(Optional.of(putting(sum)), sum);
-          });
-    } finally {
-      turn.unlock();
-    }
+    return writer.change(
+        key,
+        current -> {
+          long sum = Math.addExact(number(current), delta);
+          return new Writer.Step<>(Optional.of(putting(sum)), sum);
+        });
   }
 
   @Override

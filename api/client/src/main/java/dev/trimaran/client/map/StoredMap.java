@@ -141,7 +141,7 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
 
   @Override
   public Optional<V> compute(K key, BiFunction<? super K, @Nullable V, @Nullable V> function) {
-    return writer.update(
+    return writer.change(
         layout.encodeKey(key),
         current -> {
           Optional<V> next =
@@ -202,9 +202,9 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
           Optional<V> value = isRemoved ? Optional.empty() : Optional.of(layout.decodeValue(entry));
           listener.accept(new MapChange<>(layout.decodeKey(entry), value, revision));
         };
-    var watcher = new MapWatcher(maps.store, layout, decoding, () -> {});
-    watcher.list();
-    return maps.workers.start("watch of " + layout.prefix().toStringUtf8(), watcher)::close;
+    RunningWatch watch = RunningWatch.start(maps, layout, decoding);
+    watch.awaitFirstListing(maps, layout.prefix());
+    return watch;
   }
 
   @Override

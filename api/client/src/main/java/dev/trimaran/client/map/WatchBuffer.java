@@ -26,6 +26,7 @@ final class WatchBuffer implements WatchListener, AutoCloseable {
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
   private volatile @Nullable KvException failure;
 
+  private volatile boolean hasOverflowed;
   private final long revision;
 
   private WatchBuffer(long revision) {
@@ -36,16 +37,22 @@ final class WatchBuffer implements WatchListener, AutoCloseable {
    * Watches the changes after the request's start revision. That revision itself is requested and
    * dropped, because a compaction at the first requested revision can hide a deletion.
    */
-  static WatchBuffer open(KvClient client, WatchCreateRequest request) {
+  static WatchBuffer open(KvClient client, WatchCreateRequest request, CompletableFuture<?> stop) {
     var buffer = new WatchBuffer(request.getStartRevision());
     var unused = buffer.closed.thenRun(client.watch(request, buffer)::close);
+    var unusedToo = CompletableFuture.anyOf(stop, buffer.closed).thenRun(buffer::close);
     return buffer;
   }
 
   @Override
   public void response(WatchResponse received) {
+    long complete =
+        received.getEventsCount() > 0
+            ? received.getEventsList().getLast().getKv().getModRevision()
+            : received.getCreated() ? revision : received.getHeader().getRevision();
     WatchResponse response =
         WatchResponse.newBuilder()
+            .setHeader(received.getHeader().toBuilder().setRevision(complete))
             .addAllEvents(
                 received.getEventsList().stream()
                     .filter(event -> event.getKv().getModRevision() > revision)
@@ -53,9 +60,20 @@ final class WatchBuffer implements WatchListener, AutoCloseable {
             .build();
     // The response that exceeds the limit is kept, so that a revision of any size gets through.
     responses.add(Optional.of(response));
-    if (bytes.addAndGet(response.getSerializedSize()) > MAX_BUFFERED_BYTES) {
+    if (bytes.addAndGet(response.getSerializedSize()) > MAX_BUFFERED_BYTES && !closed.isDone()) {
+      hasOverflowed = true;
       close();
     }
+  }
+
+  /** The reader must first check that this is still the same store. */
+  @Override
+  public void resumed() {
+    close();
+  }
+
+  boolean hasOverflowed() {
+    return hasOverflowed;
   }
 
   @Override
@@ -64,7 +82,10 @@ final class WatchBuffer implements WatchListener, AutoCloseable {
     close();
   }
 
-  /** Waits for the next response, and returns empty at the end. */
+  /**
+   * Waits for the next response, and returns empty at the end. Its header has the revision up to
+   * which no change is missing.
+   */
   Optional<WatchResponse> take() throws InterruptedException {
     Optional<WatchResponse> next = responses.take();
     next.ifPresent(response -> bytes.addAndGet(-response.getSerializedSize()));

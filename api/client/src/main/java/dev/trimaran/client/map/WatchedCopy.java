@@ -3,7 +3,6 @@ package dev.trimaran.client.map;
 import com.google.protobuf.ByteString;
 import dev.trimaran.client.api.LocalCopy;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.session.Worker;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.time.Duration;
 import java.util.AbstractMap;
@@ -16,8 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,45 +22,33 @@ import org.jspecify.annotations.Nullable;
  * value, and that an entry which cannot be decoded fails its reads instead of appearing unchanged.
  */
 final class WatchedCopy<K, V> implements LocalCopy<K, V> {
-  /** How often a waiting caller checks whether the client has been closed. */
-  private static final Duration CLOSE_CHECK_INTERVAL = Duration.ofMillis(100);
 
   private final MapLayout<K, V> layout;
   private final Map<ByteString, KeyValue> entries = new ConcurrentHashMap<>();
-  private final CountDownLatch ready = new CountDownLatch(1);
-  private final Worker worker;
+  private final RunningWatch watch;
 
   WatchedCopy(Maps maps, MapLayout<K, V> layout) {
     this.layout = layout;
     MapWatcher.Listener listener =
         (entry, isRemoved, revision) ->
             entries.compute(entry.getKey(), (key, old) -> isRemoved ? null : entry);
-    worker =
-        maps.workers.start(
-            "local copy of " + layout.prefix().toStringUtf8(),
-            new MapWatcher(maps.store, layout, listener, ready::countDown));
+    watch = RunningWatch.start(maps, layout, listener);
   }
 
   @Override
   public boolean isReady() {
-    return ready.getCount() == 0 && !worker.isStopped();
+    return watch.watcher().caughtUp.isDone() && !watch.worker().isStopped();
   }
 
   @Override
   public boolean awaitReady(Duration timeout) throws InterruptedException {
-    long start = System.nanoTime();
-    while (true) {
-      checkOpen();
-      long remaining = TimeUnit.NANOSECONDS.convert(timeout.minusNanos(System.nanoTime() - start));
-      if (ready.await(Math.min(remaining, CLOSE_CHECK_INTERVAL.toNanos()), TimeUnit.NANOSECONDS)
-          || remaining <= 0) {
-        return isReady();
-      }
-    }
+    boolean isReady = watch.awaitReady(timeout);
+    checkOpen();
+    return isReady;
   }
 
   private void checkOpen() {
-    if (worker.isStopped()) {
+    if (watch.worker().isStopped()) {
       throw TrimaranException.wrongState(
           "CLOSED", this + " or its client is closed", "create another copy with an open client");
     }
@@ -71,7 +56,7 @@ final class WatchedCopy<K, V> implements LocalCopy<K, V> {
 
   private Map<ByteString, KeyValue> current() {
     checkOpen();
-    if (ready.getCount() > 0) {
+    if (!watch.watcher().caughtUp.isDone()) {
       throw new TrimaranException.Rejected(
           TrimaranException.Rejected.Reason.UNAVAILABLE,
           "NOT_READY",
@@ -135,7 +120,7 @@ final class WatchedCopy<K, V> implements LocalCopy<K, V> {
 
   @Override
   public void close() {
-    worker.close();
+    watch.close();
   }
 
   @Override

@@ -16,11 +16,11 @@ import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  *       so at most one attempt succeeds, and none can succeed after another has been executed.
  * </ol>
  */
-record Writer(Store store, List<LockHandle> fences) {
+record Writer(Maps maps, List<LockHandle> fences) {
   private static final ExponentialBackoff CONTENTION =
       new ExponentialBackoff(Duration.ofMillis(1), Duration.ofMillis(32));
 
@@ -45,26 +45,47 @@ record Writer(Store store, List<LockHandle> fences) {
 
   Writer fencedBy(LockHandle lock) {
     return new Writer(
-        store,
+        maps,
         Stream.concat(fences.stream(), Stream.of(Objects.requireNonNull(lock, "lock"))).toList());
   }
 
   Optional<KeyValue> read(ByteString key) {
-    return first(store.get(key));
+    return first(maps.store.get(key));
   }
 
   ResponseOp write(RequestOp operation) {
+    maps.awaitWatchesOf(
+        operation.hasRequestPut()
+            ? operation.getRequestPut().getKey()
+            : operation.getRequestDeleteRange().getKey());
     TxnRequest request = fenced().addSuccess(operation).build();
-    TxnResponse response = store.write(client -> client.txn(request));
+    TxnResponse response = maps.store.write(client -> client.txn(request));
     if (!response.getSucceeded()) {
       throw lockLost();
     }
     return response.getResponses(0);
   }
 
-  /** Reads a key, decides, and writes if the key is unchanged. Otherwise it starts again. */
+  /** Like {@link #change}, for a decision that often needs no write, and therefore no turn. */
   <R> R update(ByteString key, Function<Optional<KeyValue>, Step<R>> decide) {
+    if (maps.turns.isTaken(key)) {
+      requireHeld();
+      Step<R> step = decide.apply(read(key));
+      if (step.write().isEmpty()) {
+        return step.result();
+      }
+    }
+    return change(key, decide);
+  }
+
+  /** Reads a key, decides, and writes if the key is unchanged. Otherwise it starts again. */
+  <R> R change(ByteString key, Function<Optional<KeyValue>, Step<R>> decide) {
     requireHeld();
+    maps.awaitWatchesOf(key);
+    return maps.turns.take(key, maps.store.timeout(), () -> changeInTurn(key, decide));
+  }
+
+  private <R> R changeInTurn(ByteString key, Function<Optional<KeyValue>, Step<R>> decide) {
     long start = System.nanoTime();
     for (int conflicts = 1; ; conflicts++) {
       Optional<KeyValue> current = read(key);
@@ -72,7 +93,7 @@ record Writer(Store store, List<LockHandle> fences) {
       if (step.write().isEmpty() || swap(key, current, step.write().get())) {
         return step.result();
       }
-      if (System.nanoTime() - start > store.timeout().toNanos()) {
+      if (System.nanoTime() - start > maps.store.timeout().toNanos()) {
         throw contention(key);
       }
       try {
@@ -92,11 +113,11 @@ record Writer(Store store, List<LockHandle> fences) {
             .addSuccess(write)
             .addFailure(Requests.get(key))
             .build();
-    List<CompletableFuture<TxnResponse>> attempts = new ArrayList<>();
+    List<CompletableFuture<?>> attempts = new CopyOnWriteArrayList<>();
     TxnResponse response =
-        expected.isEmpty()
-            ? store.write(client -> client.txn(request))
-            : repeat(key, request, attempts);
+        maps.store.write(client ->
+            (expected.isEmpty() ? client : maps.store.repeating(client, attempts::add))
+                .txn(request));
     if (response.getSucceeded()) {
       return true;
     }
@@ -107,22 +128,6 @@ record Writer(Store store, List<LockHandle> fences) {
     return attempts.size() > 1
         && mayHaveCaused(write, expected.orElseThrow(), found)
         && anySucceeded(key, attempts);
-  }
-
-  private TxnResponse repeat(
-      ByteString key, TxnRequest request, List<CompletableFuture<TxnResponse>> attempts) {
-    try {
-      return store.writeIdempotent(
-          key,
-          client -> {
-            attempts.add(client.txn(request));
-            return attempts.getLast();
-          });
-    } catch (TrimaranException e) {
-      throw e.isDefinite() && !attempts.stream().allMatch(Writer::hadNoEffect)
-          ? unknown(key).causedBy(e)
-          : e;
-    }
   }
 
   /**
@@ -140,12 +145,12 @@ record Writer(Store store, List<LockHandle> fences) {
   }
 
   /** The reply to an earlier attempt may be only late. */
-  private boolean anySucceeded(ByteString key, List<CompletableFuture<TxnResponse>> attempts) {
+  private boolean anySucceeded(ByteString key, List<CompletableFuture<?>> attempts) {
     try {
       for (var attempt : attempts) {
-        if (Store.completes(attempt, store.timeout().toNanos())
+        if (Store.completes(attempt, maps.store.timeout().toNanos())
             && !attempt.isCompletedExceptionally()
-            && attempt.resultNow().getSucceeded()) {
+            && ((TxnResponse) attempt.resultNow()).getSucceeded()) {
           return true;
         }
       }
@@ -158,9 +163,9 @@ record Writer(Store store, List<LockHandle> fences) {
     throw unknown(key);
   }
 
-  private static boolean hadNoEffect(CompletableFuture<TxnResponse> attempt) {
+  private static boolean hadNoEffect(CompletableFuture<?> attempt) {
     return switch (attempt.state()) {
-      case SUCCESS -> !attempt.resultNow().getSucceeded();
+      case SUCCESS -> !((TxnResponse) attempt.resultNow()).getSucceeded();
       case FAILED -> attempt.exceptionNow() instanceof KvException failure && failure.definite();
       case RUNNING, CANCELLED -> false;
     };
@@ -200,7 +205,7 @@ record Writer(Store store, List<LockHandle> fences) {
         "acquire the lock again, and reread the data that it protects");
   }
 
-  static TrimaranException contention(ByteString key) {
+  private static TrimaranException contention(ByteString key) {
     return new Rejected(
         Rejected.Reason.UNAVAILABLE,
         "CONTENTION",

@@ -39,7 +39,9 @@ public final class KeyChange implements WatchListener {
     var listener = new KeyChange(request.getStartRevision());
     Watch watch = store.client().watch(request.build(), listener);
     try {
-      Store.completes(CompletableFuture.anyOf(listener.changed, stop), nanos);
+      Store.completes(
+          CompletableFuture.anyOf(listener.changed, stop, store.history().mark().replaced()),
+          nanos);
     } finally {
       watch.close();
       listener.changed.complete(true); // Detaches from stop.
@@ -52,6 +54,12 @@ public final class KeyChange implements WatchListener {
         && response.getEventsList().getLast().getKv().getModRevision() > readRevision) {
       changed.complete(true);
     }
+  }
+
+  /** The revision of the read means nothing to a store that has been replaced. */
+  @Override
+  public void resumed() {
+    changed.complete(true);
   }
 
   /** The caller's next read recovers from a compaction, and reports a lasting failure. */

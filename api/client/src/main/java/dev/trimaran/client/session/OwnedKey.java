@@ -74,7 +74,7 @@ public final class OwnedKey implements LockHandle {
             .build();
     TxnResponse response;
     try {
-      response = write(client -> client.txn(request));
+      response = write(store, client -> client.txn(request));
     } catch (TrimaranException e) {
       if (Store.is(e, EtcdError.LEASE_NOT_FOUND)) {
         lease.lose();
@@ -165,15 +165,10 @@ public final class OwnedKey implements LockHandle {
     }
   }
 
-  private <R> R write(Function<KvClient, CompletableFuture<R>> request) {
-    R reply =
-        store.writeIdempotent(
-            key,
-            client -> {
-              unanswered.incrementAndGet();
-              return request.apply(client);
-            });
-    unanswered.decrementAndGet();
+  private <R> R write(Store through, Function<KvClient, CompletableFuture<R>> request) {
+    unanswered.incrementAndGet(); // After an interrupt, one more attempt can begin.
+    R reply = through.writeIdempotent(request, attempt -> unanswered.incrementAndGet());
+    unanswered.addAndGet(-2);
     return reply;
   }
 
@@ -182,7 +177,7 @@ public final class OwnedKey implements LockHandle {
     boolean wasInterrupted = Thread.interrupted();
     try {
       var request = DeleteRangeRequest.newBuilder().setKey(key).build();
-      write(client -> client.delete(request));
+      write(store.upkeep(), client -> client.delete(request));
       isDeleted = true;
     } catch (TrimaranException e) {
       LOG.debug("The removal of {} is left to the sweep", this, e);

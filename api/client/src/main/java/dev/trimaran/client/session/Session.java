@@ -1,9 +1,10 @@
 package dev.trimaran.client.session;
 
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.EtcdError;
+import dev.trimaran.client.kv.RequestErrors;
 import dev.trimaran.client.kv.Store;
-import dev.trimaran.client.retry.Retry;
-import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.client.retry.Deadline;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
 import dev.trimaran.raft.client.etcd.LeaseRevokeRequest;
 import java.time.Duration;
@@ -38,10 +39,14 @@ public final class Session implements AutoCloseable {
   private volatile @Nullable SessionLease current;
   private volatile boolean isClosed;
 
+  /** Why the last attempt to open a lease failed, for the threads whose time ran out behind it. */
+  private volatile @Nullable TrimaranException lastFailure;
+
   public Session(Store store, Duration ttl) {
     this.store = store;
     this.renewals = store.separate(ttl.dividedBy(3));
     this.ttl = ttl;
+    store.history().onReplaced(this::endLease);
   }
 
   /** Returns the number of leases that were lost before the session was closed. */
@@ -55,52 +60,65 @@ public final class Session implements AutoCloseable {
     if (lease != null && lease.isValid()) {
       return lease;
     }
-    // A grant that fails has used nearly the whole timeout, and must not start a second one.
-    Retry.Attempts attempts = Retry.BACKOFF.within(store.timeout().dividedBy(2)).start();
+    TrimaranException earlier = lastFailure;
+    Deadline deadline = store.newDeadline();
     try {
-      while (true) {
-        try {
-          return open();
-        } catch (TrimaranException e) {
-          if (!e.isTransient()
-              || e instanceof TrimaranException.Unreachable u && u.isTls()
-              || !attempts.pause()) {
-            // An unused lease expires, so the unknown outcome of a grant does not concern the
-            // caller.
-            throw e.isDefinite() ? e : notOpened().causedBy(e);
-          }
-        }
-      }
+      return open(deadline);
     } catch (InterruptedException e) {
       throw Store.interrupted();
+    } catch (TrimaranException e) {
+      TrimaranException other = lastFailure;
+      if (e.isTransient()
+          && other instanceof TrimaranException.Unreachable
+          && !other.equals(earlier)) {
+        throw other.withHint(other.hint());
+      }
+      // An unused lease expires, so the unknown outcome of a grant does not concern the caller.
+      throw e.isDefinite()
+          ? e
+          : (Store.is(e, EtcdError.NO_SPACE) ? RequestErrors.storeIsFull() : notOpened())
+              .causedBy(e);
     }
   }
 
-  private SessionLease open() throws InterruptedException {
-    if (!opening.tryLock(store.timeout().toNanos(), TimeUnit.NANOSECONDS)) {
+  private SessionLease open(Deadline deadline) throws InterruptedException {
+    if (!opening.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
       throw notOpened();
     }
     try {
-      if (isClosed) {
-        throw Store.closed();
+      SessionLease lease = current;
+      while (lease == null || !lease.isValid()) {
+        lease = grant(deadline);
       }
-      SessionLease known = current;
-      if (known != null && known.isValid()) {
-        return known;
-      }
-      var grant = LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build();
-      long id =
-          store
-              .writeIdempotent(KvClient.bytes("session"), client -> client.leaseGrant(grant))
-              .getID();
-      // The grant may have waited for an election, which would leave little of the first TTL.
-      var validity = new Validity(ttl, System.nanoTime());
-      if (renewals.read(client -> client.keepAlive(id)).getTTL() <= 0) {
-        throw notOpened();
-      }
-      return start(new SessionLease(store, id, validity), validity);
+      return lease;
+    } catch (TrimaranException.Unreachable e) {
+      lastFailure = e;
+      throw e;
     } finally {
       opening.unlock();
+    }
+  }
+
+  /** Returns null if the lease was half over before its first renewal was acknowledged. */
+  private @Nullable SessionLease grant(Deadline deadline) {
+    if (isClosed) {
+      throw Store.closed();
+    }
+    var grant = LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build();
+    long id =
+        store.upkeep().until(deadline).writeIdempotent(client -> client.leaseGrant(grant)).getID();
+    // The grant may have waited for an election, which would leave little of the first TTL.
+    var validity = new Validity(ttl, System.nanoTime());
+    boolean exists = renewals.until(deadline).read(client -> client.keepAlive(id)).getTTL() > 0;
+    return exists && validity.remainingNanos(System.nanoTime()) > ttl.toNanos() / 2
+        ? start(new SessionLease(store, id, validity), validity)
+        : null;
+  }
+
+  private void endLease() {
+    SessionLease lease = current;
+    if (lease != null) {
+      lease.lose();
     }
   }
 
@@ -128,7 +146,7 @@ public final class Session implements AutoCloseable {
   }
 
   private void maintain(SessionLease lease, Validity validity) {
-    try (var monitor = new KeyMonitor(store, lease)) {
+    try (var monitor = new KeyMonitor(store.upkeep(), lease)) {
       try {
         monitor.start();
         renewUntilLost(lease, validity);
@@ -136,7 +154,7 @@ public final class Session implements AutoCloseable {
         lease.lose();
       }
       var revoke = LeaseRevokeRequest.newBuilder().setID(lease.id()).build();
-      store.writeIdempotent(KvClient.bytes("session"), client -> client.leaseRevoke(revoke));
+      store.upkeep().writeIdempotent(client -> client.leaseRevoke(revoke));
     } catch (TrimaranException | InterruptedException e) {
       LOG.debug("The lease {} was not revoked; it expires if it still exists", lease, e);
     }
@@ -178,10 +196,7 @@ public final class Session implements AutoCloseable {
     synchronized (this) {
       isClosed = true;
     }
-    SessionLease lease = current;
-    if (lease != null) {
-      lease.lose();
-    }
+    endLease();
     Workers.join(renewers, ttl.compareTo(store.timeout()) < 0 ? ttl : store.timeout());
     renewers.forEach(Thread::interrupt);
     renewals.close();

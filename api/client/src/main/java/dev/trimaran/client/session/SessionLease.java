@@ -103,7 +103,7 @@ public final class SessionLease {
     if (hasOwner(key)) {
       return;
     }
-    for (KeyValue found : store.get(key).getKvsList()) {
+    for (KeyValue found : store.upkeep().get(key).getKvsList()) {
       // An owner that appears after this check writes after the read, so the comparison fails.
       if (found.getLease() == id && !hasOwner(key)) {
         var delete =
@@ -111,7 +111,7 @@ public final class SessionLease {
                 .addCompare(Requests.modifiedAt(key, found.getModRevision()))
                 .addSuccess(Requests.delete(key))
                 .build();
-        store.writeIdempotent(key, client -> client.txn(delete));
+        store.upkeep().writeIdempotent(client -> client.txn(delete));
       }
     }
   }

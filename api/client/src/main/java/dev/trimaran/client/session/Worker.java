@@ -3,10 +3,11 @@ package dev.trimaran.client.session;
 import dev.trimaran.client.api.Election;
 import dev.trimaran.client.api.LockHandle;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.Store;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +27,7 @@ public final class Worker implements AutoCloseable {
   final Thread thread;
   private final String name;
   private final Duration timeout;
-  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
   private volatile @Nullable Throwable failure;
 
   /**
@@ -51,7 +52,7 @@ public final class Worker implements AutoCloseable {
           step.run(this);
         }
       } catch (InterruptedException ignored) {
-        // Only the latch stops a worker, because the user's code can set or clear an interrupt.
+        // Only close stops a worker, because the user's code can set or clear an interrupt.
       } catch (RuntimeException | Error e) {
         Throwable previous = failure;
         if (!isStopped() && (previous == null || previous.getClass() != e.getClass())) {
@@ -76,11 +77,24 @@ public final class Worker implements AutoCloseable {
 
   /** Sleeps, and returns false as soon as the worker is closed. */
   public boolean pause(Duration duration) throws InterruptedException {
-    return !stopped.await(duration.toNanos(), TimeUnit.NANOSECONDS);
+    return !Store.completes(stopped, duration.toNanos());
+  }
+
+  /**
+   * Waits for a future, but not after the worker is closed. Returns whether the future is complete.
+   */
+  public boolean await(CompletableFuture<?> future, Duration wait) throws InterruptedException {
+    var first = CompletableFuture.anyOf(future, stopped);
+    try {
+      Store.completes(first, TimeUnit.NANOSECONDS.convert(wait));
+    } finally {
+      first.complete(true);
+    }
+    return future.isDone();
   }
 
   public boolean isStopped() {
-    return stopped.getCount() == 0;
+    return stopped.isDone();
   }
 
   /** Runs a task on the worker's own thread, and interrupts it if the lock is lost. */
@@ -119,8 +133,11 @@ public final class Worker implements AutoCloseable {
 
   void stop() {
     if (!isStopped()) {
-      stopped.countDown();
-      thread.interrupt();
+      stopped.complete(true);
+      // A task that closes its own worker may finish its work.
+      if (!thread.equals(Thread.currentThread())) {
+        thread.interrupt();
+      }
     }
   }
 

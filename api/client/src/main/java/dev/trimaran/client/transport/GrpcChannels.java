@@ -2,11 +2,11 @@ package dev.trimaran.client.transport;
 
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.client.config.Credentials;
+import dev.trimaran.raft.client.dns.DnsChannels;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.TlsChannelCredentials;
-import io.grpc.netty.NettyChannelBuilder;
 
 /** Opens the gRPC channels of all connections. */
 public final class GrpcChannels {
@@ -18,7 +18,7 @@ public final class GrpcChannels {
   /** Returns the builder of a channel to {@code host:port}. The login is not included. */
   public static ManagedChannelBuilder<?> builder(String address, Credentials credentials) {
     ManagedChannelBuilder<?> builder =
-        NettyChannelBuilder.forTarget("dns:///" + address, transport(credentials))
+        DnsChannels.builder(address, transport(credentials))
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .directExecutor();
     // The passwords of a local cluster must not reach a proxy, whatever the JVM's settings are.

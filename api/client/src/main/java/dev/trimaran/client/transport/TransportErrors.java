@@ -3,6 +3,7 @@ package dev.trimaran.client.transport;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.TlsProblem;
 import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
@@ -221,6 +222,6 @@ public final class TransportErrors {
 
   private static Optional<TrimaranException> error(
       Unreachable.Reason reason, String message, String hint, Phrase... phrases) {
-    return Optional.of(new Unreachable(reason, message, hint).mentioning(phrases));
+    return Optional.of(Failures.mentioning(new Unreachable(reason, message, hint), phrases));
   }
 }

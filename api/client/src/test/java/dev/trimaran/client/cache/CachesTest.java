@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -68,8 +69,10 @@ class CachesTest {
       while (true) {
         var words = in.read(1, 100).getFirst().elements();
         String reply = "+OK";
-        if (!Set.of("HELLO", "RING", "PING").contains(words.getFirst().text())) {
-          keys.add(words.get(1).text().substring("caches/c/".length()));
+        if (!Set.of("HELLO", "RING", "PING", "CLIENT", "MULTI").contains(words.getFirst().text())) {
+          if (words.size() > 1) {
+            keys.add(words.get(1).text().substring("caches/c/".length()));
+          }
           reply = script.take();
         }
         if (reply.equals(HANG_UP)) {
@@ -166,5 +169,24 @@ class CachesTest {
     assertThatThrownBy(waiting::get).hasMessageContaining("closed");
     assertThatThrownBy(() -> cache.put("a", "v")).isInstanceOf(Rejected.class);
     script.add(HANG_UP);
+  }
+
+  @Test
+  void aPartlyAppliedWriteIsNotRejected() {
+    Collections.addAll(script, "+OK", "-OOM full");
+    assertThatThrownBy(() -> cache.putAll(Map.of("a", "v", "b", "v")))
+        .isInstanceOf(OutcomeUnknown.class);
+  }
+
+  @Test
+  void aNearCacheWorksWithOlderRedisReleases() {
+    Codec<String> text = Codec.of(String.class);
+    var near =
+        caches.open("c", text, text, CacheOptions.defaults().withNearCache(9, Duration.ofHours(1)));
+    String push = ">2\r\n+invalidate\r\n*1\r\n+caches/c/a";
+    Collections.addAll(script, "+QUEUED", "+QUEUED", "*2\r\n+old\r\n" + push + "\r\n:-1");
+    assertThat(near.get("a")).contains("old");
+    Collections.addAll(script, "-OOM full", "-OOM full", "-EXECABORT discarded", "+new");
+    assertThat(near.get("a")).contains("new");
   }
 }

@@ -54,6 +54,11 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
   /** Returns whether a write failed because the cache has no room for it. */
   abstract boolean isFull(RuntimeException failure);
 
+  /** Returns whether the entry of a key must not be used, because a change of it has failed. */
+  boolean isStale(Object key) {
+    return false;
+  }
+
   /** Returns the gauges that this kind of cache can read without a request, by meter name. */
   abstract Map<String, LongSupplier> gauges();
 
@@ -86,7 +91,8 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
   protected @Nullable Object lookup(Object key) {
     Object found;
     try {
-      found = cache.get(key).filter(value -> value != UNREADABLE).orElse(null);
+      found =
+          isStale(key) ? null : cache.get(key).filter(value -> value != UNREADABLE).orElse(null);
     } catch (UncacheableException e) {
       found = null; // The write that follows reports the key.
     }
@@ -98,6 +104,10 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
   @SuppressWarnings("unchecked") // Spring's caches do not know the types of their values.
   public <T> @Nullable T get(Object key, Callable<T> loader) {
     var load = new Load(loader);
+    if (isStale(key)) {
+      misses.increment();
+      return (T) fromStoreValue(load.apply(key));
+    }
     if (!waitsForCommit()) {
       return (T) fromStoreValue(loadOnce(key, load));
     }
@@ -195,7 +205,7 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
     change(() -> store(key, toStoreValue(value)));
   }
 
-  private void store(Object key, Object value) {
+  void store(Object key, Object value) {
     try {
       if (ttl == null) {
         cache.put(key, value);
@@ -223,6 +233,9 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
 
   @Override
   public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+    if (isStale(key)) {
+      evictIfPresent(key);
+    }
     Object stored = toStoreValue(value);
     try {
       while (!(ttl == null
@@ -259,7 +272,7 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
 
   @Override
   public void clear() {
-    change(cache::clear);
+    change(this::invalidate);
   }
 
   @Override

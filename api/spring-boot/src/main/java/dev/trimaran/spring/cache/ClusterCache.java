@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 final class ClusterCache extends CacheAdapter {
   private final DistributedCache<Object, Object> cache;
   private final DistributedCache<String, Object> byText;
+  final StaleKeys stale;
 
   /** Takes two views of one cache: with Spring's keys, and with the text of those keys. */
   ClusterCache(
@@ -19,6 +20,33 @@ final class ClusterCache extends CacheAdapter {
     super(name, cache, policy);
     this.cache = cache;
     this.byText = byText;
+    stale = new StaleKeys(name, byText);
+  }
+
+  @Override
+  boolean isStale(Object key) {
+    return stale.contains(key);
+  }
+
+  @Override
+  void store(Object key, Object value) {
+    stale.overwrite(
+        key,
+        () -> {
+          super.store(key, value);
+          return true;
+        });
+  }
+
+  @Override
+  public boolean evictIfPresent(Object key) {
+    return stale.overwrite(key, () -> super.evictIfPresent(key));
+  }
+
+  @Override
+  public boolean invalidate() {
+    stale.clear();
+    return false;
   }
 
   @Override

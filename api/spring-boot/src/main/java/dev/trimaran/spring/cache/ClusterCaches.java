@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.CacheManager;
 import org.springframework.core.ResolvableType;
 
 /** The cache manager for the distributed cache. It checks its settings at startup. */
-final class ClusterCaches implements CacheManager, SmartInitializingSingleton {
+final class ClusterCaches implements CacheManager, SmartInitializingSingleton, DisposableBean {
   private static final long DEFAULT_NEAR_CACHE_SIZE = 10_000;
 
   private record Opened(ClusterCache cache, ClusterValues values) {}
@@ -63,6 +64,11 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton {
   @Override
   public Collection<String> getCacheNames() {
     return List.copyOf(caches.keySet());
+  }
+
+  @Override
+  public void destroy() {
+    caches.values().forEach(opened -> opened.cache().stale.close());
   }
 
   private Opened open(String name) {

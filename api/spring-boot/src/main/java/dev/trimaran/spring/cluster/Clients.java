@@ -66,6 +66,7 @@ final class Clients {
                     "trimaran.cluster.ssl.bundle", name, beans.getBeanProvider(SslBundles.class))));
     set("namespace", properties.namespace(), client::namespace);
     set("timeout", properties.timeout(), client::timeout);
+    set("cache-timeout", properties.cacheTimeout(), client::cacheTimeout);
     set("session-ttl", properties.sessionTtl(), client::sessionTtl);
     beans
         .getBeanProvider(TrimaranBuilderCustomizer.class)

@@ -28,6 +28,7 @@ import org.springframework.util.unit.DataSize;
  * @param ssl SSL bundle to use instead of the PEM files.
  * @param namespace Key prefix of maps, counters, jobs and caches. Defaults to "trimaran/".
  * @param timeout Timeout of a request, including its failover. Defaults to 10 seconds.
+ * @param cacheTimeout Timeout of a request to the cache. Defaults to the general timeout.
  * @param sessionTtl Time for which locks survive a crash of this instance. Defaults to 10 seconds.
  * @param embedded Settings of the embedded member.
  */
@@ -46,6 +47,7 @@ record ClusterProperties(
     @Nullable Ssl ssl,
     @Nullable String namespace,
     @Nullable Duration timeout,
+    @Nullable Duration cacheTimeout,
     @Nullable Duration sessionTtl,
     @Nullable Member embedded) {
 
@@ -111,6 +113,7 @@ record ClusterProperties(
         null,
         namespace,
         timeout,
+        cacheTimeout,
         sessionTtl,
         null);
   }

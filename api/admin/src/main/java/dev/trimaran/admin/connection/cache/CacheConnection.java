@@ -110,13 +110,14 @@ public final class CacheConnection {
   private static TrimaranException connectionLost(
       String address, JedisConnectionException failure) {
     String detail = "no reply from the cache at " + address + " (" + Failures.reason(failure) + ")";
-    return new TrimaranException.OutcomeUnknown(
+    return Failures.mentioning(
+        new TrimaranException.OutcomeUnknown(
             "INDEFINITE",
             detail + "; a write may or may not have happened",
             detail,
             "check whether a write was applied before you retry it; for a blocking command, "
-                + Phrase.INCREASE_TIMEOUT)
-        .mentioning(Phrase.INCREASE_TIMEOUT);
+                + Phrase.INCREASE_TIMEOUT),
+        Phrase.INCREASE_TIMEOUT);
   }
 
   private static TrimaranException unreachable(String address, JedisConnectionException failure) {
@@ -125,12 +126,13 @@ public final class CacheConnection {
     }
     // Jedis reports the failure to connect to each address of the host as a suppressed exception.
     Throwable cause = failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure;
-    return TrimaranException.unreachable(
+    return Failures.mentioning(
+        TrimaranException.unreachable(
             "cannot connect to the cache at " + address + ": " + Failures.reason(cause),
             TransportErrors.isHangUp(cause)
                 ? Service.CACHE.portHint()
-                : Phrase.CHECK_CACHE.toString())
-        .mentioning(Phrase.CHECK_CACHE);
+                : Phrase.CHECK_CACHE.toString()),
+        Phrase.CHECK_CACHE);
   }
 
   /** Returns the start of a configuration for the cache, which uses RESP2. */

@@ -2,6 +2,7 @@ package dev.trimaran.admin.connection.events;
 
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.ClientConfigs;
@@ -159,11 +160,12 @@ public final class EventConnection {
     try {
       return EventClient.channel(address, config.credentials());
     } catch (IllegalArgumentException ignored) {
-      throw TrimaranException.invalid(
+      throw Failures.mentioning(
+          TrimaranException.invalid(
               "BAD_ENDPOINT",
               "'" + address + "' is not host:port",
-              "specify a host and a port, " + Phrase.EXAMPLE_HOST + ":2113")
-          .mentioning(Phrase.EXAMPLE_HOST);
+              "specify a host and a port, " + Phrase.EXAMPLE_HOST + ":2113"),
+          Phrase.EXAMPLE_HOST);
     }
   }
 
@@ -220,12 +222,13 @@ public final class EventConnection {
     String reason = root == failure ? failure.getStatus().getDescription() : root.getMessage();
     return TransportErrors.of(addresses, config.credentials(), failure)
         .orElseGet(() ->
-            TrimaranException.unreachable(
+            Failures.mentioning(
+                TrimaranException.unreachable(
                     "cannot reach " + String.join(", ", addresses) + ": " + reason,
                     TransportErrors.isHangUp(failure)
                         ? Service.EVENTS.portHint()
-                        : Phrase.CHECK_NODES.toString())
-                .mentioning(Phrase.CHECK_NODES));
+                        : Phrase.CHECK_NODES.toString()),
+                Phrase.CHECK_NODES));
   }
 
   private static String errorCode(String kind) {

@@ -41,6 +41,10 @@ public final class KvConnection {
     try {
       return client().call(call, request);
     } catch (KvException e) {
+      if (e.kind() == KvException.Kind.REFUSED && !e.definite()) {
+        throw error(e)
+            .withHint("the write that exceeds the quota is applied, so check whether this one was");
+      }
       if (e.kind() != KvException.Kind.NO_ANSWER) {
         throw error(e);
       }

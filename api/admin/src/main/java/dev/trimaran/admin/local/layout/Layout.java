@@ -1,6 +1,7 @@
 package dev.trimaran.admin.local.layout;
 
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.ClusterFiles;
@@ -111,10 +112,11 @@ public record Layout(
 
   public static void requireNodeCount(int nodes) {
     if (nodes < 1 || nodes > MAX_NODES) {
-      throw TrimaranException.usage(
+      throw Failures.mentioning(
+          TrimaranException.usage(
               Phrase.NODE_COUNT + " is " + nodes + ", but a local cluster has 1 to 9 nodes",
-              Phrase.NODE_COUNT + " 3")
-          .mentioning(Phrase.NODE_COUNT);
+              Phrase.NODE_COUNT + " 3"),
+          Phrase.NODE_COUNT);
     }
   }
 
@@ -125,15 +127,16 @@ public record Layout(
 
   private static void requirePorts(Phrase setting, int first, int span) {
     if (first < 1 || first > MAX_PORT - span) {
-      throw TrimaranException.usage(
+      throw Failures.mentioning(
+          TrimaranException.usage(
               setting
                   + " "
                   + first
                   + " needs ports up to "
                   + ((long) first + span)
                   + ", but ports must be from 1 to 65535",
-              "choose a " + setting + " between 1 and " + (MAX_PORT - span))
-          .mentioning(setting);
+              "choose a " + setting + " between 1 and " + (MAX_PORT - span)),
+          setting);
     }
   }
 

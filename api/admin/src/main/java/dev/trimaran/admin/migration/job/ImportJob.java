@@ -6,6 +6,7 @@ import dev.trimaran.admin.migration.model.ImportReport;
 import dev.trimaran.admin.migration.model.Source;
 import dev.trimaran.admin.migration.model.Target;
 import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
@@ -97,7 +98,8 @@ public final class ImportJob {
     } catch (TrimaranException e) {
       String stopped = "the import stopped after retrying for " + maxOutage.toSeconds() + " s: ";
       throw e.isTransient()
-          ? e.reword(
+          ? Failures.reword(
+              e,
               stopped + e.message(),
               "when both sides are available, run the same command again to resume the import")
           : e;

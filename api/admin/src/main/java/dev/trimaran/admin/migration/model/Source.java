@@ -30,7 +30,7 @@ public record Source(Service service, ServiceConfig config, Optional<Integer> da
     return switch (failure) {
       case Denied e -> denied(e.message());
       case Unreachable e when e.isTls() ->
-          e.reword("cannot connect to the source: " + e.message(), tlsHint(e));
+          Failures.reword(e, "cannot connect to the source: " + e.message(), tlsHint(e));
       case Unreachable e when e.reason() == Unreachable.Reason.WRONG_PORT -> wrongPort(e);
       case Rejected e when !e.isTransient() ->
           service == Service.EVENTS
@@ -50,11 +50,13 @@ public record Source(Service service, ServiceConfig config, Optional<Integer> da
   private TrimaranException wrongPort(Unreachable error) {
     return switch (service) {
       case KV ->
-          error.reword(
+          Failures.reword(
+              error,
               "the source at " + this + " does not serve etcd's v3 API",
               "check the URL: etcd's client port is 2379 by default, and other systems have other schemes");
       case CACHE ->
-          error.reword(
+          Failures.reword(
+              error,
               "the source at " + this + " does not use the Redis protocol",
               "check the scheme and the port in the URL");
       case EVENTS -> error;

@@ -1,5 +1,6 @@
 package dev.trimaran.admin.migration.redis;
 
+import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
 import java.nio.ByteBuffer;
@@ -50,7 +51,8 @@ final class ChangedKeys implements AutoCloseable {
     Object reply = subscriber.attempt(command, arguments);
     if (reply instanceof Server.Rejection rejection) {
       TrimaranException cause = subscriber.error(command + " " + arguments[0], rejection);
-      throw cause.reword(
+      throw Failures.reword(
+          cause,
           "--follow needs client tracking with REDIRECT to learn which keys change, but "
               + cause.message(),
           "stop the source's writers and run the same command without --follow"

@@ -6,6 +6,7 @@ import dev.trimaran.chaos.process.resp.RespClient;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvSecurity;
+import dev.trimaran.raft.client.dns.DnsChannels;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
@@ -64,7 +65,7 @@ public final class Connector {
                 .keyManager(tls.keyManager())
                 .trustManager(tls.trustManager())
                 .build();
-    return NettyChannelBuilder.forTarget("dns:///" + endpoint, credentials);
+    return DnsChannels.builder(endpoint, credentials);
   }
 
   /** Prepares an HTTP request to a {@code host:port}, with timeouts of two seconds. */

@@ -1,0 +1,97 @@
+package dev.trimaran.client.kv;
+
+import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Connects on first use, and follows changes of the addresses. This class is thread-safe. */
+final class StoreConnection {
+  private static final Duration MAX_ATTEMPT = Duration.ofSeconds(2);
+
+  private record Connection(ServiceConfig config, KvClient client) {}
+
+  final Supplier<ServiceConfig> location;
+  final Duration timeout;
+  final RequestCounts counts = new RequestCounts();
+  final StoreHistory history = new StoreHistory();
+  private final Duration attemptTimeout;
+  private final ReentrantLock connecting = new ReentrantLock();
+  private volatile @Nullable Connection connection;
+  private volatile boolean isClosed;
+
+  StoreConnection(Supplier<ServiceConfig> location, Duration timeout) {
+    this.location = location;
+    this.timeout = timeout;
+    Duration half = timeout.dividedBy(2);
+    this.attemptTimeout = half.compareTo(MAX_ATTEMPT) < 0 ? half : MAX_ATTEMPT;
+  }
+
+  KvClient client() {
+    Connection known = connection;
+    return !isClosed && known != null && known.config.equals(location.get())
+        ? known.client
+        : connect();
+  }
+
+  private KvClient connect() {
+    ServiceConfig config = location.get();
+    connecting.lock();
+    try {
+      if (isClosed) {
+        throw Store.closed();
+      }
+      Connection known = connection;
+      KvClient client;
+      if (known == null) {
+        client =
+            KvClient.connectRequiringLeader(
+                KvClientConfig.of(config.addresses())
+                    .withTimeout(timeout)
+                    .withAttemptTimeout(attemptTimeout),
+                ClientConfigs.kvSecurity(config.credentials()));
+      } else {
+        client = known.client;
+        client.setEndpoints(config.addresses());
+      }
+      connection = new Connection(config, client);
+      return client;
+    } finally {
+      connecting.unlock();
+    }
+  }
+
+  /** Applies changed addresses now, for the sake of watches. Calls apply them anyway. */
+  void refresh() {
+    if (connection != null && !isClosed) {
+      connect();
+    }
+  }
+
+  /** Returns the settings of a connection that has been used. */
+  ServiceConfig config() {
+    return Objects.requireNonNull(connection).config;
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  void close() {
+    connecting.lock();
+    try {
+      isClosed = true;
+      Connection known = connection;
+      if (known != null) {
+        known.client.close();
+      }
+    } finally {
+      connecting.unlock();
+    }
+  }
+}
