@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 final class ApiRun {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final int LABEL_WIDTH = 13;
+  static final int LABEL_WIDTH = 13;
   private static final int REPLY_LOSSES = 3;
   private static final Duration REPLY_LOSS_DURATION = Duration.ofMillis(200);
 

@@ -167,17 +167,20 @@ class MapFaultsTest {
   }
 
   @Test
-  void theQuotaErrorNamesTheCompactionSetting() {
+  void theLimitsOfAnEntryAndOfTheStoreAreExplained() {
     try (var small =
             TrimaranCluster.builder()
-                .keyValueStore("--quota-bytes=1048576", "--auto-compaction-retention=0")
+                .keyValueStore("--quota-bytes=2097152", "--auto-compaction-retention=0")
                 .timeout(Await.TIMEOUT)
                 .build();
         Trimaran filler = Trimaran.builder().uri(small.uri()).timeout(Backend.TIMEOUT).build()) {
       var full = filler.map(name, Integer.class, byte[].class);
-      assertThatThrownBy(() -> full.put(0, new byte[1_700_000])).isInstanceOf(Rejected.class);
+      assertThatThrownBy(() -> full.put(0, new byte[1_700_000]))
+          .isInstanceOf(Rejected.class)
+          .hasMessageContaining("split the value");
       assertThatThrownBy(() -> IntStream.range(0, 50).forEach(i -> full.put(0, new byte[600_000])))
-          .hasStackTraceContaining("--auto-compaction-retention");
+          .isInstanceOf(OutcomeUnknown.class)
+          .hasMessageContaining("compact it");
     }
   }
 }
