@@ -22,6 +22,7 @@ open module dev.trimaran.raft.client {
   exports dev.trimaran.raft.client.dns;
   exports dev.trimaran.raft.client.election;
   exports dev.trimaran.raft.client.etcd;
+  exports dev.trimaran.raft.client.frame;
   exports dev.trimaran.raft.client.lock;
   exports dev.trimaran.raft.client.members;
   exports dev.trimaran.raft.client.mvcc;

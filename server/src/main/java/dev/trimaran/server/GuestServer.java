@@ -1,6 +1,15 @@
 package dev.trimaran.server;
 
+import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.base.hosting.HostedServer;
+import dev.trimaran.raft.client.election.ElectionGrpc;
+import dev.trimaran.raft.client.etcd.AuthGrpc;
+import dev.trimaran.raft.client.etcd.ClusterGrpc;
+import dev.trimaran.raft.client.etcd.KVGrpc;
+import dev.trimaran.raft.client.etcd.LeaseGrpc;
+import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
+import dev.trimaran.raft.client.etcd.WatchGrpc;
+import dev.trimaran.raft.client.members.MembersGrpc;
 import dev.trimaran.raft.node.model.LostDirectoryException;
 import dev.trimaran.server.cache.CacheServer;
 import dev.trimaran.server.config.ConfigException;
@@ -12,14 +21,17 @@ import dev.trimaran.server.host.EtcdDirectory;
 import dev.trimaran.server.identity.ClusterFile;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.identity.PeerAnswers;
+import dev.trimaran.server.kv.KvServer;
 import dev.trimaran.server.recovery.ClusterRecovery;
 import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +51,31 @@ public final class GuestServer implements HostedServer {
    * The thread that is starting the roles, and may be waiting for other members. Guarded by this.
    */
   private @Nullable Thread starting;
+
+  private volatile @Nullable DirectPort direct;
+  private volatile @Nullable Consumer<KvServer> afterStore;
+
+  @Override
+  public DirectPort store() {
+    return (method, token, request, connection, replies) ->
+        direct instanceof DirectPort port
+            ? port.call(method, token, request, connection, replies)
+            : null;
+  }
+
+  @Override
+  public void startStoreFirst(Runnable pause) {
+    Thread.ofPlatform().daemon().name("trimaran-classes").start(GuestServer::loadMessages);
+    afterStore =
+        store -> {
+          CompletableFuture.anyOf(store.publish(), store.stopped(), stopRequested).join();
+          direct = store.directPort();
+          pause.run();
+          if (stopRequested.isDone()) {
+            throw new IllegalStateException("the server was stopped before it had started");
+          }
+        };
+  }
 
   @Override
   public void run(Map<String, String> settings, Runnable onOpen, Runnable onReady)
@@ -80,6 +117,8 @@ public final class GuestServer implements HostedServer {
         throw new IOException(StartupErrors.explain(config, e), e);
       }
       LOG.debug("failure during shutdown", e);
+    } finally {
+      direct = null;
     }
   }
 
@@ -107,6 +146,9 @@ public final class GuestServer implements HostedServer {
     RunningRoles roles = start(config, tls);
     CompletableFuture<Void> stopped = roles.anyStopped();
     try {
+      if (roles.store() instanceof KvServer store) {
+        direct = store.directPort();
+      }
       onOpen.run();
       CacheServer cache = roles.cache();
       var unused =
@@ -146,7 +188,7 @@ public final class GuestServer implements HostedServer {
       starting = Thread.currentThread();
     }
     try {
-      return RunningRoles.start(config, tls);
+      return RunningRoles.start(config, tls, afterStore);
     } finally {
       synchronized (this) {
         starting = null;
@@ -155,10 +197,25 @@ public final class GuestServer implements HostedServer {
     }
   }
 
+  /** A single node waits for nobody, so its start needs no interrupt. */
   @Override
   public synchronized void stop() {
-    if (stopRequested.complete(null) && starting != null) {
+    if (stopRequested.complete(null) && starting != null && afterStore == null) {
       starting.interrupt();
     }
+  }
+
+  /** Loads some hundred classes on a second core, while the Raft host starts. */
+  private static void loadMessages() {
+    var unused =
+        List.of(
+            MembersGrpc.getServiceDescriptor(),
+            KVGrpc.getServiceDescriptor(),
+            WatchGrpc.getServiceDescriptor(),
+            LeaseGrpc.getServiceDescriptor(),
+            ClusterGrpc.getServiceDescriptor(),
+            MaintenanceGrpc.getServiceDescriptor(),
+            AuthGrpc.getServiceDescriptor(),
+            ElectionGrpc.getServiceDescriptor());
   }
 }

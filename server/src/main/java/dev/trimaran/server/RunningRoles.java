@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class RunningRoles implements AutoCloseable {
 
   private final Dashboard dashboard;
   private final ServerTls tls;
+  private @Nullable Consumer<KvServer> afterStore;
 
   private RunningRoles(ServerConfig config, ServerTls tls) {
     this.tls = tls;
@@ -51,7 +53,18 @@ public final class RunningRoles implements AutoCloseable {
    *     suggests a remedy
    */
   static RunningRoles start(ServerConfig config, ServerTls tls) throws IOException {
+    return start(config, tls, null);
+  }
+
+  /**
+   * If {@code afterStore} is given, the store starts first, and everything else when that callback
+   * returns.
+   */
+  static RunningRoles start(
+      ServerConfig config, ServerTls tls, @Nullable Consumer<KvServer> afterStore)
+      throws IOException {
     RunningRoles running = new RunningRoles(config, tls);
+    running.afterStore = afterStore;
     return start(running, config, running.dashboard.instruments());
   }
 
@@ -98,6 +111,10 @@ public final class RunningRoles implements AutoCloseable {
     if (opened != null) {
       membershipEnded = opened.ended();
       opened.awaitAgreement();
+      if (afterStore != null) {
+        store = new KvServer(opened, config);
+        afterStore.accept(store);
+      }
       metrics.add(Scrubs.metrics(opened));
     }
     if (config.roles().contains(Role.CACHE)) {
@@ -122,7 +139,8 @@ public final class RunningRoles implements AutoCloseable {
       metrics.add(started.metrics());
     }
     if (config.roles().contains(Role.KV)) {
-      store = KvServer.start(opened, config, List.copyOf(metrics), checks);
+      store = store == null ? new KvServer(opened, config) : store;
+      store.listen(List.copyOf(metrics), checks);
     }
     if (store == null && events == null && config.client().isListenGiven()) {
       memberPort = MemberPort.open(opened, config);

@@ -177,7 +177,8 @@ public final class EventServer implements AutoCloseable {
                   config.events().limits().appendBytes() + MESSAGE_MARGIN_BYTES,
                   MAX_CALLS,
                   Optional.of(kurrent.calls()),
-                  KEEPALIVE_TIME),
+                  KEEPALIVE_TIME,
+                  Optional.empty()),
               host.instrument(
                   access.guard(
                       services.definitions(others(host, services, access), this::statistics))),

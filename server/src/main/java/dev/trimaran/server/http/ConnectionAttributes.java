@@ -5,8 +5,10 @@ import io.grpc.Grpc;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 
-/** Describes a client's connection in the same way to gRPC calls and to JSON requests. */
-final class ConnectionAttributes {
+/**
+ * Describes a client's connection in the same way to gRPC calls, plain frames and JSON requests.
+ */
+public final class ConnectionAttributes {
 
   private ConnectionAttributes() {}
 
@@ -14,7 +16,7 @@ final class ConnectionAttributes {
    * Returns the addresses of a connection, and its TLS session if it has one. Call this method only
    * after application data has arrived, which proves that the handshake has succeeded.
    */
-  static Attributes of(Channel channel) {
+  public static Attributes of(Channel channel) {
     Attributes.Builder attributes =
         Attributes.newBuilder()
             .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, channel.localAddress())

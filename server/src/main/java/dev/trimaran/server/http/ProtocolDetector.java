@@ -1,5 +1,8 @@
 package dev.trimaran.server.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.raft.client.frame.Frames;
 import io.grpc.Attributes;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.ProtocolNegotiationEvent;
@@ -9,6 +12,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +29,10 @@ final class ProtocolDetector extends ByteToMessageDecoder {
    */
   private static final byte[] PREFACE = {'P', 'R', 'I', ' '};
 
+  private static final byte[] GREETING = Frames.GREETING.getBytes(UTF_8);
+
   private final PortTls tls;
+  private final Optional<Supplier<ChannelHandler>> frames;
   private final Supplier<ChannelHandler> grpc;
   private final HttpRoutes routes;
   private final HttpLimits limits;
@@ -36,11 +43,13 @@ final class ProtocolDetector extends ByteToMessageDecoder {
   ProtocolDetector(
       PortTls tls,
       Supplier<ChannelHandler> grpc,
+      Optional<Supplier<ChannelHandler>> frames,
       HttpRoutes routes,
       HttpLimits limits,
       ChannelGroup open) {
     this.tls = tls;
     this.grpc = grpc;
+    this.frames = frames;
     this.routes = routes;
     this.limits = limits;
     this.open = open;
@@ -83,14 +92,16 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     if (decided) {
       return;
     }
-    int seen = Math.min(in.readableBytes(), PREFACE.length);
-    for (int i = 0; i < seen; i++) {
-      if (in.getByte(in.readerIndex() + i) != PREFACE[i]) {
-        handleNonHttp2(ctx, in);
-        return;
+    if (frames.isPresent() && mayStartWith(in, GREETING)) {
+      if (in.readableBytes() >= GREETING.length) {
+        decided = true;
+        in.skipBytes(GREETING.length);
+        removeGrpc(ctx);
+        ctx.pipeline().addLast(frames.get().get()).remove(this);
       }
-    }
-    if (seen == PREFACE.length) {
+    } else if (!mayStartWith(in, PREFACE)) {
+      handleNonHttp2(ctx, in);
+    } else if (in.readableBytes() >= PREFACE.length) {
       decided = true;
       ctx.pipeline().addAfter(ctx.name(), null, grpc.get());
       ctx.pipeline().addLast(MessageSplitter.HANDLER);
@@ -114,11 +125,24 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       ctx.close();
       return;
     }
-    // The handlers after this one belong to gRPC, and the handlers before it to TLS.
+    removeGrpc(ctx);
+    HttpPipeline.addRoutes(ctx.pipeline(), limits, routes);
+    ctx.pipeline().remove(this);
+  }
+
+  private static boolean mayStartWith(ByteBuf in, byte[] prefix) {
+    for (int i = 0; i < Math.min(in.readableBytes(), prefix.length); i++) {
+      if (in.getByte(in.readerIndex() + i) != prefix[i]) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The handlers after this one belong to gRPC, and the handlers before it to TLS. */
+  private void removeGrpc(ChannelHandlerContext ctx) {
     while (ctx.pipeline().last() != this) {
       ctx.pipeline().removeLast();
     }
-    HttpPipeline.addRoutes(ctx.pipeline(), limits, routes);
-    ctx.pipeline().remove(this);
   }
 }

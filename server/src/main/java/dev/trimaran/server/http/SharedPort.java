@@ -11,6 +11,8 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Lets a gRPC server's TCP port also serve plain HTTP/1.1 and HTTP/2 requests. */
 public final class SharedPort implements AutoCloseable {
@@ -19,10 +21,18 @@ public final class SharedPort implements AutoCloseable {
 
   private final HttpRoutes routes;
   private final HttpLimits limits;
+  private final Optional<Supplier<ChannelHandler>> frames;
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
   /** Creates a shared port that serves the given routes. */
   public SharedPort(HttpRoutes routes, HttpLimits limits) {
+    this(routes, limits, Optional.empty());
+  }
+
+  /** Also serves plain frames, with a new handler for each connection. */
+  public SharedPort(
+      HttpRoutes routes, HttpLimits limits, Optional<Supplier<ChannelHandler>> frames) {
+    this.frames = frames;
     this.routes = routes;
     this.limits = limits;
   }
@@ -68,7 +78,8 @@ public final class SharedPort implements AutoCloseable {
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
       Http2Requests.listen(connection, routes, limits);
-      return new ProtocolDetector(tls, () -> grpc.newHandler(connection), routes, limits, open);
+      return new ProtocolDetector(
+          tls, () -> grpc.newHandler(connection), frames, routes, limits, open);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.trimaran.server.kv;
 
 import static io.grpc.protobuf.services.HealthStatusManager.SERVICE_NAME_ALL_SERVICES;
 
+import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.Member;
@@ -37,6 +38,9 @@ import dev.trimaran.server.metrics.GrpcMetrics;
 import dev.trimaran.server.metrics.KvMetrics;
 import dev.trimaran.server.metrics.RequestCounts;
 import dev.trimaran.server.metrics.RoundTripMetrics;
+import dev.trimaran.server.plain.DirectCalls;
+import dev.trimaran.server.plain.FrameHandler;
+import dev.trimaran.server.plain.PlainCalls;
 import dev.trimaran.server.port.ClientLoops;
 import dev.trimaran.server.port.Ports;
 import dev.trimaran.server.probe.EndpointsRoute;
@@ -51,10 +55,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,24 +89,28 @@ public final class KvServer implements AutoCloseable {
   private final KvReader reader;
   private final RoundTripMetrics roundTrips;
   private final GrpcMetrics calls;
-  private final Health health;
+  private final RaftHost host;
+  private final ApiLimits limits;
+  private final List<ServerServiceDefinition> services;
+  private final List<MultiCollector> metrics;
+  private final PlainCalls plain;
   private final HealthStatusManager grpcHealth = new HealthStatusManager();
   private final AtomicBoolean isDraining = new AtomicBoolean();
-  private final JsonGateway gateway;
-  private final Ports ports;
+
   private final Topology topology;
   private final ServerConfig config;
 
-  private KvServer(
-      ServerConfig config,
-      RaftHost host,
-      List<MultiCollector> others,
-      Map<String, Supplier<String>> checks)
-      throws IOException {
+  private record Listening(Health health, JsonGateway gateway, Ports ports) {}
+
+  private volatile @Nullable Listening listening;
+
+  /** Starts the store, which serves only {@link #directPort} until {@link #listen} is called. */
+  public KvServer(RaftHost host, ServerConfig config) throws IOException {
+    this.host = host;
     this.config = config;
     this.topology = host.topology();
     long quotaBytes = quotaBytes(config);
-    ApiLimits limits = apiLimits(config, quotaBytes);
+    this.limits = apiLimits(config, quotaBytes);
     KvMachine machine =
         new KvMachine(
             new KvLimits(
@@ -126,40 +136,63 @@ public final class KvServer implements AutoCloseable {
                 config.store().retention(),
                 authConfig(config)));
     api.members().usePeerUrls(host.peerUrls());
-    this.health =
+    this.services = host.instrument(services(host.memberService()));
+    this.calls = new GrpcMetrics(services);
+    this.metrics =
+        List.of(
+            new KvMetrics(node, reader, api, quotaBytes, version),
+            calls,
+            commits,
+            roundTrips,
+            host.peers());
+    this.plain = new PlainCalls(services, calls, limits.maxMessageBytes());
+  }
+
+  /**
+   * Opens the ports. The store then accepts requests, but may not have a leader yet.
+   *
+   * @param others the metrics of the other roles in this process
+   * @param otherChecks additional checks for {@code /readyz} by name, each returning a failure
+   *     reason or an empty string
+   * @throws IOException if a TCP port cannot be bound; the message suggests a remedy
+   */
+  public void listen(List<MultiCollector> others, Map<String, Supplier<String>> otherChecks)
+      throws IOException {
+    Map<String, Supplier<String>> checks = NodeChecks.of(host, otherChecks);
+    var health =
         new Health(node, reader, checks, api.auth()::pendingReason, api.auth()::catchUpReason);
     checks.values().forEach(api::addStatusCheck);
-    KvMetrics metrics = new KvMetrics(node, machine.reader(), api, quotaBytes, version);
-    List<ServerServiceDefinition> services = host.instrument(services(host.memberService()));
-    this.calls = new GrpcMetrics(services);
-    Exposition exposition =
-        new Exposition(List.of(metrics, calls, commits, roundTrips, host.peers()), others);
-    this.gateway = new JsonGateway(services, calls, limits.maxMessageBytes());
+    var exposition = new Exposition(metrics, others);
+    var gateway = new JsonGateway(services, calls, limits.maxMessageBytes());
     Supplier<HttpReply> onClientPort =
         hidesEventNames(config) ? exposition::scrapeWithoutEventNames : exposition::scrape;
-    try {
-      this.ports =
-          Ports.open(
-              ClientLoops.start(),
-              portOptions(config, host.tls(), limits, calls),
-              services,
-              new HttpRoutes(routes(version, onClientPort), HttpGuard.OPEN, gateway),
-              new HttpRoutes(routes(version, exposition::scrape)));
-    } catch (IOException e) {
-      api.close();
-      node.close();
-      throw e;
-    }
+    Ports ports =
+        Ports.open(
+            ClientLoops.start(),
+            portOptions(config, host.tls(), limits, calls)
+                .withFrames(() -> new FrameHandler(plain, config.client().maxConcurrentStreams())),
+            services,
+            new HttpRoutes(routes(health, onClientPort), HttpGuard.OPEN, gateway),
+            new HttpRoutes(routes(health, exposition::scrape)));
+    listening = new Listening(health, gateway, ports);
     roundTrips.start();
   }
 
-  private Map<String, HttpRoute> routes(String version, Supplier<HttpReply> metrics) {
+  /** Returns a port for a client in this JVM. */
+  public DirectPort directPort() {
+    return new DirectCalls(
+        plain,
+        Ports.Address.ofClients(config, host.tls()).stream()
+            .allMatch(address -> address.tls().acceptsClearText()));
+  }
+
+  private Map<String, HttpRoute> routes(Health health, Supplier<HttpReply> scrape) {
     Map<String, HttpRoute> routes = new HashMap<>(health.routes());
-    String versions = new EtcdVersion(version).json();
+    String versions = new EtcdVersion(config.client().etcdVersion().orElse(ETCD_VERSION)).json();
     routes.put(
         "/version", query -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
     routes.put(EndpointsRoute.PATH, EndpointsRoute.of(config, ServerConfig.Role.KV));
-    routes.put("/metrics", query -> CompletableFuture.completedFuture(metrics.get()));
+    routes.put("/metrics", query -> CompletableFuture.completedFuture(scrape.get()));
     return routes;
   }
 
@@ -248,25 +281,6 @@ public final class KvServer implements AutoCloseable {
         Optional.of(calls));
   }
 
-  /**
-   * Starts the store. The store accepts requests when this method returns, but may not have a
-   * leader yet.
-   *
-   * @param others callbacks that register the metrics of the other roles in this process
-   * @param checks additional checks for {@code /readyz} by name, each returning a failure reason or
-   *     an empty string
-   * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
-   *     suggests a remedy
-   */
-  public static KvServer start(
-      RaftHost host,
-      ServerConfig config,
-      List<MultiCollector> others,
-      Map<String, Supplier<String>> checks)
-      throws IOException {
-    return new KvServer(config, host, others, NodeChecks.of(host, checks));
-  }
-
   private static RaftNodeConfig nodeConfig(ServerConfig config, RaftHost host, ApiLimits api) {
     NodeLimits node = NodeLimits.DEFAULT;
     return host.nodeConfig()
@@ -324,7 +338,7 @@ public final class KvServer implements AutoCloseable {
 
   /** Returns the JSON gateway. */
   public HttpPostHandler gateway() {
-    return gateway;
+    return Objects.requireNonNull(listening).gateway;
   }
 
   /** Returns the totals of the completed reads, writes, transactions and compactions. */
@@ -334,7 +348,7 @@ public final class KvServer implements AutoCloseable {
 
   /** Returns the TCP ports that clients can connect to. */
   public List<Integer> clientPorts() {
-    return ports.clientPorts();
+    return Objects.requireNonNull(listening).ports.clientPorts();
   }
 
   /**
@@ -350,15 +364,20 @@ public final class KvServer implements AutoCloseable {
     if (isDraining.getAndSet(true)) {
       return;
     }
-    health.drain();
     grpcHealth.enterTerminalState();
-    gateway.drain();
-    ports.drain();
+    plain.drain();
+    if (listening instanceof Listening open) {
+      open.health.drain();
+      open.gateway.drain();
+      open.ports.drain();
+    }
   }
 
   /** Waits after {@link #drain} until the accepted calls have finished, for a limited time. */
   public void awaitCalls() {
-    ports.awaitCalls(gateway::isIdle, node.stopped());
+    if (listening instanceof Listening open) {
+      open.ports.awaitCalls(() -> open.gateway.isIdle() && plain.isIdle(), node.stopped());
+    }
   }
 
   /** Shuts down gracefully: finishes the accepted calls, transfers leadership and closes files. */
@@ -368,7 +387,10 @@ public final class KvServer implements AutoCloseable {
     drain();
     awaitCalls();
     node.close();
-    ports.close();
+    plain.close();
+    if (listening instanceof Listening open) {
+      open.ports.close();
+    }
     api.close();
   }
 }

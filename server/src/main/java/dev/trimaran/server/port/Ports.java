@@ -15,6 +15,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The TCP ports that clients and health probes connect to. */
@@ -107,6 +109,7 @@ public final class Ports implements AutoCloseable {
    * @param maxCalls the maximum number of concurrent calls on one connection
    * @param tracers observes every call
    * @param keepAliveTime the idle time after which a client gets a keepalive ping
+   * @param frames creates the handler of a connection that asks for plain frames
    */
   public record PortOptions(
       String flag,
@@ -116,7 +119,8 @@ public final class Ports implements AutoCloseable {
       int maxMessageBytes,
       int maxCalls,
       Optional<ServerStreamTracer.Factory> tracers,
-      Duration keepAliveTime) {
+      Duration keepAliveTime,
+      Optional<Supplier<ChannelHandler>> frames) {
 
     /** Creates options with etcd's keepalive interval of two hours. */
     public PortOptions(
@@ -128,7 +132,28 @@ public final class Ports implements AutoCloseable {
         int maxCalls,
         Optional<ServerStreamTracer.Factory> tracers) {
       this(
-          flag, listen, metrics, blocking, maxMessageBytes, maxCalls, tracers, Duration.ofHours(2));
+          flag,
+          listen,
+          metrics,
+          blocking,
+          maxMessageBytes,
+          maxCalls,
+          tracers,
+          Duration.ofHours(2),
+          Optional.empty());
+    }
+
+    public PortOptions withFrames(Supplier<ChannelHandler> handlers) {
+      return new PortOptions(
+          flag,
+          listen,
+          metrics,
+          blocking,
+          maxMessageBytes,
+          maxCalls,
+          tracers,
+          keepAliveTime,
+          Optional.of(handlers));
     }
   }
 
@@ -175,7 +200,7 @@ public final class Ports implements AutoCloseable {
             ? HttpLimits.DEFAULT
             // Allow larger bodies for JSON requests, because base64 makes data a third larger.
             : HttpLimits.DEFAULT.withMaxBodyBytes(2 * options.maxMessageBytes());
-    SharedPort shared = new SharedPort(routes, limits);
+    SharedPort shared = new SharedPort(routes, limits, options.frames());
     OpenStreams streams = new OpenStreams();
     List<ServerServiceDefinition> intercepted =
         services.stream().map(each -> ServerInterceptors.intercept(each, streams)).toList();
@@ -273,14 +298,14 @@ public final class Ports implements AutoCloseable {
    */
   public void awaitCalls(BooleanSupplier isOtherWorkDone, Future<?> stopped) {
     try {
-      for (Server server : servers) {
-        while (!stopped.isDone() && !server.awaitTermination(POLL_MS, TimeUnit.MILLISECONDS)) {
-          Duration waited = Duration.ofNanos(System.nanoTime() - drainedNanos);
-          boolean isIdle = streams.isIdle() && isOtherWorkDone.getAsBoolean();
-          if (waited.compareTo(isIdle ? GOAWAY_GRACE : DRAIN_TIMEOUT) >= 0) {
-            break;
-          }
+      while (!stopped.isDone()) {
+        boolean isDone = isOtherWorkDone.getAsBoolean();
+        Duration waited = Duration.ofNanos(System.nanoTime() - drainedNanos);
+        if ((isDone && servers.stream().allMatch(Server::isTerminated))
+            || waited.compareTo(isDone && streams.isIdle() ? GOAWAY_GRACE : DRAIN_TIMEOUT) >= 0) {
+          break;
         }
+        Thread.sleep(POLL_MS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -96,7 +96,8 @@ class ReleasedClusterTest {
               CacheServer.start(config, ServerTls.load(config), null, Instruments.NONE),
               host,
               EventServer.start(host, config, List.of(), Map.of()),
-              KvServer.start(host, config, List.of(), Map.of())));
+              new KvServer(host, config)));
+      nodes.getLast().store().listen(List.of(), Map.of());
     }
     for (AllRoles node : nodes) {
       join(node.events().ready());

@@ -20,4 +20,13 @@ public interface HostedServer {
 
   /** Requests a graceful shutdown, without waiting for it. May be called at any time. */
   void stop();
+
+  /** Returns the direct way to the key-value store. May be called at any time. */
+  DirectPort store();
+
+  /**
+   * Makes the next {@link #run} of a single node start only the store behind {@link #store}, and
+   * then call {@code pause}. The other systems and the client ports start when it returns.
+   */
+  void startStoreFirst(Runnable pause);
 }

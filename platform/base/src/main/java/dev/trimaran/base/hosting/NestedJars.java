@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -25,27 +26,43 @@ import org.jspecify.annotations.Nullable;
 /**
  * The jars inside {@code trimaran-server-jars}. They are read as resources, because that jar may
  * itself be nested. Each is copied to a temporary file that is deleted as soon as it is open, so
- * the operating system frees the space even after a crash.
+ * the operating system frees the space even after a crash. A jar is copied when a search first
+ * reaches it.
  */
 final class NestedJars {
 
   private static final String INDEX = "META-INF/trimaran/server.classpath";
 
-  private final List<JarFile> jars = new ArrayList<>();
+  private final List<Nested> jars = new ArrayList<>();
 
   /** The jar in which each directory's latest class was found. Some packages span several jars. */
   private final Map<String, JarFile> likelyJars = Collections.synchronizedMap(new HashMap<>());
 
   NestedJars(ClassLoader program) throws IOException {
     try (InputStream index = open(program, INDEX)) {
+      int own = 0; // Trimaran's jars are needed first.
       for (String name : new String(index.readAllBytes(), UTF_8).strip().split(":", -1)) {
-        jars.add(extract(program, name));
+        jars.add(name.contains("/trimaran-") ? own++ : jars.size(), new Nested(program, name));
       }
-    } catch (IOException e) {
-      for (JarFile jar : jars) {
-        jar.close();
+    }
+    jars.getFirst().file(); // Reports an unusable temporary directory now.
+  }
+
+  private static final class Nested {
+    private final ClassLoader program;
+    private final String name;
+    private @Nullable JarFile file;
+
+    Nested(ClassLoader program, String name) {
+      this.program = program;
+      this.name = name;
+    }
+
+    synchronized JarFile file() throws IOException {
+      if (file == null) {
+        file = extract(program, name);
       }
-      throw e;
+      return file;
     }
   }
 
@@ -79,7 +96,8 @@ final class NestedJars {
     if (likely != null && likely.getEntry(name) instanceof ZipEntry entry) {
       return likely.getInputStream(entry);
     }
-    for (JarFile jar : jars) {
+    for (Nested nested : jars) {
+      JarFile jar = fileOf(nested);
       if (jar.getEntry(name) instanceof ZipEntry entry) {
         likelyJars.put(directory, jar);
         return jar.getInputStream(entry);
@@ -90,10 +108,27 @@ final class NestedJars {
 
   /** Returns the resources with a name, in class path order. */
   Stream<URL> find(String name) {
-    return jars.stream().filter(jar -> jar.getEntry(name) != null).map(jar -> url(jar, name));
+    return jars.stream()
+        .filter(jar -> fileOf(jar).getEntry(name) != null)
+        .map(jar -> url(jar, name));
   }
 
-  private URL url(JarFile jar, String name) {
+  /** The failure is unchecked, because a missing class would hide its cause, and stay missing. */
+  private static JarFile fileOf(Nested jar) {
+    try {
+      return jar.file();
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "cannot extract "
+              + jar.name
+              + "; check the free space in "
+              + System.getProperty("java.io.tmpdir"),
+          e);
+    }
+  }
+
+  private URL url(Nested nested, String name) {
+    JarFile jar = fileOf(nested);
     var handler =
         new URLStreamHandler() {
           @Override
@@ -111,7 +146,7 @@ final class NestedJars {
         };
     try {
       return URL.of(
-          new URI("trimaran-jar", null, "/" + jars.indexOf(jar) + "/" + name, null), handler);
+          new URI("trimaran-jar", null, "/" + jars.indexOf(nested) + "/" + name, null), handler);
     } catch (IOException | URISyntaxException e) {
       throw new IllegalArgumentException("invalid resource name " + name, e);
     }

@@ -3,6 +3,7 @@ package dev.trimaran.raft.client;
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.Durations;
+import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.base.retry.NodeSelector;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.raft.client.etcd.KVGrpc;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * Holds one connection per server address (endpoint) and selects the endpoint for each attempt of a
@@ -26,6 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Endpoints implements AutoCloseable {
 
+  final Timeouts timeouts = new Timeouts();
+  private final NodePreference preference = new NodePreference(this);
+  private final Map<String, DirectPort> local;
   private final KvClientConfig config;
   private final boolean requiresLeader;
   private final Optional<Tls> tls;
@@ -47,7 +53,12 @@ final class Endpoints implements AutoCloseable {
   private volatile NodeSelector<Integer> selector = new NodeSelector<>(List::of);
   private volatile boolean isClosed;
 
-  Endpoints(KvClientConfig config, KvSecurity security, boolean requiresLeader) {
+  Endpoints(
+      KvClientConfig config,
+      KvSecurity security,
+      boolean requiresLeader,
+      Map<String, DirectPort> local) {
+    this.local = Map.copyOf(local);
     this.config = config;
     this.requiresLeader = requiresLeader;
     this.tls =
@@ -71,7 +82,7 @@ final class Endpoints implements AutoCloseable {
       int index = addresses.indexOf(address);
       if (index < 0 || indexes.contains(index)) {
         index = nodes.size();
-        nodes.add(new GrpcConnection(address, tls, config, requiresLeader));
+        nodes.add(connection(address));
         addresses.add(address);
       }
       indexes.add(index);
@@ -81,6 +92,39 @@ final class Endpoints implements AutoCloseable {
         .forEach(index -> nodes.get(index).idle());
     active = indexes;
     selector = new NodeSelector<>(() -> indexes);
+  }
+
+  private NodeConnection connection(String address) {
+    Supplier<NodeConnection> grpc = () -> new GrpcConnection(address, tls, config, requiresLeader);
+    boolean limitsResponses =
+        config.maxMessageBytes() < Integer.MAX_VALUE; // Only gRPC can do that.
+    return requiresLeader && !limitsResponses && !Boolean.getBoolean("trimaran.grpc-only")
+        ? new PlainConnection(address, tls, local.get(address), timeouts, grpc)
+        : grpc.get();
+  }
+
+  List<Integer> active() {
+    return active;
+  }
+
+  boolean isLocal(int index) {
+    return local.containsKey(addresses.get(index));
+  }
+
+  /** Records that an endpoint has answered a call. */
+  void succeeded(int index, String token) {
+    if (requiresLeader && config.choice() == KvClientConfig.Choice.STICKY) {
+      preference.succeeded(index, token);
+    }
+  }
+
+  /** Makes new calls start at an endpoint. */
+  synchronized void prefer(int index) {
+    List<Integer> order = new ArrayList<>(active);
+    if (order.contains(index)) {
+      Collections.rotate(order, -order.indexOf(index));
+      selector = new NodeSelector<>(() -> order);
+    }
   }
 
   boolean requiresLeader() {

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.client;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.raft.client.NodeConnection.Method;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
@@ -32,8 +33,10 @@ import dev.trimaran.raft.client.etcd.StatusResponse;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
+import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -62,33 +65,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KvClient implements AutoCloseable {
 
-  private static final Method<RangeRequest, RangeResponse> RANGE =
-      new Method<>(KVGrpc.getRangeMethod(), true);
-  private static final Method<PutRequest, PutResponse> PUT =
-      new Method<>(KVGrpc.getPutMethod(), false);
-  private static final Method<DeleteRangeRequest, DeleteRangeResponse> DELETE =
-      new Method<>(KVGrpc.getDeleteRangeMethod(), false);
-  private static final Method<TxnRequest, TxnResponse> TXN =
-      new Method<>(KVGrpc.getTxnMethod(), false);
-  private static final Method<TxnRequest, TxnResponse> READ_TXN =
-      new Method<>(KVGrpc.getTxnMethod(), true);
-  private static final Method<CompactionRequest, CompactionResponse> COMPACT =
-      new Method<>(KVGrpc.getCompactMethod(), false);
-  private static final Method<LeaseGrantRequest, LeaseGrantResponse> GRANT =
-      new Method<>(LeaseGrpc.getLeaseGrantMethod(), false);
-  private static final Method<LeaseRevokeRequest, LeaseRevokeResponse> REVOKE =
-      new Method<>(LeaseGrpc.getLeaseRevokeMethod(), false);
-  private static final Method<LeaseTimeToLiveRequest, LeaseTimeToLiveResponse> TIME_TO_LIVE =
-      new Method<>(LeaseGrpc.getLeaseTimeToLiveMethod(), true);
-  private static final Method<LeaseLeasesRequest, LeaseLeasesResponse> LEASES =
-      new Method<>(LeaseGrpc.getLeaseLeasesMethod(), true);
-  private static final Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> KEEP_ALIVE =
-      new Method<>(LeaseGrpc.getLeaseKeepAliveMethod(), true);
-  private static final Method<MemberListRequest, MemberListResponse> MEMBERS =
-      new Method<>(ClusterGrpc.getMemberListMethod(), true);
-  private static final Method<StatusRequest, StatusResponse> STATUS =
-      new Method<>(MaintenanceGrpc.getStatusMethod(), true);
-
   private final KvClientConfig config;
   private final Endpoints endpoints;
   private final Tokens tokens;
@@ -104,11 +80,15 @@ public final class KvClient implements AutoCloseable {
     this.repetitions = repetitions;
   }
 
-  private KvClient(KvClientConfig config, KvSecurity security, boolean requiresLeader) {
+  private KvClient(
+      KvClientConfig config,
+      KvSecurity security,
+      boolean requiresLeader,
+      Map<String, DirectPort> local) {
     this.config = config;
     this.timeout = config.timeout();
     this.repetitions = null;
-    this.endpoints = new Endpoints(config, security, requiresLeader);
+    this.endpoints = new Endpoints(config, security, requiresLeader, local);
     this.tokens =
         new Tokens(
             endpoints,
@@ -136,16 +116,29 @@ public final class KvClient implements AutoCloseable {
    * @throws java.io.UncheckedIOException if a certificate, key or revocation list cannot be used
    */
   public static KvClient connect(KvClientConfig config, KvSecurity security) {
-    return new KvClient(config, security, false);
+    return new KvClient(config, security, false, Map.of());
   }
 
   /**
    * Creates a client that uses only nodes which are in contact with the leader. Calls and watches
    * leave a node that is partitioned or silent, and broken connections are detected by pings.
    * Without a leader, even serializable reads fail.
+   *
+   * <p>Under load, the client moves to the leader. It uses plain frames instead of gRPC where a
+   * node accepts them.
    */
   public static KvClient connectRequiringLeader(KvClientConfig config, KvSecurity security) {
-    return new KvClient(config, security, true);
+    return connectRequiringLeader(config, security, Map.of());
+  }
+
+  /**
+   * Also calls the servers in this JVM directly, which are given by their addresses.
+   *
+   * @hidden for Trimaran's own modules
+   */
+  public static KvClient connectRequiringLeader(
+      KvClientConfig config, KvSecurity security, Map<String, DirectPort> local) {
+    return new KvClient(config, security, true, local);
   }
 
   /**
@@ -200,7 +193,7 @@ public final class KvClient implements AutoCloseable {
 
   /** Sets a key with the options in the request. */
   public CompletableFuture<PutResponse> put(PutRequest request) {
-    return call(PUT, request);
+    return call(KVGrpc.getPutMethod(), false, request);
   }
 
   /**
@@ -213,12 +206,12 @@ public final class KvClient implements AutoCloseable {
 
   /** Reads a key or a range of keys. */
   public CompletableFuture<RangeResponse> range(RangeRequest request) {
-    return call(RANGE, request);
+    return call(KVGrpc.getRangeMethod(), true, request);
   }
 
   /** Deletes a key or a range of keys. */
   public CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request) {
-    return call(DELETE, request);
+    return call(KVGrpc.getDeleteRangeMethod(), false, request);
   }
 
   /** Executes a transaction atomically. */
@@ -227,12 +220,12 @@ public final class KvClient implements AutoCloseable {
         request.getCompareCount() == 0
             && request.getSuccessCount() > 0
             && request.getSuccessList().stream().allMatch(RequestOp::hasRequestRange);
-    return call(onlyReads ? READ_TXN : TXN, request);
+    return call(KVGrpc.getTxnMethod(), onlyReads, request);
   }
 
   /** Discards the history of all keys before the revision given in the request. */
   public CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
-    return call(COMPACT, request);
+    return call(KVGrpc.getCompactMethod(), false, request);
   }
 
   /**
@@ -250,43 +243,48 @@ public final class KvClient implements AutoCloseable {
 
   /** Creates a lease. */
   public CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request) {
-    return call(GRANT, request);
+    return call(LeaseGrpc.getLeaseGrantMethod(), false, request);
   }
 
   /** Revokes a lease and deletes the keys attached to it. */
   public CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request) {
-    return call(REVOKE, request);
+    return call(LeaseGrpc.getLeaseRevokeMethod(), false, request);
   }
 
   /** Returns the remaining TTL of a lease and, if requested, its keys. */
   public CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
       LeaseTimeToLiveRequest request) {
-    return call(TIME_TO_LIVE, request);
+    return call(LeaseGrpc.getLeaseTimeToLiveMethod(), true, request);
   }
 
   /** Lists all leases. */
   public CompletableFuture<LeaseLeasesResponse> leases() {
-    return call(LEASES, LeaseLeasesRequest.getDefaultInstance());
+    return call(LeaseGrpc.getLeaseLeasesMethod(), true, LeaseLeasesRequest.getDefaultInstance());
   }
 
   /** Renews a lease once. The TTL in the response is 0 if the lease does not exist. */
   public CompletableFuture<LeaseKeepAliveResponse> keepAlive(long lease) {
-    return call(KEEP_ALIVE, LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+    return call(
+        LeaseGrpc.getLeaseKeepAliveMethod(),
+        true,
+        LeaseKeepAliveRequest.newBuilder().setID(lease).build());
   }
 
   /** Lists the members of the cluster. */
   public CompletableFuture<MemberListResponse> members() {
-    return call(MEMBERS, MemberListRequest.getDefaultInstance());
+    return call(ClusterGrpc.getMemberListMethod(), true, MemberListRequest.getDefaultInstance());
   }
 
   /**
    * Returns the status of one node. If the client has several endpoints, any of them may respond.
    */
   public CompletableFuture<StatusResponse> status() {
-    return call(STATUS, StatusRequest.getDefaultInstance());
+    return call(MaintenanceGrpc.getStatusMethod(), true, StatusRequest.getDefaultInstance());
   }
 
-  private <Q, R> CompletableFuture<R> call(Method<Q, R> method, Q request) {
+  private <Q, R> CompletableFuture<R> call(
+      MethodDescriptor<Q, R> descriptor, boolean idempotent, Q request) {
+    var method = new Method<>(descriptor, idempotent);
     return new UnaryCall<>(endpoints, tokens, config, method, request, timeout, repetitions)
         .start();
   }

@@ -136,6 +136,7 @@ final class UnaryCall<Q, R> {
     if (!begin(reply)) {
       return;
     }
+    int target = endpoint;
     var step = new CompletableFuture<Optional<KvException>>();
     var unused =
         reply.whenComplete((response, thrown) -> {
@@ -148,13 +149,13 @@ final class UnaryCall<Q, R> {
           }
           outcome.complete(response);
           step.complete(Optional.empty());
+          endpoints.succeeded(target, token);
         });
     endpoints.node(endpoint).send(method, request, token, Math.min(remainingNanos, timeout), reply);
     if (repetitions != null
         && attemptNanos() < (remainingNanos - MIN_ROUND_NANOS) >> silentAttempts) {
-      var unusedTimer =
-          step.completeOnTimeout(
-              Optional.empty(), attemptNanos() << silentAttempts, TimeUnit.NANOSECONDS);
+      endpoints.timeouts.unlessDone(
+          step, attemptNanos() << silentAttempts, () -> step.complete(Optional.empty()));
     }
     var unusedNext = step.thenAccept(failure -> proceed(token, failure));
   }

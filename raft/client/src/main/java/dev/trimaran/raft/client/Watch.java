@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running watch. It uses one gRPC stream at a time and tracks the next revision that the listener
+ * A running watch. It uses one stream at a time and tracks the next revision that the listener
  * needs. If the stream breaks, the watch resumes from that revision at the next endpoint.
  *
  * <p>If the server rejects the watch's token, the watch logs in again and resumes in the same way.
@@ -246,7 +246,7 @@ public final class Watch implements AutoCloseable {
     UnaryCall.after(pause).execute(this::open);
   }
 
-  /** One gRPC stream. Its callbacks are ignored once it is not the current stream. */
+  /** One stream. Its callbacks are ignored once it is not the current stream. */
   private final class Stream implements WatchListener {
 
     private final int index = endpoint;
