@@ -12,7 +12,9 @@ import dev.trimaran.client.api.Job;
 import dev.trimaran.client.api.Schedule;
 import dev.trimaran.client.api.Statistics;
 import dev.trimaran.client.cache.Caches;
+import dev.trimaran.client.config.LocalMember;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.discovery.Locator;
 import dev.trimaran.client.events.LazyEventLog;
 import dev.trimaran.client.job.Jobs;
@@ -24,6 +26,7 @@ import dev.trimaran.client.session.Workers;
 import dev.trimaran.events.toolkit.log.EventLog;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Connects the parts of the client, and closes them in order. */
@@ -42,20 +45,26 @@ final class ClusterClient implements Trimaran {
 
   ClusterClient(
       Locator locator,
+      LocalMember member,
       String namespace,
       Duration timeout,
       Duration cacheTimeout,
       Duration sessionTtl) {
     this.locator = locator;
-    this.store = new Store(() -> locator.locate(Service.KV), timeout);
+    this.store = new Store(() -> locator.locate(Service.KV), timeout, member.store());
     this.session = new Session(store, sessionTtl);
     this.workers = new Workers(timeout);
     this.locks = new Locks(store, session, workers);
     this.jobs = new Jobs(store, session, workers, namespace, InstantSource.system());
     this.maps = new Maps(store, session, workers, namespace);
+    Function<Service, ServiceConfig> started =
+        service -> {
+          member.awaitPorts().run();
+          return locator.locate(service);
+        };
     this.caches =
-        new Caches(() -> locator.locate(Service.CACHE).withTimeout(cacheTimeout), namespace);
-    this.events = new LazyEventLog(() -> locator.locate(Service.EVENTS));
+        new Caches(() -> started.apply(Service.CACHE).withTimeout(cacheTimeout), namespace);
+    this.events = new LazyEventLog(() -> started.apply(Service.EVENTS));
     this.health = new HealthChecks(locator, store, jobs, caches, events, namespace);
     this.statistics = new ClientStatistics(store, session);
     locator.onStoreMoved(moved -> store.refresh());

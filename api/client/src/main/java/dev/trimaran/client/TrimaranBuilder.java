@@ -7,6 +7,7 @@ import dev.trimaran.client.config.ClusterConfig;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.CredentialsFile;
 import dev.trimaran.client.config.Endpoints;
+import dev.trimaran.client.config.LocalMember;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.discovery.Clusters;
@@ -40,6 +41,7 @@ public final class TrimaranBuilder {
   private Optional<ClusterConfig> cluster = Optional.empty();
   private Map<Service, Credentials> file = Map.of();
   private Credentials credentials = Credentials.NONE;
+  private LocalMember member = LocalMember.NONE;
   private String namespace = "trimaran/";
   private Duration timeout = Duration.ofSeconds(10);
   private Optional<Duration> cacheTimeout = Optional.empty();
@@ -115,6 +117,16 @@ public final class TrimaranBuilder {
    */
   public TrimaranBuilder cluster(ClusterConfig config) {
     cluster = Optional.of(config);
+    return this;
+  }
+
+  /**
+   * Calls a member in this JVM directly.
+   *
+   * @hidden for Trimaran's own modules
+   */
+  public TrimaranBuilder localMember(LocalMember local) {
+    member = local;
     return this;
   }
 
@@ -274,7 +286,8 @@ public final class TrimaranBuilder {
     Map<Service, Credentials> logins = new EnumMap<>(Service.class);
     Stream.of(Service.values()).forEach(service -> logins.put(service, given(service)));
     var locator = new Locator(fixed, seeds.map(nodes -> config(Service.KV, nodes)), logins);
-    return new ClusterClient(locator, namespace, timeout, cacheTimeout.orElse(timeout), sessionTtl);
+    return new ClusterClient(
+        locator, member, namespace, timeout, cacheTimeout.orElse(timeout), sessionTtl);
   }
 
   private ServiceConfig config(Service service, Endpoints endpoints) {

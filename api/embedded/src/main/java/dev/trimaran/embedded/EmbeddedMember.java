@@ -41,7 +41,11 @@ public final class EmbeddedMember implements AutoCloseable {
     this.server = server;
   }
 
-  /** Starts a single node for development, on free loopback ports. Closing it deletes its data. */
+  /**
+   * Starts a single node for development, on free loopback ports. Closing it deletes its data. The
+   * cache, the event store and the ports start a second later, and the calls that need them,
+   * including {@link #uri}, wait for them.
+   */
   public static EmbeddedMember start() {
     return builder().start();
   }
@@ -61,6 +65,7 @@ public final class EmbeddedMember implements AutoCloseable {
 
   /** Returns the cluster's URI for {@link Trimaran#connect}, with this member's address first. */
   public String uri() {
+    server.ifPresent(ServerThread::awaitPorts);
     return uri;
   }
 

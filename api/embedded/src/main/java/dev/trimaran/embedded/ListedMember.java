@@ -87,6 +87,12 @@ record ListedMember(String name, String host, Map<Port, Integer> ports) {
     return new ListedMember(name, LOOPBACK, ports);
   }
 
+  /** Keeps other programs from taking a port. */
+  ServerSocket reserve(Port port) throws IOException {
+    return new ServerSocket(
+        Objects.requireNonNull(ports.get(port)), 1, InetAddress.getByName(host));
+  }
+
   String address(Port port) {
     return host + ":" + ports.get(port);
   }

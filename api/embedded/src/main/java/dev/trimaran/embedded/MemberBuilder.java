@@ -1,6 +1,5 @@
 package dev.trimaran.embedded;
 
-import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.TrimaranBuilder;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
@@ -240,7 +239,7 @@ public final class MemberBuilder {
         "set the name of a listed member, or set clientIfUnlisted");
     LOG.info("this instance has no entry in {}, and runs as a client", cluster);
     return new EmbeddedMember(
-        newClient(cluster, name.orElse("")), cluster.uri(""), Optional.empty());
+        clientBuilder(cluster, name.orElse("")).build(), cluster.uri(""), Optional.empty());
   }
 
   private void checkAddress(ListedMember self) {
@@ -265,13 +264,27 @@ public final class MemberBuilder {
       data.checkSpace(data.freeBytes());
       Map<String, String> settings = cluster.server(self, data.path(), directory.isEmpty());
       var server = new ServerThread(self.name(), data, budgetBytes);
-      var member =
-          new EmbeddedMember(
-              newClient(cluster, self.name()), cluster.uri(self.name()), Optional.of(server));
-      server.start(settings, member.uri());
+      TrimaranBuilder client =
+          clientBuilder(cluster, self.name()).localMember(server.asLocal(self));
+      String uri = cluster.uri(self.name());
+      // Any further setting could fail later, or name a port that the application uses at once.
+      boolean startsStoreFirst =
+          directory.isEmpty() && overrides.isEmpty() && certificates.isEmpty() && !hasDashboard;
+      if (startsStoreFirst) {
+        server.startStoreFirst(self);
+        server.start(settings, uri);
+        cleanup = server::close;
+      }
+      var member = new EmbeddedMember(client.build(), uri, Optional.of(server));
+      if (!startsStoreFirst) {
+        server.start(
+            settings, uri); // Only now, so that an invalid client leaves the cluster alone.
+      }
       cleanup = member::close;
       if (cluster.members().size() == 1) {
-        member.awaitReady(SINGLE_NODE_TIMEOUT);
+        if (!server.awaitUsable(SINGLE_NODE_TIMEOUT)) {
+          member.awaitReady(Duration.ZERO);
+        }
       } else {
         server.awaitOpen(OPEN_TIMEOUT);
       }
@@ -290,10 +303,10 @@ public final class MemberBuilder {
     return new ClusterSettings(list, certificates, isInsecure, hasDashboard, Map.copyOf(overrides));
   }
 
-  private Trimaran newClient(ClusterSettings cluster, String instance) {
+  private TrimaranBuilder clientBuilder(ClusterSettings cluster, String instance) {
     TrimaranBuilder client = cluster.client(instance);
     clientSettings.accept(client);
-    return client.build();
+    return client;
   }
 
   private static void require(boolean condition, String message, String hint) {

@@ -1,9 +1,12 @@
 package dev.trimaran.embedded;
 
+import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.base.hosting.HostedServer;
 import dev.trimaran.base.hosting.ServerLoader;
+import dev.trimaran.client.config.LocalMember;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,12 +28,16 @@ final class ServerThread {
   static final String PORT_IN_USE = "PORT_IN_USE";
 
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedMember.class);
-  private static final List<String> SHARED = List.of("org.slf4j.", HostedServer.class.getName());
+  private static final List<String> SHARED =
+      List.of("org.slf4j.", HostedServer.class.getName(), DirectPort.class.getName());
 
   /** One loader for each memory budget, because the budget is a constant of the loaded classes. */
   private static final Map<Long, ServerLoader> LOADERS = new HashMap<>();
 
   private static final Lock LOADERS_LOCK = new ReentrantLock();
+
+  /** How long a temporary member leaves the processors to its first requests. */
+  private static final long PAUSE_MS = 1_000;
 
   private final String name;
   private final MemberDirectory directory;
@@ -38,6 +45,13 @@ final class ServerThread {
   private final CompletableFuture<Void> open = new CompletableFuture<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final CompletableFuture<MemberState> stopped = new CompletableFuture<>();
+
+  /**
+   * Completes when the member's own client can use it, which may be before it is ready for others.
+   */
+  private final CompletableFuture<Boolean> usable = ready.thenApply(done -> true);
+
+  private final CompletableFuture<Boolean> restIsNeeded = new CompletableFuture<>();
 
   ServerThread(String name, MemberDirectory directory, long heapBytes) {
     this.name = name;
@@ -60,6 +74,39 @@ final class ServerThread {
     } finally {
       LOADERS_LOCK.unlock();
     }
+  }
+
+  /** Starts the cache, the event store and the ports when they are needed, or after a pause. */
+  void startStoreFirst(ListedMember self) {
+    server.startStoreFirst(() -> {
+      try (var unusedStore = self.reserve(Port.KV);
+          var unusedCache = self.reserve(Port.CACHE);
+          var unusedEvents = self.reserve(Port.EVENTS)) {
+        usable.complete(true);
+        restIsNeeded.completeOnTimeout(true, PAUSE_MS, TimeUnit.MILLISECONDS).join();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
+  }
+
+  LocalMember asLocal(ListedMember self) {
+    return new LocalMember(Map.of(self.address(Port.KV), server.store()), this::awaitPorts);
+  }
+
+  /**
+   * Waits for what {@link #startStoreFirst} has put off. That depends on no other member, and takes
+   * seconds.
+   */
+  void awaitPorts() {
+    if (!ready.isDone() && usable.isDone()) {
+      restIsNeeded.complete(true);
+      CompletableFuture.anyOf(ready, stopped).join();
+    }
+  }
+
+  boolean awaitUsable(Duration timeout) {
+    return await(usable, timeout);
   }
 
   void start(Map<String, String> settings, String uri) {
@@ -111,7 +158,8 @@ final class ServerThread {
   }
 
   MemberState state() {
-    return stopped.getNow(ready.isDone() ? new MemberState.Running() : new MemberState.Starting());
+    return stopped.getNow(
+        usable.isDone() || ready.isDone() ? new MemberState.Running() : new MemberState.Starting());
   }
 
   void awaitOpen(Duration timeout) {
@@ -122,10 +170,11 @@ final class ServerThread {
   }
 
   boolean awaitReady(Duration timeout) {
+    awaitPorts();
     return await(ready, timeout);
   }
 
-  private boolean await(CompletableFuture<Void> step, Duration timeout) {
+  private boolean await(CompletableFuture<?> step, Duration timeout) {
     CompletableFuture<Object> either = CompletableFuture.anyOf(step, stopped);
     try {
       either.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
@@ -144,6 +193,7 @@ final class ServerThread {
 
   void close() {
     server.stop();
+    restIsNeeded.complete(false);
     stopped.join();
     directory.close();
   }

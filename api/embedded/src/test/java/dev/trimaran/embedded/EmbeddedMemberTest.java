@@ -15,7 +15,19 @@ import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.auth.Permission;
+import dev.trimaran.raft.client.etcd.AuthEnableRequest;
+import dev.trimaran.raft.client.etcd.AuthGrpc;
+import dev.trimaran.raft.client.etcd.AuthRoleAddRequest;
+import dev.trimaran.raft.client.etcd.AuthRoleGrantPermissionRequest;
+import dev.trimaran.raft.client.etcd.AuthUserAddRequest;
+import dev.trimaran.raft.client.etcd.AuthUserGrantRoleRequest;
 import dev.trimaran.testsupport.Await;
+import io.grpc.ChannelCredentials;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -155,6 +167,11 @@ class EmbeddedMemberTest {
       assertThat(member.client().counter("n").incrementAndGet()).isEqualTo(1);
       assertThat(member.client().cache("c", String.class, String.class).get("key")).isEmpty();
       assertThatThrownBy(() -> anonymous.counter("n").get()).isInstanceOf(TrimaranException.class);
+      var files =
+          TlsChannelCredentials.newBuilder()
+              .trustManager(directory.resolve("ca.crt").toFile())
+              .keyManager(directory.resolve("a.crt").toFile(), directory.resolve("a.key").toFile());
+      checkPermissions(member, files.build());
     }
     Await.asserted(() -> assertThat(Leftovers.serverThreads()).isEmpty());
   }
@@ -211,5 +228,52 @@ class EmbeddedMemberTest {
       assertThat(first.path().getParent()).exists().isNotEqualTo(second.path().getParent());
     }
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void theOwnClientHasThePermissionsOfItsLogin() {
+    try (var member = builder().client(client -> client.login("a", "secret")).start()) {
+      checkPermissions(member, InsecureChannelCredentials.create());
+    }
+  }
+
+  /** Enables authentication, with a user "a" who may use only one lock. */
+  private static void checkPermissions(EmbeddedMember member, ChannelCredentials credentials) {
+    ManagedChannel channel =
+        Grpc.newChannelBuilder(URI.create(member.uri()).getAuthority(), credentials).build();
+    var auth = AuthGrpc.newBlockingStub(channel);
+    for (String user : List.of("root", "a")) {
+      auth.userAdd(AuthUserAddRequest.newBuilder().setName(user).setPassword("secret").build());
+      auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(user).build());
+      auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(user).build());
+    }
+    var grant = AuthRoleGrantPermissionRequest.newBuilder().setName("a");
+    grant
+        .getPermBuilder()
+        .setPermType(Permission.Type.READWRITE)
+        .setKey(KvClient.bytes("own/"))
+        .setRangeEnd(KvClient.bytes("own0"));
+    auth.roleGrantPermission(grant.build());
+    auth.authEnable(AuthEnableRequest.getDefaultInstance());
+    channel.shutdownNow();
+    member.client().lock("own").acquire(Await.TIMEOUT).close();
+    assertThatThrownBy(() -> member.client().lock("other").tryAcquire())
+        .isInstanceOf(TrimaranException.Denied.class);
+  }
+
+  @Test
+  void aTemporaryNodeStartsItsOtherSystemsOnDemand() {
+    try (var member = builder().start()) {
+      member.client().lock("first").acquire(Await.TIMEOUT).close();
+      assertThat(Thread.getAllStackTraces().keySet())
+          .noneMatch(thread -> thread.getName().equals("trimaran-kv-reader"));
+    }
+    try (var member = builder().start()) {
+      assertThat(member.client().cache("c", String.class, String.class).get("key")).isEmpty();
+    }
+    try (var member = builder().start()) {
+      member.awaitReady(Duration.ZERO);
+    }
+    Await.asserted(() -> assertThat(Leftovers.serverThreads()).isEmpty());
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.client.kv;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
@@ -10,6 +11,7 @@ import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -43,8 +45,13 @@ public final class Store implements AutoCloseable {
    * @param location returns the same object until the addresses change
    */
   public Store(Supplier<ServiceConfig> location, Duration timeout) {
+    this(location, timeout, Map.of());
+  }
+
+  /** Also calls the servers in this JVM directly, which are given by their addresses. */
+  public Store(Supplier<ServiceConfig> location, Duration timeout, Map<String, DirectPort> local) {
     this(
-        new StoreConnection(location, timeout),
+        new StoreConnection(location, timeout, local),
         new Semaphore(MAX_IN_FLIGHT, true),
         new Semaphore(MAX_IN_FLIGHT, true),
         null);
@@ -63,7 +70,7 @@ public final class Store implements AutoCloseable {
 
   /** Returns a store with its own connections, which the caller must close. */
   public Store separate(Duration ownTimeout) {
-    return new Store(connection.location, ownTimeout);
+    return new Store(connection.location, ownTimeout, connection.local);
   }
 
   /**

@@ -1,10 +1,15 @@
 package dev.trimaran.client.kv;
 
+import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.etcd.KVGrpc;
+import dev.trimaran.raft.client.etcd.LeaseGrpc;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -18,6 +23,7 @@ final class StoreConnection {
 
   final Supplier<ServiceConfig> location;
   final Duration timeout;
+  final Map<String, DirectPort> local;
   final RequestCounts counts = new RequestCounts();
   final StoreHistory history = new StoreHistory();
   private final Duration attemptTimeout;
@@ -25,11 +31,17 @@ final class StoreConnection {
   private volatile @Nullable Connection connection;
   private volatile boolean isClosed;
 
-  StoreConnection(Supplier<ServiceConfig> location, Duration timeout) {
+  StoreConnection(
+      Supplier<ServiceConfig> location, Duration timeout, Map<String, DirectPort> local) {
+    this.local = local;
     this.location = location;
     this.timeout = timeout;
     Duration half = timeout.dividedBy(2);
     this.attemptTimeout = half.compareTo(MAX_ATTEMPT) < 0 ? half : MAX_ATTEMPT;
+    if (!local.isEmpty()) {
+      // Loads the first lock's classes now, while the caller would otherwise wait for its member.
+      var unused = List.of(LeaseGrpc.getServiceDescriptor(), KVGrpc.getServiceDescriptor());
+    }
   }
 
   KvClient client() {
@@ -54,7 +66,8 @@ final class StoreConnection {
                 KvClientConfig.of(config.addresses())
                     .withTimeout(timeout)
                     .withAttemptTimeout(attemptTimeout),
-                ClientConfigs.kvSecurity(config.credentials()));
+                ClientConfigs.kvSecurity(config.credentials()),
+                local);
       } else {
         client = known.client;
         client.setEndpoints(config.addresses());

@@ -10,7 +10,6 @@ import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest.SortOrder;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.RequestOp;
-import dev.trimaran.raft.client.etcd.ResponseOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
@@ -39,8 +38,16 @@ final class Contenders {
   private static final int MAX_SKIPPED_DIRECTORIES = 32;
   private static final int MAX_REMEMBERED_LOCKS = 1024;
 
-  /** The first contenders in the requested order, as of a revision. */
-  record View(List<KeyValue> contenders, long revision) {}
+  /**
+   * The first contenders in the requested order, as of a revision.
+   *
+   * @param isComplete whether these are all contenders, and the read has met no nested key
+   */
+  record View(List<KeyValue> contenders, long revision, boolean isComplete) {
+    View(List<KeyValue> contenders, long revision) {
+      this(contenders, revision, false);
+    }
+  }
 
   private final Store store;
   private final ByteString prefix;
@@ -84,26 +91,32 @@ final class Contenders {
   }
 
   private List<RequestOp> reads(SortOrder order, long maxToken) {
-    return ranges.stream()
-        .map(range ->
-            range.toBuilder()
-                .setSortTarget(RangeRequest.SortTarget.CREATE)
-                .setSortOrder(order)
-                .setMaxCreateRevision(maxToken)
-                .setKeysOnly(true)
-                .setLimit(READ_LIMIT))
-        .map(range -> RequestOp.newBuilder().setRequestRange(range).build())
-        .toList();
+    List<RequestOp> reads = new ArrayList<>();
+    for (RangeRequest range : ranges) {
+      var read =
+          range.toBuilder()
+              .setSortTarget(RangeRequest.SortTarget.CREATE)
+              .setSortOrder(order)
+              .setMaxCreateRevision(maxToken)
+              .setKeysOnly(true)
+              .setLimit(READ_LIMIT);
+      reads.add(RequestOp.newBuilder().setRequestRange(read).build());
+    }
+    return reads;
   }
 
   private List<RangeResponse> responses(TxnResponse reply) {
-    return reply.getResponsesList().stream()
-        .limit(ranges.size())
-        .map(ResponseOp::getResponseRange)
-        .toList();
+    List<RangeResponse> responses = new ArrayList<>();
+    for (int i = 0; i < ranges.size(); i++) {
+      responses.add(reply.getResponses(i).getResponseRange());
+    }
+    return responses;
   }
 
-  /** Reads the keys of up to {@code count} contenders. A {@code maxToken} of 0 means no limit. */
+  /**
+   * Reads the keys of at least the first {@code count} contenders. A {@code maxToken} of 0 means no
+   * limit.
+   */
   View read(SortOrder order, long maxToken, int count) {
     List<RequestOp> reads = reads(order, maxToken);
     Optional<View> quick;
@@ -137,6 +150,14 @@ final class Contenders {
 
   private Optional<View> merge(
       List<RangeResponse> replies, long revision, SortOrder order, int count) {
+    RangeResponse only = replies.getFirst();
+    boolean isComplete = replies.size() == 1 && !only.getMore();
+    for (KeyValue key : only.getKvsList()) {
+      isComplete &= directoryOf(key).isEmpty();
+    }
+    if (isComplete) {
+      return Optional.of(new View(only.getKvsList(), revision, true));
+    }
     return replies.stream().anyMatch(reply -> reply.getMore() && direct(reply).count() < count)
         ? Optional.empty()
         : Optional.of(

@@ -88,6 +88,7 @@ final class LockQueue {
       OwnedKey key = session.lease().newKey(prefix);
       try {
         if (contend(key, value, deadline, onQueued) && key.isHeld()) {
+          key.markFirst();
           return Optional.of(key);
         }
       } catch (InterruptedException e) {
@@ -140,6 +141,8 @@ final class LockQueue {
             .filter(TxnResponse::getSucceeded)
             .flatMap(contenders::newestIn)
             .orElseGet(() -> readAhead(key));
+    // Only once, because unrelated deletions under the prefix end that wait too.
+    boolean mayFollowQueue = true;
     while (!ahead.contenders().isEmpty()) {
       long remaining = deadline.remainingNanos();
       if (remaining <= 0 || !key.isHeld()) {
@@ -148,13 +151,20 @@ final class LockQueue {
       KeyValue predecessor = ahead.contenders().getFirst();
       Optional<OwnedKey> local = key.lease().owner(predecessor);
       if (local.isPresent()) {
+        local.get().precede(key);
         Store.completes(CompletableFuture.anyOf(local.get().disowned(), key.disowned()), remaining);
+      } else if (ahead.isComplete() && mayFollowQueue) {
+        mayFollowQueue = false;
+        Departures.await(store, prefix, ahead, key, remaining);
       } else {
         KeyChange.await(
             store,
             KeyChange.after(ahead.revision(), predecessor.getKey()),
             key.disowned(),
             remaining);
+      }
+      if (key.isFirst()) {
+        return true;
       }
       ahead = readAhead(key);
     }
@@ -169,7 +179,8 @@ final class LockQueue {
     key.verify(view.contenders());
     return new View(
         view.contenders().stream().filter(other -> !other.getKey().equals(key.bytes())).toList(),
-        view.revision());
+        view.revision(),
+        view.isComplete());
   }
 
   /**

@@ -7,8 +7,11 @@ import dev.trimaran.raft.client.Watch;
 import dev.trimaran.raft.client.WatchListener;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
+import dev.trimaran.raft.client.mvcc.Event;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Waits until a read may be outdated. The caller then reads again, so an early return is harmless.
@@ -19,7 +22,10 @@ public final class KeyChange implements WatchListener {
   private final CompletableFuture<Boolean> changed = new CompletableFuture<>();
   private final long readRevision;
 
-  private KeyChange(long readRevision) {
+  private final Predicate<List<Event>> endsWait;
+
+  private KeyChange(long readRevision, Predicate<List<Event>> endsWait) {
+    this.endsWait = endsWait;
     this.readRevision = readRevision;
   }
 
@@ -36,7 +42,21 @@ public final class KeyChange implements WatchListener {
   public static void await(
       Store store, WatchCreateRequest.Builder request, CompletableFuture<?> stop, long nanos)
       throws InterruptedException {
-    var listener = new KeyChange(request.getStartRevision());
+    await(store, request, stop, nanos, events -> true);
+  }
+
+  /**
+   * Waits on while {@code endsWait} rejects the events. It receives whole revisions, and must not
+   * block.
+   */
+  public static void await(
+      Store store,
+      WatchCreateRequest.Builder request,
+      CompletableFuture<?> stop,
+      long nanos,
+      Predicate<List<Event>> endsWait)
+      throws InterruptedException {
+    var listener = new KeyChange(request.getStartRevision(), endsWait);
     Watch watch = store.client().watch(request.build(), listener);
     try {
       Store.completes(
@@ -50,8 +70,11 @@ public final class KeyChange implements WatchListener {
 
   @Override
   public void response(WatchResponse response) {
-    if (response.getEventsCount() > 0
-        && response.getEventsList().getLast().getKv().getModRevision() > readRevision) {
+    List<Event> events =
+        response.getEventsList().stream()
+            .filter(event -> event.getKv().getModRevision() > readRevision)
+            .toList();
+    if (!events.isEmpty() && !changed.isDone() && endsWait.test(events)) {
       changed.complete(true);
     }
   }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,12 @@ public final class OwnedKey implements LockHandle {
 
   /** The writes that were sent without a reply, and so may still be applied. */
   private final AtomicInteger unanswered = new AtomicInteger();
+
+  /** The key of this client that waits directly behind this one. */
+  private volatile @Nullable OwnedKey successor;
+
+  /** Whether no key is ahead of this one in its queue. That cannot change back. */
+  private volatile boolean isFirst;
 
   OwnedKey(Store store, SessionLease lease, ByteString prefix, long number) {
     this.store = store;
@@ -101,6 +108,21 @@ public final class OwnedKey implements LockHandle {
     if (read.stream().noneMatch(found -> found.getCreateRevision() == token)) {
       lose();
     }
+  }
+
+  public void markFirst() {
+    isFirst = true;
+  }
+
+  public boolean isFirst() {
+    return isFirst;
+  }
+
+  /**
+   * Lets the release of this key mark the next key in the queue as first, which saves it a read.
+   */
+  public void precede(OwnedKey next) {
+    successor = next;
   }
 
   /** Completes when the key is lost, deleted, or left to the sweep. */
@@ -176,8 +198,21 @@ public final class OwnedKey implements LockHandle {
     boolean isDeleted = false;
     boolean wasInterrupted = Thread.interrupted();
     try {
-      var request = DeleteRangeRequest.newBuilder().setKey(key).build();
-      write(store.upkeep(), client -> client.delete(request));
+      OwnedKey next = successor;
+      if (isFirst && next != null) {
+        var request =
+            TxnRequest.newBuilder()
+                .addCompare(Requests.createdAt(next.key, next.token))
+                .addSuccess(Requests.delete(key))
+                .addFailure(Requests.delete(key))
+                .build();
+        if (write(store.upkeep(), client -> client.txn(request)).getSucceeded()) {
+          next.markFirst();
+        }
+      } else {
+        var request = DeleteRangeRequest.newBuilder().setKey(key).build();
+        write(store.upkeep(), client -> client.delete(request));
+      }
       isDeleted = true;
     } catch (TrimaranException e) {
       LOG.debug("The removal of {} is left to the sweep", this, e);
@@ -191,6 +226,7 @@ public final class OwnedKey implements LockHandle {
 
   private void disown(boolean isAbsent) {
     lease.owned.remove(key);
+    successor = null;
     if (isAbsent && unanswered.get() == 0) {
       lease.reusable.add(number);
     }
