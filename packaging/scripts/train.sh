@@ -79,6 +79,7 @@ exercise() {
   stores=127.0.0.1:$port,127.0.0.1:$((port + 10)),127.0.0.1:$((port + 20))
   events=127.0.0.1:$((port + 2)),127.0.0.1:$((port + 12)),127.0.0.1:$((port + 22))
   send_load dev.trimaran.benchmarks.events.TrainingLoad "$stores" "$events"
+  send_load dev.trimaran.benchmarks.library.ApiTraining "$stores"
   send_load dev.trimaran.benchmarks.cache.cluster.CacheTraining \
     $((port + 3)) $((port + 4)) $((port + 14)) $((port + 24))
   # This launcher makes `up` run its own code without starting a node.

@@ -10,6 +10,7 @@ import dev.trimaran.benchmarks.harness.RunOptions;
 import dev.trimaran.benchmarks.harness.Suite;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
+import dev.trimaran.benchmarks.kv.LocksCommand;
 import dev.trimaran.benchmarks.kv.RestartCommand;
 import dev.trimaran.benchmarks.library.ApiCommand;
 import dev.trimaran.benchmarks.library.EmbeddedCommand;
@@ -17,6 +18,7 @@ import dev.trimaran.benchmarks.library.RaftCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
 import dev.trimaran.benchmarks.report.Results;
 import dev.trimaran.benchmarks.report.SuiteResult;
+import dev.trimaran.benchmarks.startup.FirstLockCommand;
 import dev.trimaran.benchmarks.startup.TestClusterCommand;
 import dev.trimaran.benchmarks.startup.UpCommand;
 import java.io.IOException;
@@ -43,7 +45,8 @@ import picocli.CommandLine.Spec;
       "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
           + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
           + " --suites names them, the additional suites run one round, without the earlier release.",
-      "The suites test-cluster, kv-5 and cache-cluster-5 (five nodes) and events-postgres (the"
+      "The suites first-lock, locks,"
+          + " test-cluster, kv-5 and cache-cluster-5 (five nodes) and events-postgres (the"
           + " toolkit's log in PostgreSQL) run only if --suites names them."
     },
     footer = {
@@ -122,6 +125,8 @@ final class AllCommand implements Callable<Integer> {
 
   private static final List<Preset> ON_REQUEST =
       List.of(
+          new Preset("first-lock", FirstLockCommand::new, "", "", ""),
+          new Preset("locks", LocksCommand::new, "", "", ""),
           new Preset("test-cluster", TestClusterCommand::new, "", "", ""),
           new Preset(
               "kv-5", KvCommand::new, "--nodes=5;--clients=100;--first=0", "", "--keys=1000"),

@@ -3,11 +3,13 @@ package dev.trimaran.benchmarks;
 import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
+import dev.trimaran.benchmarks.kv.LocksCommand;
 import dev.trimaran.benchmarks.kv.RestartCommand;
 import dev.trimaran.benchmarks.library.ApiCommand;
 import dev.trimaran.benchmarks.library.EmbeddedCommand;
 import dev.trimaran.benchmarks.library.RaftCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
+import dev.trimaran.benchmarks.startup.FirstLockCommand;
 import dev.trimaran.benchmarks.startup.TestClusterCommand;
 import dev.trimaran.benchmarks.startup.UpCommand;
 import picocli.CommandLine;
@@ -27,6 +29,8 @@ import picocli.CommandLine.Command;
       ReportCommand.class,
       UpCommand.class,
       TestClusterCommand.class,
+      FirstLockCommand.class,
+      LocksCommand.class,
       KvCommand.class,
       RestartCommand.class,
       CacheBenchCommand.class,

@@ -95,6 +95,10 @@ public final class Turn implements AutoCloseable {
     return (instruments.nanos().getAsLong() - readyNanos) / 1e9;
   }
 
+  public String program() {
+    return program;
+  }
+
   /** Returns whether the program is the earlier release. */
   public boolean isReleased() {
     return program.equals(SuiteResult.RELEASED);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** A JVM that runs one library, and receives requests through its standard input. */
-final class ChildJvm {
+public final class ChildJvm {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -36,7 +36,8 @@ final class ChildJvm {
   private int repliesRead;
 
   /** Starts the JVM in the group, and waits until the library is ready. */
-  ChildJvm(ServerGroup group, Child.Kind kind, String classPath, String adapter, List<String> flags)
+  public ChildJvm(
+      ServerGroup group, Child.Kind kind, String classPath, String adapter, List<String> flags)
       throws IOException, InterruptedException {
     this.group = group;
     String directory = group.directory().toString();
@@ -60,12 +61,12 @@ final class ChildJvm {
   }
 
   /** Sends a request other than a measurement, and returns the reply. */
-  String ask(String request) throws IOException, InterruptedException {
+  public String ask(String request) throws IOException, InterruptedException {
     process.writeLine(request);
     return awaitReply("the request \"" + request + "\" has completed");
   }
 
-  Reading measure(int concurrency, Duration ramp, Duration window, LoadGenerator.Probe probe)
+  public Reading measure(int concurrency, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws IOException, InterruptedException {
     process.writeLine(concurrency + " " + ramp.toMillis() + " " + window.toMillis());
     Thread.sleep(ramp);

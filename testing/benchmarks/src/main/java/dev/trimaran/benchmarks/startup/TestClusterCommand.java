@@ -1,24 +1,9 @@
 package dev.trimaran.benchmarks.startup;
 
-import dev.trimaran.benchmarks.harness.Contender;
-import dev.trimaran.benchmarks.harness.SuiteCommand;
-import dev.trimaran.benchmarks.harness.Turn;
-import dev.trimaran.benchmarks.machine.CpuMeter;
-import dev.trimaran.benchmarks.process.Executables;
 import dev.trimaran.benchmarks.process.Launcher;
-import dev.trimaran.benchmarks.report.Metric;
-import dev.trimaran.benchmarks.report.Phase;
-import dev.trimaran.benchmarks.report.Row;
-import dev.trimaran.chaos.process.cluster.Program;
-import dev.trimaran.chaos.process.cluster.ServerGroup;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 
 /** {@code trimaran bench test-cluster}. */
@@ -31,9 +16,8 @@ import picocli.CommandLine.Command;
           + " trimaran, released."
     },
     footer = {"", "Example:", "  trimaran bench test-cluster --released ../old/trimaran"})
-public final class TestClusterCommand extends SuiteCommand {
-  private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Row ROW = Row.of("three nodes", Metric.START_SECONDS);
+public final class TestClusterCommand extends NewJvmCommand {
+
   private static final List<String> MODULES =
       List.of(
           "testing/testcluster",
@@ -42,19 +26,8 @@ public final class TestClusterCommand extends SuiteCommand {
           "packaging/server-jars");
   private static final List<String> MODULES_OF_0_3 = List.of("testcluster", "linearizability");
 
-  @Override
-  public List<String> programs() {
-    return List.of(TRIMARAN, RELEASED);
-  }
-
-  @Override
-  protected List<String> competitors() {
-    return List.of();
-  }
-
-  @Override
-  protected List<Row> rows() {
-    return List.of(ROW);
+  public TestClusterCommand() {
+    super("three nodes", FirstTestCluster.class);
   }
 
   @Override
@@ -64,39 +37,11 @@ public final class TestClusterCommand extends SuiteCommand {
   }
 
   @Override
-  protected Contender contender(String name) throws IOException {
-    Launcher launcher = launcher(name);
-    String version = launcher.version().replaceFirst("\\D*(\\S+).*", "$1");
-    Path checkout = launcher.path().toRealPath().resolveSibling("");
+  List<String> jars(Launcher launcher) throws IOException {
     List<String> jars = new ArrayList<>();
-    for (String module : version.startsWith("0.3.") ? MODULES_OF_0_3 : MODULES) {
-      String file = "trimaran-" + Path.of(module).getFileName() + "-" + version + ".jar";
-      Path jar = checkout.resolve(module, "target", file);
-      if (!Files.exists(jar)) {
-        throw new IOException(
-            jar
-                + " was not found; run ./build -DskipTests package in a checkout of 0.3.0 or later");
-      }
-      jars.add(jar.toString());
+    for (String module : version(launcher).startsWith("0.3.") ? MODULES_OF_0_3 : MODULES) {
+      jars.add(jar(launcher, module));
     }
-    jars.add(Executables.location(FirstTestCluster.class));
-    String classPath = String.join(File.pathSeparator, jars);
-    return new Contender(launcher.version(), true, turn -> measure(classPath, turn));
-  }
-
-  private static void measure(String classPath, Turn turn) throws IOException {
-    ServerGroup group = turn.newGroup();
-    Path result = group.directory().resolve("seconds");
-    CpuMeter meter = turn.startMeter();
-    group.run(
-        Program.of("test", List.of(Executables.java(), "-cp", classPath))
-            .with(FirstTestCluster.class.getName(), result.toString()),
-        TIMEOUT);
-    turn.record(
-        ROW,
-        Phase.WARM,
-        Map.of(
-            Metric.START_SECONDS, Double.parseDouble(Files.readString(result)),
-            Metric.FOREIGN, meter.read().foreignPercent()));
+    return jars;
   }
 }
