@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 record Call(
     String command, String keys, String text, int line, List<FailureMode> modes, boolean isPoll) {
 
+  /** Ends the command and the text of a reply to a waiting request. */
+  static final String DELIVERY = " (waiting)";
+
   private static final Pattern GENERATED =
       Pattern.compile(
           "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"
@@ -43,12 +46,16 @@ record Call(
     };
   }
 
+  boolean isDelivery() {
+    return command.endsWith(DELIVERY);
+  }
+
   Call asPoll() {
     return new Call(command, keys, text, line, modes, true);
   }
 
   /** Masks UUIDs and words with digits, which are often random values, counters or timestamps. */
-  private static String pattern(String text) {
+  static String pattern(String text) {
     return GENERATED.matcher(text).replaceAll("#");
   }
 }

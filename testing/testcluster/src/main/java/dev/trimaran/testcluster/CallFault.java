@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Injects the fault of one run into the request that repeats the planned call. */
@@ -27,7 +26,7 @@ final class CallFault {
   private final CallMatcher matcher;
   private final Step step;
   private final Fault fault;
-  private volatile @Nullable Call failed;
+
   private @Nullable Hold hold;
 
   /** Whether the planned call has failed together with a poll, so that its retry must be spared. */
@@ -43,26 +42,11 @@ final class CallFault {
     fault = new Fault(step.mode(), Duration.ofMillis(millis));
   }
 
-  /** Returns the last request into which the fault was injected. */
-  Optional<Call> failed() {
-    return Optional.ofNullable(failed);
+  Optional<Fault> apply(Call call, Request request) {
+    return admit(call, request.service()).map(CompletableFuture::join).map(released -> fault);
   }
 
-  Optional<Fault> apply(Call call, Request request, BooleanSupplier isActive) {
-    var release = admit(call, request.service());
-    if (release.isEmpty()) {
-      return Optional.empty();
-    }
-    if (release.get().join() && !isActive.getAsBoolean()) {
-      return Optional.empty();
-    }
-    failed = call;
-    return Optional.of(fault);
-  }
-
-  /**
-   * Returns nothing if the request is spared, or else a future that says whether it had to wait.
-   */
+  /** Returns nothing if the request is spared, or else a future for the end of its wait. */
   private synchronized Optional<CompletableFuture<Boolean>> admit(Call call, Service service) {
     List<String> signature = call.signature(Similarity.TEXT);
     if (hold != null && !hold.end().isDone() && hold.signature().equals(signature)) {

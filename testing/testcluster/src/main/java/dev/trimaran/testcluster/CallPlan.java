@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import dev.trimaran.testcluster.Call.Similarity;
 import dev.trimaran.testcluster.model.FailureMode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,8 @@ record CallPlan(List<Call> calls) {
   }
 
   /**
-   * Plans the calls of a run without faults. Polls come last, so that their varying number does not
-   * change the numbers of the other calls.
+   * Plans the calls of a run without faults. Polls and deliveries come last, so that their varying
+   * number does not change the numbers of the other calls.
    *
    * @param background requests that are known to come from background threads
    */
@@ -58,7 +59,10 @@ record CallPlan(List<Call> calls) {
       }
       calls = others;
     }
-    return new CallPlan(Stream.concat(calls.stream(), polls.stream()).toList());
+    return new CallPlan(
+        Stream.concat(calls.stream(), polls.stream())
+            .sorted(Comparator.comparing(Call::isDelivery))
+            .toList());
   }
 
   /** Appends the calls of another plan that resemble none of this plan's calls. */
@@ -74,7 +78,7 @@ record CallPlan(List<Call> calls) {
   }
 
   long countWithoutPolls() {
-    return calls.stream().filter(call -> !call.isPoll()).count();
+    return calls.stream().filter(call -> !call.isPoll() && !call.isDelivery()).count();
   }
 
   List<Step> steps() {

@@ -2,6 +2,7 @@ package dev.trimaran.testcluster;
 
 import dev.trimaran.testcluster.model.FailureMode;
 import dev.trimaran.testcluster.model.Request;
+import dev.trimaran.testcluster.spi.Interceptor.Candidate;
 import dev.trimaran.testcluster.spi.Interceptor.Fault;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -10,7 +11,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -27,7 +30,9 @@ final class CallRecorder {
   private final Method method;
   private final List<TrimaranCluster> clusters;
   private final Thread testThread = Thread.currentThread();
-  private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
+  private final Queue<Supplier<Call>> calls = new ConcurrentLinkedQueue<>();
+  private final Queue<HiddenWrite> hidden = new ConcurrentLinkedQueue<>();
+  private volatile @Nullable Call failed;
 
   CallRecorder(EveryCallFails settings, ExtensionContext context) {
     this.settings = settings;
@@ -53,37 +58,74 @@ final class CallRecorder {
 
   void start(BiFunction<Call, Request, Optional<Fault>> chooseFault) {
     for (TrimaranCluster cluster : clusters) {
-      cluster.faults.explore(candidate -> {
-        Request request = candidate.request();
-        var modes = Stream.of(settings.modes()).filter(candidate.modes()::contains).toList();
-        if (modes.isEmpty() || !isSelected(request)) {
-          return Optional.empty();
-        }
-        Call call = describe(clusters.indexOf(cluster), request, modes);
-        calls.add(call);
-        return chooseFault.apply(call, request);
-      });
+      int index = clusters.indexOf(cluster);
+      cluster.faults.explore(
+          new RequestFaults.Explorer() {
+            @Override
+            public Optional<Fault> intercept(Candidate candidate) {
+              if (!isSelected(candidate)) {
+                return Optional.empty();
+              }
+              // A delivery races with the test's thread, so a line would only mislead.
+              int line = candidate.waitingSince().isPresent() ? 0 : currentLine();
+              calls.add(() -> describe(index, candidate, line));
+              return chooseFault.apply(describe(index, candidate, line), candidate.request());
+            }
+
+            @Override
+            public void injected(Candidate candidate) {
+              failed = describe(index, candidate, 0);
+            }
+
+            @Override
+            public void hide(Candidate candidate, List<Thread> callers) {
+              if (candidate.isWrite() && isSelected(candidate)) {
+                hidden.add(
+                    HiddenWrite.of(
+                        describe(index, candidate, 0), candidate.request().service(), callers));
+              }
+            }
+          });
     }
+  }
+
+  /** Returns the last request into which a fault was injected. */
+  Optional<Call> failed() {
+    return Optional.ofNullable(failed);
+  }
+
+  List<HiddenWrite> hidden() {
+    return List.copyOf(hidden);
   }
 
   List<Call> stop() {
     clusters.forEach(cluster -> cluster.faults.explore(null));
-    return List.copyOf(calls);
+    return calls.stream().map(Supplier::get).toList();
   }
 
-  private boolean isSelected(Request request) {
+  private List<FailureMode> modes(Candidate candidate) {
+    return Stream.of(settings.modes()).filter(candidate.modes()::contains).toList();
+  }
+
+  private boolean isSelected(Candidate candidate) {
+    if (modes(candidate).isEmpty()) {
+      return false;
+    }
+    Request request = candidate.request();
     return settings.commands().length == 0
         ? !request.isRoutine()
         : Stream.of(settings.commands()).anyMatch(request::hasCommand);
   }
 
-  private Call describe(int cluster, Request request, List<FailureMode> modes) {
+  private Call describe(int cluster, Candidate candidate, int line) {
+    Request request = candidate.request();
+    String suffix = candidate.waitingSince().isPresent() ? Call.DELIVERY : "";
     return new Call(
-        cluster + " " + request.service() + " " + request.command(),
+        cluster + " " + request.service() + " " + request.command() + suffix,
         request.commands() + " " + request.keys(),
-        request.text(),
-        currentLine(),
-        modes,
+        candidate.latestText().get() + suffix,
+        line,
+        modes(candidate),
         false);
   }
 

@@ -18,19 +18,24 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * <p>A first run without faults records the requests of the test method, which are its
  * <em>calls</em>. Every further run starts from the same data and makes one call fail. Requests in
  * {@code @BeforeEach} and {@code @AfterEach} methods, in {@link TrimaranCluster#withoutFaults} and
- * the routine requests of client libraries are not calls.
+ * the routine requests of client libraries are not calls. Neither are those of the {@link
+ * TrimaranCluster#OBSERVER}. A reply that brings data to a waiting request, such as a blocking pop,
+ * a watch or a lock, is a call of its own, even if the request is older than the test. A summary of
+ * all runs goes to standard output.
  *
  * <p>A later run recognizes a call by its command, keys and values, or else by the closest
  * resemblance, so keys and values may be random. A run whose call does not recur, such as a poll or
  * a one-time request, is aborted. The last run fails if none of the test's own calls has recurred.
  *
  * <p>To repeat one run, select it in an IDE, or set the system property that its failure names,
- * such as {@code -Dtrimaran.call=7:LOSE_REPLY}. A selected run fails if its call does not recur.
- * The calls are stored for this purpose in {@code trimaran-calls}, under {@code target}, {@code
- * build} or the temporary directory.
+ * such as {@code -Dtrimaran.call=INCRBY-balance:LOSE_REPLY}. If that run passes, the other calls
+ * with the same command and keys follow. A selected run fails if its call does not recur. The calls
+ * are stored for this purpose in {@code trimaran-calls}, under {@code target}, {@code build} or the
+ * temporary directory.
  *
- * <p>Run the whole method once after a clean build or on another machine, before you select a run.
- * Surefire's {@code rerunFailingTestsCount} also works.
+ * <p>Run the whole method once after a clean build or on another machine, before you select a run
+ * in an IDE or by its number, as in {@code 7:LOSE_REPLY}. Surefire's {@code rerunFailingTestsCount}
+ * also works.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.opentest4j.TestAbortedException;
@@ -32,6 +32,9 @@ final class Exploration {
   private static final Set<String> UNEXPLORED = ConcurrentHashMap.newKeySet();
 
   private final String testId;
+  private final String testName;
+  private final RunLog log = new RunLog();
+  private boolean isFinished;
   private final EveryCallFails settings;
   private final PlanFile file;
   private final @Nullable String replayId;
@@ -50,11 +53,18 @@ final class Exploration {
   Exploration(EveryCallFails settings, ExtensionContext context) {
     this.settings = settings;
     testId = context.getUniqueId();
+    testName =
+        context.getRequiredTestClass().getSimpleName()
+            + "."
+            + context.getRequiredTestMethod().getName();
     file = new PlanFile(testId, settings);
     replayId = context.getConfigurationParameter(REPLAY_PROPERTY).orElse(null);
   }
 
   Optional<TestTemplateInvocationContext> nextRun() {
+    if (isFinished) {
+      return Optional.empty();
+    }
     int position = offered++;
     if (position == 0) {
       return Optional.of(new CleanRun());
@@ -63,7 +73,10 @@ final class Exploration {
       if (executed == 0) {
         plan = file.read();
       }
-      steps = replayId == null || plan.calls().isEmpty() ? plan.steps() : List.of(replay(replayId));
+      steps = replayId == null || plan.calls().isEmpty() ? plan.steps() : replay(replayId);
+    }
+    if (replayId != null && log.hasFailure()) {
+      steps = steps.subList(0, position - 1);
     }
     if (position <= steps.size()) {
       return Optional.of(new FaultRun(steps.get(position - 1)));
@@ -74,10 +87,19 @@ final class Exploration {
               .formatted(file));
     }
     finish();
-    return Optional.empty();
+    List<Call> hidden = log.hidden(HiddenWrite::isForeign);
+    return hidden.isEmpty() || replayId != null || executed <= steps.size()
+        ? Optional.empty()
+        : Optional.of(new HiddenWritesRun(hidden));
   }
 
   private void finish() {
+    isFinished = true;
+    if (!steps.isEmpty()) {
+      System.out.println(
+          "trimaran: "
+              + String.join(System.lineSeparator() + "trimaran: ", log.summary(testName, steps)));
+    }
     if (executed <= steps.size()) {
       if (UNEXPLORED.contains(testId)) {
         throw new ExtensionConfigurationException(
@@ -91,8 +113,25 @@ final class Exploration {
     }
   }
 
+  private List<Step> replay(String id) {
+    if (id.matches("\\d.*")) {
+      return List.of(replayNumber(id));
+    }
+    // Only the stored plan has the calls that replace one-time requests.
+    for (CallPlan candidate : List.of(plan, file.read())) {
+      List<Step> found = new CallNames(candidate).resolve(id);
+      if (!found.isEmpty()) {
+        plan = candidate;
+        return found;
+      }
+    }
+    throw new ExtensionConfigurationException(
+        "cannot repeat %s, because this test has the calls %s and the modes %s; run the whole test method"
+            .formatted(id, new CallNames(plan), List.of(settings.modes())));
+  }
+
   /** Prefers the stored plan, whose numbers the user has seen, unless the test has changed. */
-  private Step replay(String id) {
+  private Step replayNumber(String id) {
     CallPlan stored = file.read();
     var current = new CallMatcher(plan.calls());
     Predicate<Step> recurs = step -> !current.similarTo(step.call(), Similarity.COMMAND).isEmpty();
@@ -147,14 +186,8 @@ final class Exploration {
       throw new AssertionError(
           ("the faults for the test's own calls never fired, because only the first run made these calls:"
                   + " %s. If the application keeps state between runs, create it in @BeforeEach")
-              .formatted(summary(own)));
+              .formatted(RequestSummary.of(own)));
     }
-  }
-
-  private static RequestSummary summary(List<Call> calls) {
-    var summary = new RequestSummary();
-    calls.forEach(call -> summary.add(call.text()));
-    return summary;
   }
 
   private abstract class Run
@@ -173,6 +206,14 @@ final class Exploration {
         executed++;
       }
       return List.of(this);
+    }
+
+    Optional<Call> failed() {
+      return recorder == null ? Optional.empty() : recorder.failed();
+    }
+
+    void recordHiddenWrites() {
+      log.hide(recorder == null ? List.of() : recorder.hidden());
     }
 
     List<Call> stopRecording() {
@@ -200,6 +241,7 @@ final class Exploration {
       if (context.getExecutionException().isPresent()) {
         return;
       }
+      recordHiddenWrites();
       if (calls.isEmpty()) {
         throw new AssertionError(
             ("the test made no call that can fail with %s; check the modes and commands, and that the test"
@@ -210,13 +252,16 @@ final class Exploration {
     }
   }
 
-  private static String seen(ExtensionContext context) {
+  private String seen(ExtensionContext context) {
+    List<Call> hidden = log.hidden(write -> true);
     return String.join(
-        "; ", ClusterExtension.clusters(context).stream().map(c -> c.faults.seen()).toList());
+            "; ", ClusterExtension.clusters(context).stream().map(c -> c.faults.seen()).toList())
+        + (hidden.isEmpty() ? "" : ". Hidden by withoutFaults: " + RequestSummary.of(hidden));
   }
 
   /** A run in which one call fails. */
-  private final class FaultRun extends Run implements TestExecutionExceptionHandler {
+  private final class FaultRun extends Run
+      implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
 
     private final Step step;
     private final CallFault fault;
@@ -240,38 +285,54 @@ final class Exploration {
     @Override
     public void beforeTestExecution(ExtensionContext context) {
       recorder = new CallRecorder(settings, context);
-      if (explored.isEmpty() && missed.isEmpty()) {
+      // A repetition by name must not change the numbers that the user has seen.
+      if (explored.isEmpty() && missed.isEmpty() && replayId == null) {
         store(context);
       }
-      List<TrimaranCluster> clusters = ClusterExtension.clusters(context);
-      BooleanSupplier isActive = () -> clusters.stream().allMatch(c -> c.faults.isActive());
-      recorder.start((call, request) -> fault.apply(call, request, isActive));
+      recorder.start(fault::apply);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(
+        ExtensionContext context, Throwable failure) throws Throwable {
+      handleTestExecutionException(context, failure);
     }
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure)
         throws Throwable {
       if (failure instanceof TestAbortedException) {
+        log.aborted(step);
         throw failure;
       }
+      List<Call> calls = stopRecording();
+      var names = new CallNames(plan);
+      String cause =
+          log.failed(step, failed().isPresent(), calls)
+              .map(earlier ->
+                  ("No run has passed since call %s (%s), which may have left the application broken;"
+                          + " look at that run first.%n")
+                      .formatted(earlier.index() + 1, names.of(earlier)))
+              .orElse("");
       String run =
-          fault
-              .failed()
-              .map(this::describe)
-              .orElse(describe(step.call()) + " (the fault had not fired)");
+          failed().map(this::describe).orElse(describe(step.call()) + " (the fault had not fired)");
       boolean isAssertion = failure instanceof AssertionError && failure.getMessage() != null;
       String reason = isAssertion ? String.valueOf(failure.getMessage()) : failure.toString();
       throw new AssertionError(
-          "%s: %s%nTo repeat only this run, add -D%s=%s"
+          "%s: %s%n%sTo repeat only this run, add -D%s=%s"
               .formatted(
-                  run, reason.strip().replaceAll("\\s*\\R\\s*", " "), REPLAY_PROPERTY, step.id()),
+                  run,
+                  reason.strip().replaceAll("\\s*\\R\\s*", " "),
+                  cause,
+                  REPLAY_PROPERTY,
+                  names.of(step)),
           failure);
     }
 
     @Override
     public void afterTestExecution(ExtensionContext context) throws InterruptedException {
       List<Call> calls = stopRecording();
-      boolean hasFired = fault.failed().isPresent();
+      boolean hasFired = failed().isPresent();
       if (hasFired) {
         explored.add(step.call());
         // The failed call may have kept the test from reaching a fault of its own.
@@ -280,10 +341,17 @@ final class Exploration {
       if (context.getExecutionException().isPresent()) {
         return;
       }
+      log.passed(step, hasFired);
+      if (!hasFired) {
+        recordHiddenWrites();
+      }
       String report =
           "%s: the fault never fired, because this run did not make the call. Requests seen: %s"
               .formatted(describe(step.call()), seen(context));
       if (!hasFired) {
+        if (replayId != null && !explored.isEmpty()) {
+          throw new TestAbortedException(report);
+        }
         if (replayId != null || executed < offered) {
           throw new AssertionError(
               report + ". Run the whole test method to record its calls again");

@@ -8,19 +8,34 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The faults on single requests that one test has injected. The oldest matching fault wins. */
 final class RequestFaults implements Interceptor {
 
+  /** A run of {@link EveryCallFails}. */
+  interface Explorer {
+    Optional<Fault> intercept(Candidate candidate);
+
+    /** Confirms that the fault which {@link #intercept} has chosen takes effect. */
+    void injected(Candidate candidate);
+
+    /**
+     * Receives a request that {@code withoutFaults} has exempted, with the threads that have called
+     * it.
+     */
+    void hide(Candidate candidate, List<Thread> callers);
+  }
+
   final Outages outages = new Outages();
 
   private final List<RequestFault> faults = new CopyOnWriteArrayList<>();
-  private final AtomicInteger suspensions = new AtomicInteger();
-  private volatile @Nullable Function<Candidate, Optional<Fault>> explorer;
+
+  /** The threads that are inside {@code withoutFaults}. */
+  private final List<Thread> suspensions = new CopyOnWriteArrayList<>();
+
+  private volatile @Nullable Explorer explorer;
   private volatile @Nullable Throwable conditionFailure;
   private volatile RequestSummary seen = new RequestSummary();
 
@@ -31,7 +46,7 @@ final class RequestFaults implements Interceptor {
   /**
    * Lets a run of {@link EveryCallFails} see and fail requests, or stops doing so if it is null.
    */
-  synchronized void explore(@Nullable Function<Candidate, Optional<Fault>> next) {
+  synchronized void explore(@Nullable Explorer next) {
     explorer = next;
     if (next == null) {
       outages.endAll();
@@ -40,13 +55,13 @@ final class RequestFaults implements Interceptor {
 
   <T extends @Nullable Object> T whileSuspended(Supplier<T> action) {
     synchronized (this) {
-      suspensions.incrementAndGet();
+      suspensions.add(Thread.currentThread());
       outages.endAll();
     }
     try {
       return action.get();
     } finally {
-      suspensions.decrementAndGet();
+      suspensions.remove(Thread.currentThread());
     }
   }
 
@@ -82,24 +97,36 @@ final class RequestFaults implements Interceptor {
 
   @Override
   public boolean isActive() {
-    return suspensions.get() == 0
-        && (explorer != null || faults.stream().anyMatch(RequestFault::isWaiting));
+    return explorer != null
+        || (!isSuspended() && faults.stream().anyMatch(RequestFault::isWaiting));
+  }
+
+  private boolean isSuspended() {
+    return !suspensions.isEmpty();
   }
 
   @Override
   public Optional<Fault> intercept(Candidate candidate) {
     Request request = candidate.request();
-    Function<Candidate, Optional<Fault>> current = explorer;
+    Explorer current = explorer;
+    List<Thread> callers = List.copyOf(suspensions);
+    if (current != null && !callers.isEmpty()) {
+      current.hide(candidate, callers);
+      return Optional.empty();
+    }
     if (!request.isRoutine()) {
       seen.add(request.text());
     }
-    Optional<Fault> planned = current == null ? Optional.empty() : current.apply(candidate);
+    Optional<Fault> planned = current == null ? Optional.empty() : current.intercept(candidate);
     Optional<Fault> fault = planned.or(() -> select(candidate));
     synchronized (this) {
       // A fault must not reach into withoutFaults or the next run, which may have begun meanwhile.
-      if (suspensions.get() > 0 || !Objects.equals(current, explorer)) {
+      if (isSuspended() || !Objects.equals(current, explorer)) {
         // A test may have waited for hasFired(), so its own fault still reaches this one request.
         return planned.isPresent() ? Optional.empty() : fault;
+      }
+      if (current != null && planned.isPresent()) {
+        current.injected(candidate);
       }
       fault.ifPresent(injected -> outages.onFault(request.service(), injected));
       return fault;

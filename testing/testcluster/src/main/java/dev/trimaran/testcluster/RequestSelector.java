@@ -10,12 +10,14 @@ import dev.trimaran.testcluster.spi.Printable;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
  * Chooses the requests that fail. By default, only the next matching request fails. The fault takes
  * effect with a method that returns it, such as {@link #reject}. Only requests to which its mode
- * applies match.
+ * applies match. A lost reply or an outage also matches a request of the named command that is
+ * already waiting.
  *
  * {@snippet :
  * cluster.onRequest("INCRBY").key("balance").loseReply();
@@ -170,8 +172,14 @@ public final class RequestSelector {
 
   private RequestFault inject(Fault fault) {
     Predicate<Request> selected = condition;
+    long now = System.nanoTime();
+    // A later request has already met this fault on its arrival.
+    LongPredicate wasWaiting = since -> !command.isEmpty() && since - now < 0;
     Predicate<Candidate> matches =
-        candidate -> applies(fault.mode(), candidate) && selected.test(candidate.request());
+        candidate ->
+            candidate.waitingSince().stream().allMatch(wasWaiting)
+                && applies(fault.mode(), candidate)
+                && selected.test(candidate.request());
     var injected =
         new RequestFault(description, matches, skipped, times, fault, cluster.faults.outages);
     if (REDIS_ERRORS.contains(fault.mode())) {

@@ -1,6 +1,7 @@
 package dev.trimaran.testcluster;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Lists distinct requests for an error message, in bounded memory. */
@@ -29,5 +30,11 @@ final class RequestSummary {
     return listed.isEmpty()
         ? "none"
         : String.join(", ", listed) + (omitted == 0 ? "" : " and " + omitted + " more");
+  }
+
+  static RequestSummary of(List<Call> calls) {
+    var summary = new RequestSummary();
+    calls.forEach(call -> summary.add(call.text()));
+    return summary;
   }
 }

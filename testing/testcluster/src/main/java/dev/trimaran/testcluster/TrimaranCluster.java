@@ -7,6 +7,7 @@ import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.ClusterPlan;
 import dev.trimaran.testcluster.spi.Engine;
+import dev.trimaran.testcluster.spi.Interceptor;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +62,13 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
 
   /** The master name that a client needs together with {@link #sentinelUri}. */
   public static final String SENTINEL_MASTER_NAME = ClusterPlan.SENTINEL_MASTER_NAME;
+
+  /**
+   * The user for a test's own client of any system, with any password. Its requests never fail and
+   * are no calls, so it can wait for a result while the application still meets its faults. The
+   * faults of nodes do apply to it.
+   */
+  public static final String OBSERVER = Interceptor.OBSERVER;
 
   private static final String HOST = "127.0.0.1";
 
@@ -142,6 +150,11 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
    */
   public URI redisUri() {
     return uri("redis", engine(Service.CACHE).redisPort());
+  }
+
+  /** Returns {@link #redisUri} with the login of the {@link #OBSERVER}. */
+  public URI observerRedisUri() {
+    return URI.create("redis://" + OBSERVER + ":any@" + redisUri().getAuthority());
   }
 
   /**
@@ -358,6 +371,9 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   /**
    * Runs a test's setup or assertions. Meanwhile, no request of any thread fails or counts as a
    * call for {@link EveryCallFails}. An outage ends, but the faults of nodes stay in effect.
+   *
+   * <p>This hides the application's other threads too, so wait for their results as the {@link
+   * #OBSERVER}.
    */
   public void withoutFaults(Runnable action) {
     faults.whileSuspended(() -> {

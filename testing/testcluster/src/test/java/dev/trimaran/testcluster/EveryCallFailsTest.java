@@ -5,16 +5,24 @@ import static dev.trimaran.testcluster.model.FailureMode.NOSCRIPT;
 import static dev.trimaran.testcluster.model.FailureMode.OUTAGE;
 import static dev.trimaran.testcluster.model.FailureMode.READONLY;
 import static dev.trimaran.testcluster.model.FailureMode.REJECT;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
 import dev.trimaran.testcluster.model.Service;
+import dev.trimaran.testsupport.Await;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,6 +41,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.exceptions.JedisNoScriptException;
 
 @Tag("slow")
 class EveryCallFailsTest {
@@ -51,14 +60,14 @@ class EveryCallFailsTest {
         Map.of());
   }
 
-  private static List<String> failures(List<String> results) {
+  static List<String> failures(List<String> results) {
     return results.stream().filter(result -> result.startsWith("FAILED")).toList();
   }
 
   /**
    * Runs one of the samples, and returns the names of the passed runs and the messages of failures.
    */
-  private static List<String> run(DiscoverySelector selector, Map<String, String> parameters) {
+  static List<String> run(DiscoverySelector selector, Map<String, String> parameters) {
     List<String> results = new ArrayList<>();
     var request =
         LauncherDiscoveryRequestBuilder.request()
@@ -88,7 +97,7 @@ class EveryCallFailsTest {
     String failure =
         "FAILED call 2, INCRBY balance 100: executed, reply lost: expected: \"100\" but was: \"200\"%n"
                 .formatted()
-            + "To repeat only this run, add -Dtrimaran.call=2:LOSE_REPLY";
+            + "To repeat only this run, add -Dtrimaran.call=INCRBY-balance:LOSE_REPLY";
     assertThat(run("chargesTwice", Map.of()))
         .containsExactly(
             "no faults",
@@ -206,6 +215,53 @@ class EveryCallFailsTest {
         .asString()
         .contains("maxCalls is 1");
     assertThat(run("alwaysFails", Map.of())).containsExactly("FAILED broken");
+  }
+
+  @Test
+  void aNameSelectsTheSameCallOrNone() {
+    var name = Map.of("trimaran.call", "INCRBY-balance:LOSE_REPLY");
+    Samples.run = 3;
+    assertThat(run(selectMethod(Samples.class, "chargesAfterPolls"), name))
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("FAILED call 6, INCRBY balance");
+    assertThat(run("callsOnlyOnce", name).getLast()).contains("FAILED cannot repeat", "DBSIZE");
+  }
+
+  @Test
+  void aScriptHasOneNameWhetherOrNotItIsCached() {
+    List<String> results = run("runsAScript", Map.of());
+    assertThat(results).hasSize(4).noneMatch(result -> result.startsWith("ABORTED"));
+    assertThat(failures(results))
+        .map(failure -> failure.split("call=", 2)[1])
+        .containsExactly("EVAL-sum:LOSE_REPLY", "EVAL-sum.2:LOSE_REPLY");
+  }
+
+  @Test
+  void reportsTheWritesOfOtherThreadsThatWereHidden() {
+    PrintStream console = System.out;
+    var output = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(output, true, UTF_8));
+    try {
+      assertThat(run("waitsWithoutFaults", Map.of()).getLast())
+          .contains("ABORTED", "withoutFaults: INCR worker.");
+    } finally {
+      System.setOut(console);
+    }
+    assertThat(output.toString(UTF_8).lines())
+        .containsSequence(
+            "trimaran: Samples.waitsWithoutFaults: 2 of 4 faults injected",
+            "trimaran:   call 1, GET a: REJECT passed, LOSE_REPLY passed",
+            "trimaran:   call 2, DBSIZE: REJECT never reached, LOSE_REPLY never reached",
+            "trimaran:   writes hidden by withoutFaults: INCR setup, INCR worker");
+  }
+
+  @Test
+  void laterFailuresPointToTheRunThatBrokeTheApplication() {
+    assertThat(failures(run("losesItsWorker", Map.of())))
+        .hasSize(3)
+        .allMatch(failure -> failure.contains("No run has passed since call 1 (GET-a:REJECT)"));
   }
 
   /** Tests that fail on purpose, and that therefore run only inside the tests above. */
@@ -346,6 +402,50 @@ class EveryCallFailsTest {
     void readsAndWrites() {
       retry(redis -> redis.get("color"));
       retry(redis -> redis.set("color", "red"));
+    }
+
+    @EveryCallFails(modes = LOSE_REPLY)
+    void runsAScript() throws NoSuchAlgorithmException {
+      String script = "return redis.call('INCRBY', KEYS[1], ARGV[1])";
+      String hash =
+          HexFormat.of()
+              .formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(UTF_8)));
+      for (String amount : List.of("1", "2")) {
+        retry(redis -> {
+          try {
+            redis.evalsha(hash, 1, "sum", amount);
+          } catch (JedisNoScriptException e) {
+            redis.eval(script, 1, "sum", amount);
+          }
+        });
+      }
+      try (var observer = new Jedis(cluster.observerRedisUri(), 30_000)) {
+        assertThat(observer.get("sum")).isEqualTo("3");
+      }
+    }
+
+    @EveryCallFails
+    void waitsWithoutFaults() {
+      retry(redis -> redis.get("a"));
+      callsOnlyOnce();
+      Thread test = Thread.currentThread();
+      cluster.withoutFaults(() -> {
+        retry(redis -> redis.incr("setup"));
+        CompletableFuture.runAsync(
+                () -> {
+                  Await.until("the test waits", () -> test.getState() == Thread.State.WAITING);
+                  retry(redis -> redis.incr("worker"));
+                },
+                poller)
+            .join();
+      });
+    }
+
+    @EveryCallFails
+    void losesItsWorker() {
+      assertThat(run).as("the first fault has ended the worker").isLessThan(2);
+      retry(redis -> redis.get("a"));
+      retry(redis -> redis.get("b"));
     }
 
     @EveryCallFails

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
@@ -267,5 +268,28 @@ class SentinelTest {
     Jedis sentinel = connect(cluster.sentinelUri());
     assertThatThrownBy(() -> sentinel.sentinelMaster("other")).hasMessageContaining("use mymaster");
     assertThatThrownBy(() -> sentinel.get("key")).hasMessageContaining("redisUri()");
+  }
+
+  @Test
+  void announcesReplicasThatGoDownAndReturn() {
+    Jedis sentinel = connect(cluster.sentinelUri());
+    sentinel.sendCommand(Command.PSUBSCRIBE, "*");
+    Supplier<String> next =
+        () -> SafeEncoder.encodeObject(sentinel.getConnection().getOne()).toString();
+    TrimaranNode replica = replicas().getFirst();
+    String details =
+        "slave 127.0.0.1:%1$s 127.0.0.1 %1$s @ %2$s 127.0.0.1 %3$s"
+            .formatted(
+                replica.redisUri().getPort(),
+                SENTINEL_MASTER_NAME,
+                cluster.cachePrimary("").redisUri().getPort());
+    replica.restart().pause().resume();
+    for (String channel : List.of("+sdown", "-sdown", "+sdown", "-sdown")) {
+      assertThat(next.get()).contains(channel + ", " + details);
+    }
+    cluster.failOverCache();
+    for (String channel : List.of("+switch-master", "+slave", "+slave")) {
+      assertThat(next.get()).contains(channel);
+    }
   }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** The servers of the cache. */
@@ -25,6 +27,7 @@ class CacheServers extends ServerSet {
 
   private final Interceptor interceptor;
   private final Delays delays;
+  private final Set<Integer> polls = ConcurrentHashMap.newKeySet();
   private final UnlistedState unlisted = new UnlistedState();
 
   CacheServers(Layout layout, List<Node> nodes, Interceptor interceptor, Delays delays) {
@@ -36,7 +39,7 @@ class CacheServers extends ServerSet {
   @Override
   Connection newConnection(Socket client, Gate gate) {
     var observer = unlisted.new Observer();
-    return new RedisConnection(client, gate, interceptor, delays) {
+    return new RedisConnection(client, gate, interceptor, delays, polls) {
       @Override
       void observe(Resp request) {
         observer.observe(request);

@@ -2,7 +2,6 @@ package dev.trimaran.testcluster.engine;
 
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testcluster.spi.Interceptor;
-import dev.trimaran.testcluster.spi.Interceptor.Candidate;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
@@ -16,6 +15,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults of single requests into the gRPC calls of one system, on all its nodes. A
@@ -66,6 +66,9 @@ final class GrpcFaults implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    if (ObserverLogin.removeFrom(headers)) {
+      return next.startCall(call, headers);
+    }
     Call<Q, R> faulty = new Call<>(call);
     return new Messages<>(faulty, next.startCall(faulty, headers));
   }
@@ -78,6 +81,16 @@ final class GrpcFaults implements ServerInterceptor {
     private boolean isClosed;
     private volatile boolean hasFailed;
     private volatile boolean losesReply;
+
+    /**
+     * Whether the only reply was lost. The service must not undo its work, such as granting a lock.
+     */
+    private volatile boolean wasAnswered;
+
+    private final long arrivalNanos = System.nanoTime();
+
+    /** The request of a call that waits for other clients, or null. */
+    private volatile @Nullable Q waiting;
 
     Call(ServerCall<Q, R> call) {
       super(call);
@@ -100,11 +113,24 @@ final class GrpcFaults implements ServerInterceptor {
 
     @Override
     public synchronized void sendMessage(R message) {
-      if (losesReply) {
+      if (losesReply || losesDelivery(message)) {
+        wasAnswered = getMethodDescriptor().getType().serverSendsOneMessage();
         fail(BROKEN);
       } else if (!isClosed) {
         super.sendMessage(message);
       }
+    }
+
+    private boolean losesDelivery(R message) {
+      Q request = waiting;
+      var method = getMethodDescriptor();
+      return request != null
+          && !isClosed
+          && interceptor.isActive()
+          && GrpcRequests.isDelivery(method, message)
+          && interceptor
+              .intercept(GrpcRequests.candidate(service, method, request).delivery(arrivalNanos))
+              .isPresent();
     }
 
     @Override
@@ -152,7 +178,13 @@ final class GrpcFaults implements ServerInterceptor {
       var method = call.getMethodDescriptor();
       boolean isRequest = isFirst || !method.getType().serverSendsOneMessage();
       boolean subscribes = isFirst && GrpcRequests.isSubscription(method, message);
+      if (isFirst && GrpcRequests.waits(method, message)) {
+        call.waiting = message;
+      }
       isFirst = false;
+      if (ObserverLogin.answer(call, message)) {
+        call.fail(Status.OK);
+      }
       if (isRequest
           && interceptor.outage(service).isPresent()
           && !GrpcRequests.isHandshake(method)) {
@@ -170,11 +202,7 @@ final class GrpcFaults implements ServerInterceptor {
           };
       Interceptor.Fault fault =
           isRequest && interceptor.isActive()
-              ? interceptor
-                  .intercept(
-                      new Candidate(
-                          GrpcRequests.describe(service, method, message), Candidate.GENERAL_MODES))
-                  .orElse(null)
+              ? interceptor.intercept(GrpcRequests.candidate(service, method, message)).orElse(null)
               : null;
       if (fault == null) {
         after(subscribes ? admission : CompletableFuture.completedFuture(true), deliver);
@@ -247,7 +275,7 @@ final class GrpcFaults implements ServerInterceptor {
     @Override
     public void onComplete() {
       // A service releases the resources of a call that it did not close only if it is canceled.
-      inOrder(call.hasFailed ? listener::onCancel : listener::onComplete);
+      inOrder(call.hasFailed && !call.wasAnswered ? listener::onCancel : listener::onComplete);
     }
   }
 }

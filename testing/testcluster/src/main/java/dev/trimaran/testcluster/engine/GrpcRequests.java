@@ -6,15 +6,23 @@ import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsRequest;
 import dev.trimaran.events.client.log.StreamAppend;
 import dev.trimaran.events.client.streams.ReadReq;
+import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.testcluster.model.Request;
 import dev.trimaran.testcluster.model.Service;
+import dev.trimaran.testcluster.spi.Interceptor.Candidate;
 import dev.trimaran.testcluster.spi.Printable;
 import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Describes the messages of etcd's and KurrentDB's protocols as requests. */
 final class GrpcRequests {
@@ -35,9 +43,62 @@ final class GrpcRequests {
           "/AwaitEvents",
           "/ReportProjection");
 
+  private static final Set<String> WAITS = Set.of("Lock", "Campaign", "Observe", "AwaitEvents");
+  private static final Pattern WRITES =
+      Pattern.compile("Put|Txn|Delete.*|.*Append.*|Tombstone|Lock|Unlock|Campaign|Proclaim|Resign");
+
   private GrpcRequests() {}
 
-  static Request describe(Service service, MethodDescriptor<?, ?> method, Object message) {
+  static Candidate candidate(Service service, MethodDescriptor<?, ?> method, Object message) {
+    Request request = describe(service, method, message);
+    return new Candidate(
+        request,
+        Candidate.GENERAL_MODES,
+        WRITES.matcher(request.command()).matches(),
+        request::text,
+        OptionalLong.empty());
+  }
+
+  /**
+   * Returns whether a call with this first message waits for something that another client does.
+   */
+  static boolean waits(MethodDescriptor<?, ?> method, Object message) {
+    return isSubscription(method, message) || WAITS.contains(method.getBareMethodName());
+  }
+
+  /** Tells the data of such a call from confirmations, checkpoints and progress notifications. */
+  static <R> boolean isDelivery(MethodDescriptor<?, R> method, R response) {
+    if (!(response instanceof Message)) {
+      try (InputStream packed = method.streamResponse(response)) {
+        return hasEvent(ByteBuffer.wrap(packed.readAllBytes()));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return WAITS.contains(method.getBareMethodName())
+        || ((Message) response)
+            .getAllFields().keySet().stream().anyMatch(field -> field.getName().matches("events?"));
+  }
+
+  /**
+   * The event store sends one encoded response, or a mark that starts with 0 and then several gRPC
+   * frames.
+   */
+  private static boolean hasEvent(ByteBuffer packed) throws IOException {
+    if (packed.get(0) != 0) {
+      return ReadResp.parseFrom(packed).hasEvent();
+    }
+    for (int at = 2 * Long.BYTES; at < packed.limit(); ) {
+      int length = packed.getInt(at + 1);
+      at += 1 + Integer.BYTES + length;
+      if (hasEvent(packed.slice(at - length, length))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Request describe(Service service, MethodDescriptor<?, ?> method, Object message) {
     Set<String> keys = new LinkedHashSet<>();
     collectKeys(message, keys);
     // Discovery must not receive a fault that was meant for a read of events.

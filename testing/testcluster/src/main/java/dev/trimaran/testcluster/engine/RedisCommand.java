@@ -1,5 +1,6 @@
 package dev.trimaran.testcluster.engine;
 
+import dev.trimaran.testcluster.spi.Interceptor;
 import dev.trimaran.testcluster.spi.Printable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,6 +22,13 @@ record RedisCommand(Resp message, String name, Optional<LuaScript> script) {
   private static final Set<String> OTHER_ROUTINE =
       Set.of(
           "ASKING CLUSTER COMMAND CONFIG DISCARD INFO PING QUIT READWRITE RESET ROLE UNWATCH"
+              .split(" "));
+
+  private static final Set<String> BLOCKING =
+      Set.of("BLPOP BRPOP BLMPOP BLMOVE BRPOPLPUSH BZPOPMIN BZPOPMAX BZMPOP".split(" "));
+  private static final Set<String> TAKING =
+      Set.of(
+          "LPOP RPOP LMPOP LMOVE RPOPLPUSH ZPOPMIN ZPOPMAX ZMPOP SPOP GETDEL XREADGROUP"
               .split(" "));
 
   /** Parses a command, and registers the script that it contains. */
@@ -46,6 +54,34 @@ record RedisCommand(Resp message, String name, Optional<LuaScript> script) {
 
   boolean isRoutine() {
     return isHandshake() || OTHER_ROUTINE.contains(name);
+  }
+
+  boolean waitsForData() {
+    return BLOCKING.contains(name)
+        || (name.startsWith("XREAD")
+            && message.words().stream().anyMatch("BLOCK"::equalsIgnoreCase));
+  }
+
+  /** Returns whether a worker could poll a queue with this command. */
+  boolean takesData() {
+    return TAKING.contains(name);
+  }
+
+  /**
+   * If this command logs the observer in, returns a command with the same reply that needs no such
+   * user.
+   */
+  Optional<List<String>> withoutObserverLogin() {
+    List<String> words = new ArrayList<>(message.words());
+    int auth = name.equals("AUTH") ? 0 : 2;
+    if (!isHandshake()
+        || words.size() < auth + 3
+        || !words.get(auth).equalsIgnoreCase("AUTH")
+        || !words.get(auth + 1).equals(Interceptor.OBSERVER)) {
+      return Optional.empty();
+    }
+    words.subList(auth, auth + 3).clear();
+    return Optional.of(auth == 0 ? List.of("CLIENT", "SETNAME", Interceptor.OBSERVER) : words);
   }
 
   boolean endsTransaction() {
@@ -80,8 +116,10 @@ record RedisCommand(Resp message, String name, Optional<LuaScript> script) {
       return name; // The arguments can include passwords.
     }
     List<String> words = new ArrayList<>(arguments());
-    if (script.isPresent()) {
-      String line = '"' + script.get().firstLine() + '"';
+    // A client sends a script's hash first, and its source only after NOSCRIPT.
+    Optional<LuaScript> known = script.or(() -> of(message).script);
+    if (known.isPresent()) {
+      String line = '"' + known.get().firstLine() + '"';
       if (name.equals("SCRIPT")) {
         words.set(1, line);
       } else if (words.get(1).matches("\\d{1,9}")) {

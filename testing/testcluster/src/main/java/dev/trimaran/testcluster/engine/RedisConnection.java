@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
@@ -48,6 +50,9 @@ class RedisConnection extends Connection {
     record ReplaceScriptWrite(String error) implements Reply {}
 
     record Lose() implements Reply {}
+
+    /** The reply can be lost if it carries data, however long ago the request has arrived. */
+    record Deliver(RedisCommand command, long arrivalNanos) implements Reply {}
   }
 
   /** The bytes that the server receives for a command, and the treatment of their reply. */
@@ -59,14 +64,21 @@ class RedisConnection extends Connection {
 
   private final Interceptor interceptor;
   private final Delays delays;
+
+  /** The hashes of the requests that have found a queue empty, on any connection. */
+  private final Set<Integer> polls;
+
+  private boolean isObserver;
   private final Queue<Reply> expected = new ConcurrentLinkedQueue<>();
   private @Nullable List<RedisCommand> transaction;
   private boolean repliesAreOff;
   private boolean skipsNextReply;
   private volatile boolean isSubscriber;
 
-  RedisConnection(Socket client, Gate gate, Interceptor interceptor, Delays delays) {
+  RedisConnection(
+      Socket client, Gate gate, Interceptor interceptor, Delays delays, Set<Integer> polls) {
     super(client, gate);
+    this.polls = polls;
     this.interceptor = interceptor;
     this.delays = delays;
   }
@@ -83,7 +95,7 @@ class RedisConnection extends Connection {
       observe(request);
       var command = RedisCommand.of(request);
       Optional<CompletableFuture<Boolean>> outage = interceptor.outage(Service.CACHE);
-      if (outage.isPresent() && !command.isHandshake()) {
+      if (outage.isPresent() && !command.isHandshake() && !isObserver) {
         outage.get().thenRun(this::endReplies);
         discardRequests(in);
       } else if (!hasOneReply(command)) {
@@ -127,10 +139,19 @@ class RedisConnection extends Connection {
 
   private Exchange plan(RedisCommand command) throws IOException {
     var unchanged = new Exchange(command.message().bytes(), new Reply.Forward());
+    Optional<List<String>> login = command.withoutObserverLogin();
+    isObserver |= login.isPresent();
+    if (isObserver) {
+      return login
+          .map(words -> new Exchange(RespStream.encode(words), unchanged.reply()))
+          .orElse(unchanged);
+    }
     Interceptor.Fault fault =
         interceptor.isActive() ? interceptor.intercept(describe(command)).orElse(null) : null;
     if (fault == null) {
-      return unchanged;
+      return transaction == null && (command.waitsForData() || command.takesData())
+          ? new Exchange(unchanged.request(), new Reply.Deliver(command, System.nanoTime()))
+          : unchanged;
     }
     return switch (fault.mode()) {
       case LOSE_REPLY, OUTAGE -> new Exchange(unchanged.request(), new Reply.Lose());
@@ -228,11 +249,38 @@ class RedisConnection extends Connection {
         }
         case Reply.Forward() -> send(client, reply.bytes(), reply.bytes().length);
         case Reply.Replace(String error) -> sendError(error);
+        case Reply.Deliver delivery -> {
+          if (isLost(delivery, reply)) {
+            return;
+          }
+          send(client, reply.bytes(), reply.bytes().length);
+        }
         case Reply.Lose() -> {
           return;
         }
       }
     }
+  }
+
+  private boolean isLost(Reply.Deliver delivery, Resp reply) throws IOException {
+    RedisCommand command = delivery.command();
+    int hash = Arrays.hashCode(command.message().bytes());
+    // A read of pending entries names its stream even if it has found none.
+    if (reply.isEmpty()
+        || (command.name().startsWith("XREAD")
+            && command.message().words().containsAll(reply.words()))) {
+      if (command.takesData()) {
+        polls.add(hash);
+      }
+      return false;
+    }
+    if (reply.isError()
+        || !interceptor.isActive()
+        || !(command.waitsForData() || polls.contains(hash))) {
+      return false;
+    }
+    Candidate request = new RedisRequests(server.getPort()).describe(command, List.of());
+    return interceptor.intercept(request.delivery(delivery.arrivalNanos())).isPresent();
   }
 
   private void sendError(String error) throws IOException {

@@ -12,8 +12,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Describes Redis commands as requests. The server supplies their keys and flags. */
@@ -75,12 +77,25 @@ final class RedisRequests {
     for (RedisCommand each : commands) {
       keys.addAll(keys(each));
     }
-    String text = command.text();
-    if (!queued.isEmpty()) {
-      text += queued.stream().map(RedisCommand::text).collect(joining("; ", " (", ")"));
-    }
     List<String> names = commands.stream().map(RedisCommand::name).toList();
-    return new Candidate(new Request(Service.CACHE, names, keys, text, command.isRoutine()), modes);
+    Supplier<Request> request =
+        () -> new Request(Service.CACHE, names, keys, text(commands), command.isRoutine());
+    return new Candidate(
+        request.get(),
+        modes,
+        modes.contains(FailureMode.READONLY),
+        () -> request.get().text(),
+        OptionalLong.empty());
+  }
+
+  private static String text(List<RedisCommand> commands) {
+    String first = commands.getFirst().text();
+    return commands.size() == 1
+        ? first
+        : commands.stream()
+            .skip(1)
+            .map(RedisCommand::text)
+            .collect(joining("; ", first + " (", ")"));
   }
 
   private List<String> keys(RedisCommand command) throws IOException {

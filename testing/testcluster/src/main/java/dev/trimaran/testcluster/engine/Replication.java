@@ -82,16 +82,26 @@ final class Replication {
   private final List<Member> members;
   private Member primary;
   private long epoch;
+  private final BiConsumer<Topology, Topology> onChange;
+  private Topology announced;
 
   /** The primary's change counters when its offset last advanced. */
   private String counters = "";
 
-  /** Creates the roles. The listener receives the old and the new port at each failover. */
-  Replication(ServerSet servers, BiConsumer<Integer, Integer> onFailover) {
+  /**
+   * Creates the roles. The listeners receive the old and the new port of the primary, and the old
+   * and the new topology.
+   */
+  Replication(
+      ServerSet servers,
+      BiConsumer<Integer, Integer> onFailover,
+      BiConsumer<Topology, Topology> onChange) {
+    this.onChange = onChange;
     this.onFailover = onFailover;
     this.servers = servers;
     members = servers.nodes.stream().map(Member::new).toList();
     primary = members.getFirst();
+    announced = topology();
   }
 
   /** Assigns the roles after a node or link has changed, with a failover if the primary is lost. */
@@ -180,6 +190,9 @@ final class Replication {
       }
     }
     catchUp(node -> members.get(node.index).received == null);
+    Topology before = announced;
+    announced = topology();
+    onChange.accept(before, announced);
   }
 
   /** Sentinel disconnects the clients of a node that it reconfigures, and Lettuce relies on it. */

@@ -35,6 +35,11 @@ record Resp(byte[] bytes, List<String> words, List<byte[]> values) {
     return bytes[0] == '-';
   }
 
+  /** Returns whether this is a null or an empty collection. */
+  boolean isEmpty() {
+    return words.isEmpty() || bytes[0] == '_' || (bytes[0] == '$' && bytes[1] == '-');
+  }
+
   boolean isPush() {
     return bytes[0] == '>';
   }

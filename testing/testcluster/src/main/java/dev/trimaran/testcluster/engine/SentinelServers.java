@@ -33,7 +33,8 @@ final class SentinelServers extends CacheServers {
   private final List<Relay> relays = new ArrayList<>();
   private final Set<SentinelSession> sessions = ConcurrentHashMap.newKeySet();
   private final Set<Server> watched = ConcurrentHashMap.newKeySet();
-  private final Replication replication = new Replication(this, this::publishSwitch);
+  private final Replication replication =
+      new Replication(this, this::publishSwitch, this::publishReplicas);
   private volatile boolean isOpen;
 
   /** Spring enables notifications once, at its start. One test's failover must not undo that. */
@@ -76,6 +77,10 @@ final class SentinelServers extends CacheServers {
 
   private void publishSwitch(int oldPort, int newPort) {
     sessions.forEach(session -> session.publishSwitch(oldPort, newPort));
+  }
+
+  private void publishReplicas(Topology before, Topology after) {
+    sessions.forEach(session -> session.publishReplicas(before, after));
   }
 
   List<Integer> sentinelPorts() {

@@ -79,8 +79,32 @@ final class SentinelSession {
   }
 
   void publishSwitch(int oldPort, int newPort) {
-    String channel = "+switch-master";
-    String message = "%s %s %s %s %s".formatted(SENTINEL_MASTER_NAME, HOST, oldPort, HOST, newPort);
+    publish(
+        "+switch-master",
+        "%s %s %s %s %s".formatted(SENTINEL_MASTER_NAME, HOST, oldPort, HOST, newPort));
+  }
+
+  /**
+   * Announces the replicas that are new, have gone down or have returned. After a failover, all are
+   * new.
+   */
+  void publishReplicas(Topology before, Topology after) {
+    boolean areNew = before.epoch() != after.epoch();
+    for (Status replica : after.replicas()) {
+      String details =
+          "slave %1$s:%2$s %1$s %2$s @ %3$s %1$s %4$s"
+              .formatted(HOST, replica.port(), SENTINEL_MASTER_NAME, after.primary().port());
+      if (areNew) {
+        publish("+slave", details);
+      }
+      boolean wasUp = areNew || before.nodes().get(after.nodes().indexOf(replica)).isUp();
+      if (replica.isUp() != wasUp) {
+        publish(wasUp ? "+sdown" : "-sdown", details);
+      }
+    }
+  }
+
+  private void publish(String channel, String message) {
     if (channels.contains(channel)) {
       send(push(List.of("message", channel, message)));
     }
