@@ -2,7 +2,6 @@ package dev.trimaran.apichaos.drill;
 
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
 import dev.trimaran.chaos.process.cluster.Node;
-import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.chaos.process.run.Findings;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.TrimaranBuilder;
@@ -45,7 +44,7 @@ final class Stage {
         cluster.restart(node);
       }
     }
-    cluster.awaitLeader(Role.KV);
+    cluster.awaitAll(WAIT);
   }
 
   /** Runs a task on many threads at once, and waits for them. A failed call is a violation. */

@@ -120,7 +120,9 @@ final class ApiWorkload implements Workload {
     }
     awaitProgress();
     for (Instance instance : instances) {
-      if (ports(Port.CLIENT).stream().noneMatch(instance.proxy::hasConnectedTo)
+      // An embedded application calls its own store directly, until a fault affects that member.
+      if ((!plan.embedded()
+              && ports(Port.CLIENT).stream().noneMatch(instance.proxy::hasConnectedTo))
           || ports(Port.CACHE).stream().noneMatch(instance.proxy::hasConnectedTo)) {
         throw new UnavailableException(
             instance.launch.name()
