@@ -97,7 +97,9 @@ class ReleasedCacheTest {
                 assertThat(line).isEqualTo(released);
               } else {
                 // The release removes the first byte, and then finds neither JSON nor UTF-8.
-                assertThat(line).startsWith(released.split("\t", -1)[0] + "\t\\xff\\xc0");
+                assertThat(line)
+                    .startsWith(released.split("\t", -1)[0] + "\t")
+                    .containsAnyOf("\t\\xff\\xc0", "\t\\xff\\xc1");
               }
             });
   }

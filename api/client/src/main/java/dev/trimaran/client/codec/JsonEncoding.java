@@ -2,10 +2,13 @@ package dev.trimaran.client.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.reflect.Comparison;
 import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.base.reflect.JacksonVersion;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
@@ -50,6 +53,14 @@ final class JsonEncoding extends Encoding {
 
   @Override
   Object read(byte[] bytes) {
+    // An entry of Spring's cache has its JSON after two bytes that are never UTF-8.
+    if (bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xC1) {
+      try {
+        return reader.readValue(new Decoder(ByteBuffer.wrap(bytes, 2, bytes.length - 2)).bytes32());
+      } catch (DecodeException e) {
+        throw new IllegalArgumentException("the entry is truncated", e);
+      }
+    }
     return reader.readValue(bytes);
   }
 

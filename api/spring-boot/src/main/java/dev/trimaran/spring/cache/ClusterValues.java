@@ -10,6 +10,7 @@ import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.base.value.Codec;
 import dev.trimaran.spring.graph.GraphCodec;
 import dev.trimaran.spring.graph.UncacheableException;
+import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -19,8 +20,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +51,11 @@ final class ClusterValues implements Codec<Object> {
    * Follows the escape in a typed value. Release 0.4.0 sees a miss, because this is never UTF-8.
    */
   private static final byte TYPED = (byte) 0xC0;
+
+  /**
+   * Like {@link #TYPED}, with a copy in JSON first, which the Java API reads from the same cache.
+   */
+  private static final byte TYPED_WITH_JSON = (byte) 0xC1;
 
   private static final String FIELDS = "";
   private static final String ALL_TYPES = Object.class.getName();
@@ -82,6 +90,9 @@ final class ClusterValues implements Codec<Object> {
   private final ConfigurableListableBeanFactory beans;
   private final AtomicBoolean hasLogged = new AtomicBoolean();
   private volatile @Nullable Setup setup;
+
+  /** The JSON codec of each declared type, or empty once JSON has failed to represent a value. */
+  private final Map<Type, Optional<Codec<Object>>> jsonCodecs = new ConcurrentHashMap<>();
 
   ClusterValues(String cache, CacheTypes types, ConfigurableListableBeanFactory beans) {
     this.cache = cache;
@@ -163,9 +174,34 @@ final class ClusterValues implements Codec<Object> {
     if (!codecName.equals(FIELDS)) {
       checkClasses(value, codec, bytes);
     }
-    var out = new Encoder(bytes.length + 128).u8(ESCAPE).u8(TYPED).varint(candidates.size());
+    var out = new Encoder(bytes.length + 128).u8(ESCAPE);
+    byte[] json =
+        current.classes.size() == 1 && codecName.equals(FIELDS)
+            ? json(current.source.getFirst().type().getType(), bytes)
+            : null;
+    if (json == null) {
+      out.u8(TYPED);
+    } else {
+      out.u8(TYPED_WITH_JSON).bytes32(json);
+    }
+    out.varint(candidates.size());
     candidates.forEach(out::string);
     return out.string(codecName).bytes32(bytes).copy();
+  }
+
+  /** Jackson calls getters, so it receives a detached copy, which cannot load an association. */
+  private byte @Nullable [] json(Type type, byte[] fields) {
+    try {
+      Codec<Object> codec =
+          jsonCodecs
+              .computeIfAbsent(type, key -> Optional.of(dev.trimaran.client.api.Codec.of(key)))
+              .orElse(null);
+      return codec == null ? null : codec.encode(types.graphs.decode(fields));
+    } catch (RuntimeException | StackOverflowError e) {
+      jsonCodecs.put(type, Optional.empty());
+      LOG.debug("Only Spring can read the entries of the cache '{}'", cache, e);
+      return null;
+    }
   }
 
   /** Distinguishes types such as two kinds of list by a first element. */
@@ -201,8 +237,12 @@ final class ClusterValues implements Codec<Object> {
     }
     Setup current = setup();
     try {
-      if (isEscaped(bytes) && bytes[1] == TYPED) {
-        return decodeTyped(current, new Decoder(ByteBuffer.wrap(bytes, 2, bytes.length - 2)));
+      if (isEscaped(bytes) && (bytes[1] == TYPED || bytes[1] == TYPED_WITH_JSON)) {
+        var in = new Decoder(ByteBuffer.wrap(bytes, 2, bytes.length - 2));
+        if (bytes[1] == TYPED_WITH_JSON) {
+          in.bytes32();
+        }
+        return decodeTyped(current, in);
       }
       if (current.plain == null || (isEscaped(bytes) && bytes[1] != ESCAPE)) {
         return unreadable("the entry has another release's format");
