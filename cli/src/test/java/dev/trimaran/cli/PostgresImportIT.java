@@ -190,6 +190,7 @@ class PostgresImportIT {
     move("home-3", "cy", "Ash");
     assertThat(onSource("list")).contains("home-1", "home-3");
     assertThat(onSource("read home-1")).contains("0@home-1", "Elm");
+    String snapshots = onSource("read $all").replaceFirst("(?s).*(snapshot-\\S+-home-).*", "$1");
     onSource("forget ann --yes");
     assertThat(target.attempt(command).failure()).contains("--events-master-key-file");
     assertThat(revision("home-1")).isNegative();
@@ -209,8 +210,8 @@ class PostgresImportIT {
 
     assertThat(running.assertSucceeds())
         .contains(EQUAL, "a scavenge of the target has been started");
-    assertThat(target.attempt("stream read snapshot-home-3").failure()).contains("snapshot-home-3");
-    assertThat(target.attempt("stream read snapshot-home-2").success()).contains("Fir");
+    assertThat(target.attempt("stream read " + snapshots + 3).failure()).contains(snapshots + 3);
+    assertThat(target.attempt("stream read " + snapshots + 2).success()).contains("Fir");
     assertThat(target.attempt("stream read $all").success())
         .contains("Fir")
         .doesNotContain("Elm", "Oak");
