@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 record HiddenWrite(Call call, boolean isForeign) {
   private static final Pattern CLIENTS =
       Pattern.compile(
-          "(redis\\.clients|io\\.(lettuce|valkey|grpc|etcd|kurrent|vertx)|org\\.redisson|reactor|sun\\.nio\\.ch"
-              + "|dev\\.trimaran\\.(client|raft|events))\\..*");
+          "(redis\\.clients|io\\.(lettuce|valkey|grpc|etcd|kurrent|vertx)|org\\.redisson|reactor"
+              + "|sun\\.nio\\.ch|dev\\.trimaran\\.(client|raft|events))\\..*");
 
   static HiddenWrite of(Call call, Service service, List<Thread> callers) {
     return new HiddenWrite(
