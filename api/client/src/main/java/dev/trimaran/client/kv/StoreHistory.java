@@ -23,7 +23,7 @@ public final class StoreHistory {
   private static final Duration REPORT_DURATION = Duration.ofMinutes(1);
 
   /**
-   * What the client knew at one time.
+   * The client's knowledge at one time.
    *
    * @param revision 0 before the first response of this store
    * @param replaced completes when this store has been replaced

@@ -17,7 +17,7 @@ import java.util.Properties;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** What a client reads from the directory of a local cluster: its addresses and credentials. */
+/** Reads the addresses and credentials from the directory of a local cluster. */
 public class ClusterFiles {
   /** The difference between the ports of consecutive nodes. */
   public static final int PORT_STRIDE = 10;

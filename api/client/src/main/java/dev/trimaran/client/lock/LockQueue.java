@@ -38,7 +38,7 @@ final class LockQueue {
    */
   private static final int MAX_WAITERS = 32;
 
-  /** What the queues of one client share. */
+  /** The state that the queues of one client share. */
   static final class Shared {
     final PerKey<Semaphore> waiters = new PerKey<>(() -> new Semaphore(MAX_WAITERS, true));
     final Map<ByteString, List<ByteString>> largeDirectories = new ConcurrentHashMap<>();
