@@ -1,7 +1,7 @@
 package dev.trimaran.base;
 
 /**
- * What a caller may conclude from a failed request. The exceptions of the Java API, the event logs,
+ * A failed request, and the conclusions it permits. The exceptions of the Java API, the event logs,
  * the key-value client and the Raft library implement this interface.
  *
  * {@snippet :

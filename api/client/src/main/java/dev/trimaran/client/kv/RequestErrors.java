@@ -55,7 +55,7 @@ public final class RequestErrors {
         "NO_SPACE",
         "the key-value store has reached its quota",
         "remove entries, or raise the quota (an embedded member's memoryBudget);"
-            + " if the store does not compact by itself, compact it and disarm its alarm");
+            + " if automatic compaction is off, compact the store and disarm its alarm");
   }
 
   /** Converts the failure of a request to the given addresses. This can block. */
