@@ -180,7 +180,7 @@ class MapFaultsTest {
           .hasMessageContaining("split the value");
       assertThatThrownBy(() -> IntStream.range(0, 50).forEach(i -> full.put(0, new byte[600_000])))
           .isInstanceOf(OutcomeUnknown.class)
-          .hasMessageContaining("compact it");
+          .hasMessageContaining("compact the store");
     }
   }
 }
