@@ -12,6 +12,8 @@
     <module>locks</module>
     <module>cache</module>
     <module>bank</module>
+    <module>catalog</module>
+    <module>state-machine</module>
     <module>spring-boot</module>
   </modules>
 </project>

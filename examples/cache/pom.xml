@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-embedded</artifactId>
+      <artifactId>trimaran-testcluster</artifactId>
       <version>0.5.0</version>
     </dependency>
     <dependency>
@@ -21,6 +21,11 @@
       <artifactId>slf4j-simple</artifactId>
       <version>2.0.20</version>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>8.0.2</version>
     </dependency>
   </dependencies>
 
@@ -59,7 +64,7 @@
           <executable>${java.home}/bin/java</executable>
           <commandlineArgs>
             --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.defaultLogLevel=error
-            -cp %classpath dev.trimaran.examples.cache.Catalog
+            -XX:TieredStopAtLevel=1 -cp %classpath dev.trimaran.examples.cache.CacheTour
           </commandlineArgs>
         </configuration>
       </plugin>

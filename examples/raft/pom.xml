@@ -8,19 +8,15 @@
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Another seed, as in -Dseed=7, gives other election timeouts. -->
+    <seed>1</seed>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-raft-typed</artifactId>
+      <artifactId>trimaran-raft-core</artifactId>
       <version>0.5.0</version>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <version>2.0.20</version>
-      <scope>runtime</scope>
     </dependency>
   </dependencies>
 
@@ -57,10 +53,7 @@
         </executions>
         <configuration>
           <executable>${java.home}/bin/java</executable>
-          <commandlineArgs>
-            --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.defaultLogLevel=error
-            -cp %classpath dev.trimaran.examples.raft.ReplicatedBank
-          </commandlineArgs>
+          <commandlineArgs>-cp %classpath dev.trimaran.examples.raft.RaftTour ${seed}</commandlineArgs>
         </configuration>
       </plugin>
     </plugins>

@@ -1,4 +1,4 @@
-/** The distributed cache in front of a database. */
+/** A narrated tour of a cache cluster: hashing, expiry, rebalancing, read repair and gossip. */
 @NullMarked
 package dev.trimaran.examples.cache;
 

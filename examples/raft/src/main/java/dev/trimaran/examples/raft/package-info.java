@@ -1,4 +1,4 @@
-/** A custom state machine, replicated with Raft. */
+/** A narrated tour of leader election and log replication. */
 @NullMarked
 package dev.trimaran.examples.raft;
 

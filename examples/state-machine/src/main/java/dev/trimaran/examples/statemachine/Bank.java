@@ -1,4 +1,4 @@
-package dev.trimaran.examples.raft;
+package dev.trimaran.examples.statemachine;
 
 import dev.trimaran.raft.typed.TypedMachine;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.trimaran.examples.cache;
+package dev.trimaran.examples.catalog;
 
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.embedded.EmbeddedMember;

@@ -1,7 +1,7 @@
-package dev.trimaran.examples.raft;
+package dev.trimaran.examples.statemachine;
 
-import dev.trimaran.examples.raft.Bank.Deposit;
-import dev.trimaran.examples.raft.Bank.Withdraw;
+import dev.trimaran.examples.statemachine.Bank.Deposit;
+import dev.trimaran.examples.statemachine.Bank.Withdraw;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.typed.MachineSimulator;
 import dev.trimaran.raft.typed.NodeOptions;
