@@ -6,6 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
+import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
@@ -50,6 +56,7 @@ class DataBrowserTest {
           "GET data/events",
           "GET data/event",
           "GET data/streams",
+          "GET data/stream",
           "POST data/stream/delete");
 
   private record Response(int status, JsonNode body) {}
@@ -423,6 +430,46 @@ class DataBrowserTest {
     assertRejected(404, "already deleted", "POST data/stream/delete", "stream", "order-1");
     assertRejected(404, "does not exist", "POST data/stream/delete", "stream", "never");
     assertRejected(400, "system streams", "POST data/stream/delete", "stream", "$users");
+  }
+
+  record Added(int amount) {}
+
+  record Sum(int total) {}
+
+  @Test
+  void aStepThroughAStreamShowsTheToolkitsSnapshot() throws IOException {
+    Decider<Integer, Sum, Added> rules =
+        Decider.of(
+            new Sum(0),
+            (count, sum) -> IntStream.range(0, count).mapToObj(Added::new).toList(),
+            (sum, added) -> new Sum(sum.total() + added.amount()));
+    var log = RemoteEventLog.connect(requireNonNull(node.events()).address().toString());
+    var snapshots = Snapshots.of(Sum.class, SnapshotPolicy.everyEvents(1000));
+    try (var store = EventStore.over(log, JsonEvents.of(Added.class)).keeping(snapshots)) {
+      store.handle("sum-1", rules, 1);
+      store.handle("long-sum-1", rules, 5);
+      assertThat(store.snapshot("long-sum-1", rules)).isTrue();
+      store.handle("long-sum-1", rules, 25);
+
+      JsonNode latest = ok("GET data/stream");
+      assertThat(latest.get("stream").asString()).isEqualTo("long-sum-1");
+      assertThat(latest.at("/event/revision").asString()).isEqualTo("29");
+      assertThat(latest.at("/nearby/0/revision").asLong()).isEqualTo(21);
+      assertThat(latest.at("/snapshots/0/revision").asLong()).isEqualTo(4);
+      assertThat(latest.at("/snapshots/0/data/text").asString())
+          .startsWith("{\"state\":{\"total\":10},\"revision\":4,\"event\":");
+      JsonNode third = ok("GET data/stream", "stream", "long-sum-1", "revision", "2");
+      assertThat(third.at("/event/data/text").asString()).isEqualTo("{\"amount\":2}");
+      assertThat(ok("GET data/stream", "stream", "sum-1").get("snapshots")).isEmpty();
+
+      ok("POST data/stream/delete", "stream", "long-sum-1");
+      assertThat(ok("GET data/stream", "stream", "long-sum-1").has("event")).isFalse();
+      store.handle("long-sum-1", rules, 1);
+      JsonNode recreated = ok("GET data/stream", "stream", "long-sum-1", "revision", "0");
+      assertThat(recreated.at("/event/revision").asString()).isEqualTo("30");
+      assertThat(recreated.get("snapshots")).isEmpty();
+    }
+    assertRejected(400, "system stream", "GET data/stream", "stream", "$users");
   }
 
   @Test

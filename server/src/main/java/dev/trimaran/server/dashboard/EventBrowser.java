@@ -49,6 +49,7 @@ record EventBrowser(StreamRoutes streams) {
         "GET /api/data/events", this::list,
         "GET /api/data/event", this::show,
         "GET /api/data/streams", this::listStreams,
+        "GET /api/data/stream", new StreamSteps(streams)::show,
         "POST /api/data/stream/delete", this::delete);
   }
 
@@ -127,7 +128,7 @@ record EventBrowser(StreamRoutes streams) {
         .toList();
   }
 
-  private static Object describe(RecordedEvent event, int maxBytes) {
+  static Object describe(RecordedEvent event, int maxBytes) {
     boolean isTombstone = event.revision() == ExpectedRevision.TOMBSTONE;
     return Map.of(
         "position", event.position(),

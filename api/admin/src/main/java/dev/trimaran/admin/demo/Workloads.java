@@ -49,6 +49,7 @@ public final class Workloads implements AutoCloseable {
     for (String name : List.of("worker-a", "worker-b")) {
       startInBackground(() -> runWorker(name, cluster));
     }
+    startInBackground(new DemoStock(log)::run);
     startInBackground(new DemoReport(cluster.path(), loads)::run);
     startInBackground(new AcknowledgingConsumer(events, login, "$et-OrderShipped", "mail")::run);
     startInBackground(new CrashMonitor(cluster, List.copyOf(loads.values()), crashes)::run);
