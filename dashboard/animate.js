@@ -94,7 +94,8 @@ const steps = replay.steps.map((_, step) => {
   const arrival = step ? ARRIVAL_SECONDS : 0;
   const phases = (from, to, start, seconds) => draw(replay.picture(step, from), replay.picture(step, to), timing(start, seconds));
   return [
-    during(begin, STEP_SECONDS, story(step)),
+    // The nodes change when the messages arrive, and so does the sentence.
+    during(begin + arrival, STEP_SECONDS - arrival + (step + 1 < replay.steps.length ? ARRIVAL_SECONDS : 0), story(step)),
     step ? during(begin, arrival, phases(0, ARRIVAL - 1e-6, begin, arrival)) : "",
     during(begin + arrival, STEP_SECONDS - arrival, phases(ARRIVAL, 1, begin + arrival, DEPARTURE_SECONDS)),
   ].join("\n");

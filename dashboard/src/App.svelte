@@ -90,6 +90,7 @@
   <span class="faint">{page.hello?.file ? "recorded trace" : `served by ${page.hello?.node ?? "…"}`}</span>
   <Help topic={page.view} label="Help" />
 </header>
+<ReplayOffer />
 <main>
   {#if page.caveat && !isCluster}<p id="caveat" class="callout warn wide">{page.caveat}</p>{/if}
   {#if page.needsPassword}
@@ -119,7 +120,6 @@
         <Message of={page.faultAction} />
       {/if}
     </div>
-    <ReplayOffer />
   </div>
 </main>
 <HelpPanel />

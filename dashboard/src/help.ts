@@ -83,7 +83,8 @@ export const TOPICS: Topic[] = [
       "The cache divides its keys among shards. Each shard has a primary, which " +
         "serves its keys, and replicas on other nodes. If the primary fails, an in-sync replica replaces it.",
       "The nodes probe each other by gossip. A node that does not respond is first suspect, and then dead. The plan " +
-        "says where each shard belongs, and a shard is moving until it is there.",
+        "says where each shard belongs. A shard that is elsewhere moves there, or waits if a planned node is down.",
+      "Type a key to see its place on the ring. If a key contains a hash tag, as in {user:1}:name, only the tag is hashed.",
     ],
     manual: { "The dashboard": "dashboard.md" },
   },
@@ -94,6 +95,8 @@ export const TOPICS: Topic[] = [
     paragraphs: [
       "The event store appends events to named streams. A persistent subscription delivers events to a group of " +
         "consumers, and a projection builds a read model from them. Their lag is the number of events still to process.",
+      "An application computes a stream's state by applying its events in order. A snapshot stores the state after one " +
+        "event, so that only the later events must be applied. The toolkit keeps the latest snapshot of each stream.",
     ],
     manual: { "The dashboard": "dashboard.md" },
   },

@@ -1,7 +1,8 @@
 // Records the ring while the page is open, in any view, so that the Cache view can replay its changes.
 import type { Reply } from "./api/feed";
 import { page } from "./page.svelte";
-import { record, ringState, type Episode, type RingState } from "./api/ring";
+import { ringState, type RingState } from "./api/ring";
+import { record, type Episode } from "./api/ringNarration";
 
 /** The intervals between two reports while something is wrong or moving, and while the ring is stable. */
 const BUSY_MS = 250;

@@ -226,7 +226,13 @@ export async function demoKeysAndCache(page) {
   await send(page, "Delete", {}, "Delete entry");
   await shows(page, "This key does not exist", "#detail");
   await page.keyboard.press("3");
-  await shows(page, "256 shards: 0 moving", "#ring");
+  await shows(page, "256 shards: 0 to move", "#ring");
+  for (const key of ["{}x", "}{é}{", "größe:😀", "user:1"]) {
+    await page.getByLabel("Find a key").fill(key);
+    const { place } = await (await fetch(new URL(`api/cache?${new URLSearchParams({ key })}`, page.url()))).json();
+    const expected = new RegExp(`Slot ${place[1]} [^]*Shard ${place[3]} `);
+    await until(expected, async () => expected.test(await page.textContent("#key-place")));
+  }
   await row(page, "Caches", ([, keys]) => keys && keys !== "0");
   await row(page, "Hot keys", ([key]) => key === "bestsellers");
   await inspect(page, "cache");
@@ -239,6 +245,16 @@ export async function demoEvents(page) {
   const [position] = await row(page, "Events", ([, kind]) => kind === "OrderShipped");
   await row(page, "Subscriptions", ([, group]) => group === "mail");
   await row(page, "Projections", ([name]) => name === "orders");
+  await type(page, "Open", "stock-anchor");
+  await shows(page, "Revision 0 is Delivered", "#stream-sentence");
+  await press(page, "Next");
+  await shows(page, "the result of applying 2 events", "#stream-sentence");
+  // The demo replaces its snapshot twice a minute.
+  await until("the state in a snapshot", async () => {
+    await page.click("text=Snapshot at");
+    return /◆ snapshot[^]*A snapshot holds the state[^]*"available": \d/.test(await page.innerText("#stream-steps"));
+  });
+  assert.doesNotMatch(await page.innerText('table[aria-label="Events"]'), /[$]/);
   await inspect(page, "events");
   await go(page, `events?position=${position}`);
   await shows(page, "OrderPlaced", "#causes");

@@ -208,18 +208,19 @@ async function aHuntIsSolvedAndSaved() {
 async function theRingIsNarrated() {
   const ring = (health, primary, inSync, flags = []) => {
     const node = (name) => ["name", name, "run", 1, "voter", 1, "health", name === "n2" ? health : "alive", "primary-of", 0, "in-sets-of", 1, "planned", 1];
-    const vnode = ["primary", primary, "in-sync", inSync];
+    const vnode = ["primary", primary, "in-sync", inSync, "planned", ["n2", "n3"]];
     return ["nodes", ["n1", "n2", "n3"].map(node), "vnodes", [vnode], ...flags.flatMap((flag) => [flag, [0]])];
   };
   const cluster = healthyCluster();
   const { answers } = cluster.nodes.n1;
   answers.ring = ring("alive", "n2", ["n2", "n3"]);
   const page = await open(`${await serve(cluster)}#/cache`);
-  await shows(page, "#ring", /1 shard: 0 moving/);
+  await shows(page, "#ring", /1 shard: 0 to move/);
   answers.ring = ring("suspect", "n2", ["n2", "n3"], ["unavailable"]);
   await shows(page, "#ring-change", /n1 cannot serve the keys of 1 shard/);
   answers.ring = ring("dead", "n3", ["n3"], ["moving", "degraded"]);
   await shows(page, "#ring-change", /n3 replaces n2/);
+  await shows(page, "#ring", /0 to move now, 0 unavailable, 1 under-replicated, 1 to move after the return of n2/);
   answers.ring = ring("alive", "n3", ["n3", "n2"]);
   await shows(page, "#ring-change", /The ring is stable/);
   await page.click("text=Replay the ring");
@@ -232,9 +233,87 @@ async function theRingIsNarrated() {
   ]);
   await goTo(page, "suspects");
   await row(page, "Ring", ([node, health]) => node === "n2" && health === "suspect");
+  // Each report has two changes, of which the first step's picture may show only the first.
+  await shows(page, "#ring", / 0 unavailable/);
+  await goTo(page, "considers n2 dead");
+  await row(page, "Ring", (cells) => cells.join() === "n2,dead,1,0,1");
+  await goTo(page, "n3 replaces n2");
+  await row(page, "Ring", (cells) => cells.join() === "n3,alive,1,0,1");
+  await goTo(page, "alive again");
+  await row(page, "Ring", (cells) => cells.join() === "n2,alive,0,0,1");
   await goTo(page, "has copied");
   await page.waitForSelector(".ring .flow");
   await inspect(page, "ring");
+  await page.close();
+}
+
+/** Returns a ring of living nodes. Each shard is its in-sync replicas and its plan, as in "12>23", with the primaries first. */
+function ringOf(...shards) {
+  const names = (digits) => [...digits].map((digit) => `n${digit}`);
+  const pairs = shards.map((shard) => shard.split(">"));
+  const vnodes = pairs.map(([actual, planned = actual]) => ["primary", `n${actual[0]}`, "in-sync", names(actual), "planned", names(planned)]);
+  const nodes = names("123").map((name) => ["name", name, "run", 1, "voter", 1, "health", "alive"]);
+  return ["nodes", nodes, "vnodes", vnodes, "moving", pairs.flatMap((pair, i) => (pair.length > 1 ? [i] : []))];
+}
+
+async function aRebalanceIsDrawnStepByStep() {
+  const cluster = healthyCluster();
+  const { answers } = cluster.nodes.n1;
+  answers.ring = ringOf("12", "12");
+  const page = await open(`${await serve(cluster)}#/cache`);
+  await shows(page, "#ring", /0 to move/);
+  answers.ring = ringOf("32", "12>32");
+  await shows(page, "#ring", /1 to move/);
+  answers.ring = ringOf("32", "32");
+  await shows(page, "#ring-change", /The ring is stable/);
+  await page.click("text=Replay 6 steps");
+  await page.click("text=Pause");
+  const expected = {
+    "leaves 2 to move": ["n1,alive,2,0,0", "n3,alive,0,0,2", "2 to move"],
+    "n3 has copied the data of 2 shards": ["n1,alive,2,0,0", "n3,alive,0,2,2", "2 to move"],
+    "n1 hands the primary role of 2 shards": ["n1,alive,0,2,0", "n3,alive,2,0,2", "2 to move"],
+    "n1 leaves the in-sync replicas of 2 shards": ["n1,alive,0,0,0", "n3,alive,2,0,2", "0 to move"],
+  };
+  for (const [sentence, [n1, n3, summary]] of Object.entries(expected)) {
+    await goTo(page, sentence);
+    await shows(page, "#sentence", new RegExp(sentence));
+    for (const node of [n1, n3]) await row(page, "Ring", (cells) => cells.join() === node);
+    await shows(page, "#ring", new RegExp(summary));
+  }
+  await page.close();
+}
+
+async function aKeyIsLocated() {
+  const cluster = healthyCluster();
+  cluster.nodes.n1.answers.ring = ringOf("31", "23", "23", "12");
+  const page = await open(`${await serve(cluster)}#/cache`);
+  // The CRC16 of "123456789" is 0x31C3, the check value in the Redis Cluster specification.
+  for (const key of ["123456789", "a{123456789}{b}", "\\x3123456789"]) {
+    await page.getByLabel("Find a key").fill(key);
+    await shows(page, "#key-place", /Hash 12739[^]*Slot 12739[^]*Shard 3[^]*Primary n1[^]*Replicas n2/);
+    await page.getByLabel("Find a key").fill("hello");
+    await shows(page, "#key-place", /Slot 866[^]*Shard 0[^]*Primary n3[^]*Replicas n1/);
+  }
+  const [n1, n2, n3] = await Promise.all(["n1", "n2", "n3"].map((name) => page.locator(`.ring [data-node="${name}"]`).boundingBox()));
+  assert.ok(n1.x < n2.x && n2.x < n3.x && n2.y > n1.y, "each node is next to its own shards");
+  await page.close();
+}
+
+async function aSentenceWaitsForItsPicture() {
+  const page = await view(FAILOVER, "#/raft?scene=leader-crash");
+  await goTo(page, "would vote for n2, because");
+  await shows(page, "#sentence", /would vote for n2, because/);
+  const drawn = await page.evaluateHandle(() => {
+    const seen = [];
+    const text = (selector) => document.querySelector(selector).textContent;
+    const note = () => text("#sentence").includes("starts term") && seen.push(text('.scene [data-node="n2"]'));
+    new MutationObserver(note).observe(document.body, { subtree: true, characterData: true, childList: true });
+    return seen;
+  });
+  await page.keyboard.press("ArrowRight");
+  await shows(page, "#sentence", /starts term 2/);
+  const [first] = await drawn.jsonValue();
+  assert.match(first, /(?<!pre-)candidate\s*term 2/);
   await page.close();
 }
 
@@ -246,4 +325,7 @@ export const replays = Object.entries({
   "the guided scenes play, and respect reduced motion": theScenesPlay,
   "a hunt can be solved in the viewer and in a saved file": aHuntIsSolvedAndSaved,
   "the ring's changes are narrated": theRingIsNarrated,
+  "a rebalance is drawn one announced change at a time": aRebalanceIsDrawnStepByStep,
+  "a typed key is located on the ring": aKeyIsLocated,
+  "a sentence appears together with its picture": aSentenceWaitsForItsPicture,
 });

@@ -73,7 +73,7 @@
   const facts = $derived.by((): Fact[] => {
     const place = fields(found.value?.place ?? []);
     const location: Fact[] = [
-      ["Ring", `slot ${place.slot}, shard ${place.vnode}`, page.link({ vnode: `${place.vnode}` }, "cache")],
+      ["Ring", `slot ${place.slot}, shard ${place.vnode}`, page.link({ locate: page.param("open"), vnode: "" }, "cache")],
       ["Primary", `${place.primary}`],
       ["In-sync replicas", [place["in-sync"]].flat().join(", ")],
     ];

@@ -4,7 +4,7 @@
   import Message from "../parts/Message.svelte";
   import EventDetail, { streamLink, type StoredEvent } from "./EventDetail.svelte";
   import { localTime, preview, timeSpan } from "./format";
-  import { dataLink, openLink } from "./links";
+  import { dataLink, openLink, stepLink } from "./links";
   import { Paged, type Listing } from "./paged.svelte";
   import Prompt from "./Prompt.svelte";
   import Rows, { type Column } from "./Rows.svelte";
@@ -75,6 +75,7 @@
   <div class="heading">
     <h2>{listsStreams ? "Streams" : name || "All events"} <span class="faint">newest first</span></h2>
     <div class="row">
+      {#if stream?.state === "live"}<a href={stepLink(name, "0")}>Step through</a>{/if}
       <Prompt
         label="Delete stream"
         title="Delete this stream?"

@@ -64,6 +64,14 @@ export function preview(value: Value): string {
   return value.size === 0 ? "(empty)" : start + (value.truncated ? "…" : "");
 }
 
+/** Returns the beginning of a text. JSON gets spaces at which a line can break, and is cut between two tokens. */
+export function excerpt(text: string, maxLength: number): string {
+  const spaced = /^\s*[{[]/.test(text) ? text.replace(JSON_TOKEN, (word) => (word === "," || word === ":" ? `${word} ` : word)) : text;
+  if (spaced.length <= maxLength) return spaced;
+  const space = spaced.lastIndexOf(" ", maxLength);
+  return `${spaced.slice(0, space > maxLength / 2 ? space + 1 : maxLength)}…`;
+}
+
 /** Returns a duration in its two largest units, such as "7 min 37 s". */
 export function timeSpan(ms: number): string {
   const seconds = Math.ceil(ms / 1000);

@@ -15,6 +15,11 @@ export function openLink(open: string): string {
   return page.link({ ...without(DETAIL), open });
 }
 
+/** Returns a link that steps through a stream in the Events view, starting at a revision or else at the last event. */
+export function stepLink(stream: string, revision = ""): string {
+  return page.link({ walk: stream, revision }, "events");
+}
+
 /** Sends the URLs of release 0.2.0, which showed data in three views, to the Data view. */
 export function followOldLink() {
   const old = ["prefix", "key", "stream", "from", "position", "at"];

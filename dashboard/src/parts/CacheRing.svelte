@@ -2,7 +2,8 @@
 <script lang="ts" module>
   import type { Reply } from "../api/feed";
   import type { Answer } from "../page.svelte";
-  import { ringState, type Episode, type RingState, type Shard } from "../api/ring";
+  import { awaitedNodes, isDue, locate, ringState, type RingState, type Shard } from "../api/ring";
+  import type { Episode } from "../api/ringNarration";
 
   function warningFor({ nodes, observer }: RingState): string {
     const voters = nodes.filter((node) => node.isVoter);
@@ -23,7 +24,9 @@
   import { health } from "../health.svelte";
   import { page } from "../page.svelte";
   import { ringHistory } from "../ringHistory.svelte";
+  import { list } from "../trace/words";
   import Help from "./Help.svelte";
+  import KeyLookup from "./KeyLookup.svelte";
   import Legend from "./Legend.svelte";
   import Player, { closeReplay, selectedStep, startReplay } from "./Player.svelte";
   import Ring from "./Ring.svelte";
@@ -58,15 +61,25 @@
   const latest = $derived(ringHistory.episodes.at(-1));
 
   const howMany = (wanted: (shard: Shard) => boolean) => ring.shards.filter(wanted).length;
+  const awaited = $derived([...new Set(ring.shards.flatMap((shard) => awaitedNodes(ring, shard)))]);
+  const summary = $derived(
+    [
+      `${howMany((shard) => isDue(ring, shard))} to move${awaited.length ? " now" : ""}`,
+      `${howMany((shard) => shard.isUnavailable)} unavailable`,
+      `${howMany((shard) => shard.isDegraded)} under-replicated`,
+      ...(awaited.length ? [`${howMany((shard) => shard.isMoving && !isDue(ring, shard))} to move after the return of ${list(awaited)}`] : []),
+    ].join(", "),
+  );
+  const place = $derived(page.param("locate") && ring.shards.length ? locate(page.param("locate"), ring.shards.length) : undefined);
   const timeOfDay = (atMs: number) => new Date(atMs).toTimeString().slice(0, 8);
   const startOf = ({ steps }: Episode) => steps[1].ring.at;
   const rows: Cell[][] = $derived(
-    ring.nodes.map(({ name, health, primaryOf, replicaOf, planned }) => [
+    ring.nodes.map(({ name, health }) => [
       { text: name, isNode: true },
       isOutdated ? lastKnown(health, true) : { text: health, tone: TONES[health] },
-      primaryOf,
-      replicaOf,
-      planned,
+      howMany((shard) => shard.primary === name),
+      howMany((shard) => shard.primary !== name && shard.inSync.includes(name)),
+      howMany((shard) => shard.planned.includes(name)),
     ]),
   );
 </script>
@@ -88,17 +101,18 @@
   </div>
   <div class="halves">
     <div class:outdated={isOutdated}>
-      {#key replayed && step}<Ring {ring} {marked} changed={replayed?.changed} flows={replayed?.flows} />{/key}
+      {#key replayed && step}<Ring {ring} marked={place?.shard ?? marked} keySlot={place?.slot} changed={replayed?.changed} flows={replayed?.flows} />{/key}
       <Legend
         items={[
           { text: "outer circle: the primary's color", color: "var(--faint)", shape: "box" },
           { text: "inner circle: a replica's color", color: "var(--faint)", shape: "line" },
-          { text: "moving", color: "var(--warn)", shape: "line" },
+          { text: "to move", color: "var(--warn)", shape: "line" },
           { text: "unavailable", color: "var(--alarm)", shape: "box" },
         ]}
       />
     </div>
     <div>
+      <KeyLookup {ring} {place} {isOutdated} />
       {#if replayed}
         <p><span class="faint">As seen by {ring.observer} at {timeOfDay(ring.at)}.</span> <strong class="warning">{warningFor(ring)}</strong></p>
       {:else}
@@ -109,10 +123,10 @@
       {/if}
       <p id="ring">
         {#if isKnown}
-          {ring.shards.length} {ring.shards.length === 1 ? "shard" : "shards"}: {howMany((v) => v.isMoving)} moving, {howMany((v) => v.isUnavailable)} unavailable, {howMany((v) => v.isDegraded)} under-replicated
+          {ring.shards.length} {ring.shards.length === 1 ? "shard" : "shards"}: {summary}
         {/if}
       </p>
-      <Table name="Ring" head={["node", "health", "primary of", "in-sync replica of", "planned"]} rows={isKnown ? rows : undefined} />
+      <Table name="Ring" head={["node", "health", "primary of", "replica of", "planned total"]} rows={isKnown ? rows : undefined} />
       {#if episode}
         <h3>Steps</h3>
         <Steps steps={episode.steps} {step} time={(i) => timeOfDay(episode.steps[i].ring.at)} />

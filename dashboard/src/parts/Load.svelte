@@ -136,6 +136,7 @@
               { points: series(points, "errors"), color: "var(--alarm)", isFilled: true, hidesZero: true },
             ]}
             partial={points.map((each) => Boolean(each?.missing.length))}
+            title="Throughput"
             height={48}
             unit="/s"
             clipsBursts
@@ -145,6 +146,7 @@
               { points: series(points, "p99Ms"), color: "var(--edge)" },
               { points: series(points, "p50Ms"), color: "var(--ink)" },
             ]}
+            title={system === "cache" ? "Execution time" : "Latency"}
             height={40}
             unit=" ms"
             clipsBursts

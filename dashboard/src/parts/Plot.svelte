@@ -26,6 +26,7 @@
 <script lang="ts">
   interface Props {
     series: Series[];
+    title?: string;
     height: number;
     unit: string;
     /** Whether a short burst may leave the scale, so that it does not flatten the rest of the line. */
@@ -36,7 +37,7 @@
     partial?: boolean[];
   }
 
-  const { series, height, unit, clipsBursts = false, top, partial = [] }: Props = $props();
+  const { series, title, height, unit, clipsBursts = false, top, partial = [] }: Props = $props();
 
   const values = $derived(series.flatMap(({ points }) => points.flatMap(([, value]) => value ?? [])));
   const max = $derived.by(() => {
@@ -74,6 +75,7 @@
 </script>
 
 <div class="plot" style:height="{height}px" aria-hidden="true">
+  {#if title}<b>{title}</b>{/if}
   <svg viewBox="0 0 1000 100" preserveAspectRatio="none">
     {#each series as each, i (i)}
       {@const all = parts(each)}
@@ -87,7 +89,7 @@
   </svg>
   {#each gaps as [from, to], i (i)}<i class="gap" style:left="{100 * from}%" style:width="{100 * (to - from)}%"></i>{/each}
   {#each clipped as [x], i (i)}<i class="clipped" style:left="{100 * x}%"></i>{/each}
-  {#if peak}<small class:before={peak[0] > 0.5} style:left="{100 * peak[0]}%">peak {measure(peak[1]!)}{unit}</small>{/if}
+  {#if peak}<small class:before={peak[0] > 0.7} style:left="max({100 * peak[0]}%, {title ? 84 : 0}px)">peak {measure(peak[1]!)}{unit}</small>{/if}
   {#if values.length}<span class="top">{measure(max)}{unit}</span><span class="zero">0</span>{/if}
 </div>
 
@@ -101,7 +103,8 @@
   span { font-size: 11px; line-height: 1.2; white-space: nowrap; }
   .top { top: -5px; }
   .zero { bottom: -5px; }
-  i, small { position: absolute; }
+  b { top: -17px; font-size: 11px; font-weight: 600; line-height: 13px; }
+  b, i, small { position: absolute; }
   .gap { bottom: -4px; border-top: 2px dotted var(--warn); }
   .clipped { top: -10px; border: 4px solid transparent; border-bottom: 6px solid var(--faint); translate: -50%; }
   small { top: -16px; padding: 0 12px; color: var(--faint); font-size: 10px; line-height: 12px; white-space: nowrap; }

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { page } from "../page.svelte";
   import { isSimulated, millis } from "../trace/lines";
-  import { isNumbered, type Replay } from "../trace/replay";
+  import { ARRIVAL, isNumbered, type Replay } from "../trace/replay";
   import Group from "./Group.svelte";
   import NodeTable from "./NodeTable.svelte";
   import Player, { closeReplay, selectedStep } from "./Player.svelte";
@@ -20,6 +20,8 @@
     selectedStep(steps.length, page.isLive ? 0 : steps.findLastIndex((_, i) => timeOf(i) <= Number(page.param("t")))),
   );
   const picture = $derived(replay.picture(step, phase));
+  /** While a step's messages travel, the nodes are still as the previous step left them, and so is the sentence. */
+  const drawn = $derived(phase < ARRIVAL ? Math.max(0, step - 1) : step);
   /** A hunt prints the simulation's own times. Other replays count from their first step. */
   const origin = $derived(hasNumbers && isSimulated(picture.t) ? 0 : timeOf(steps.length > 1 && page.param("replay").match(/^\d/) ? 1 : 0));
   const elapsed = (t: number) => millis(Math.max(0, t - origin));
@@ -38,15 +40,15 @@
   title={replay.title}
   {step}
   count={steps.length}
-  text={steps[step].text}
-  position={hasNumbers ? `Line ${steps[step].number} of ${steps.at(-1)?.number}` : `Step ${step + 1} of ${steps.length}`}
+  text={steps[drawn].text}
+  position={hasNumbers ? `Line ${steps[drawn].number} of ${steps.at(-1)?.number}` : `Step ${drawn + 1} of ${steps.length}`}
   bind:phase
   {close}
 >
   {#if !page.param("scene") && !hasNumbers}<button class="small" onclick={inspect}>Inspect messages</button>{/if}
   <SaveButton {replay} />
 </Player>
-<Group {picture} isLive={false} actors={steps[step].nodes}>
+<Group {picture} isLive={false} actors={steps[drawn].nodes}>
   <time>at {elapsed(picture.t)}</time>
 </Group>
 <div class="wide cards">
@@ -58,10 +60,10 @@
         index 3 with term 2.
       </p>
     {/if}
-    <Steps {steps} {step} time={(i) => elapsed(timeOf(i))} />
+    <Steps {steps} step={drawn} time={(i) => elapsed(timeOf(i))} />
   </section>
   {#if question}
-    <Question {question} choices={timeline.notes.filter((note) => note.type === "choice")} line={steps[step].number} />
+    <Question {question} choices={timeline.notes.filter((note) => note.type === "choice")} line={steps[drawn].number} />
   {/if}
 </div>
 <NodeTable moment={picture.moment} isLive={false} />

@@ -22,9 +22,10 @@
     const together = recent.filter(({ t }) => newest - t < 5_000_000);
     return together.find(({ group }) => group === page.group) ?? together[0];
   });
-  const episode = $derived(ringHistory.episodes.at(-1));
-  const hasRingFailover = $derived(
-    episode?.steps.some(({ kind, ring }) => kind === "failover" && ring.at * 1000 > dismissedAt && isRecent(ring.at)),
+  const episode = $derived(
+    ringHistory.episodes.findLast(({ steps }) =>
+      steps.some(({ kind, ring }) => kind === "failover" && ring.at * 1000 > dismissedAt && isRecent(ring.at)),
+    ),
   );
 
   function isRecent(atMs: number): boolean {
@@ -38,8 +39,9 @@
   $effect(() => ringHistory.follow());
 </script>
 
-{#if (offered || hasRingFailover) && !page.isReplaying}
-  <aside class="callout row" aria-label="Failover">
+<!-- The bar is always there, so that an offer neither covers the view nor moves a control from under the pointer. -->
+{#if (offered || episode) && !page.isReplaying}
+  <aside class="bar" aria-label="Failover">
     <p>
       {#if offered}
         <strong>{groupName(offered.group)}: {offered.node} was elected for term {offered.term}.</strong>
@@ -48,22 +50,27 @@
       {/if}
     </p>
     {#if offered}
-      <button class="primary" onclick={() => startReplay("raft", { group: offered.group, replay: `${offered.t}` })}>Replay the election</button>
+      <button class="primary small" onclick={() => startReplay("raft", { group: offered.group, replay: `${offered.t}` })}>Replay the election</button>
     {/if}
-    {#if hasRingFailover}
-      <button onclick={() => startReplay("cache", { ring: `${episode?.id}` })}>Replay the ring</button>
+    {#if episode}
+      <button class="small" onclick={() => startReplay("cache", { ring: `${episode.id}` })}>Replay the ring</button>
     {/if}
-    <button class="quiet" onclick={dismiss}>Dismiss</button>
+    <button class="quiet small" onclick={dismiss}>Dismiss</button>
+  </aside>
+{:else if !page.hello?.file}
+  <aside class="bar idle faint" aria-label="Replays">
+    {page.isReplaying ? "This is a replay, not the live cluster." : "After a failover, its replay is offered here."}
   </aside>
 {/if}
 
 <style>
-  aside { --tone: var(--link); --tone-soft: var(--link-soft); margin: 0; pointer-events: auto; }
-  aside { box-shadow: 0 2px 14px #0004; }
-  p { margin: 0 8px 0 0; }
+  .bar { display: flex; gap: 8px; align-items: center; height: 36px; padding: 0 max(24px, 50vw - 716px); }
+  .bar { margin-bottom: -10px; background: var(--link-soft); font-size: 13px; white-space: nowrap; }
+  .idle { background: none; }
+  p { margin: 0 8px 0 0; overflow: hidden; text-overflow: ellipsis; }
 
   @media (max-width: 600px) {
-    aside { gap: 6px; font-size: 12px; }
-    button { padding-inline: 6px; }
+    .bar { gap: 6px; margin-bottom: -6px; padding: 0 10px; }
+    p { display: none; }
   }
 </style>

@@ -1,12 +1,13 @@
 <!-- The event store: its size, the consumers that follow it, and the latest events. -->
 <script lang="ts">
   import { ago } from "../api/freshness";
-  import { localTime } from "../data/format";
-  import { dataLink } from "../data/links";
+  import { excerpt, localTime } from "../data/format";
+  import { dataLink, stepLink } from "../data/links";
   import { eventsWarning } from "../data/sources";
   import { count, page, polled } from "../page.svelte";
   import Help from "../parts/Help.svelte";
   import Status from "../parts/Status.svelte";
+  import StreamSteps from "../parts/StreamSteps.svelte";
   import Table, { lastKnown, type Cell, type Tone } from "../parts/Table.svelte";
   import Totals from "../parts/Totals.svelte";
   import { majority } from "../api/present";
@@ -28,6 +29,9 @@
   const TONES: Record<string, Tone> = { running: "ok", stopped: "neutral", unknown: "neutral", failed: "alarm" };
 
   const events = polled<Event[]>("events", () => ({}), 1000, () => page.sourceFor("events"));
+
+  /** Checkpoints, metadata and other system records are listed only in the Data view. */
+  const latest = $derived(events.value?.filter(({ stream, type }) => !stream.startsWith("$") && !type.startsWith("$")));
 
   const led = $derived(majority(page.present("events")).map((node) => node.name));
   const fresh = $derived(page.statistics.filter((node) => node.isFresh));
@@ -95,8 +99,8 @@
 
   function eventRow({ position, stream, revision, type, data, createdMs }: Event): Cell[] {
     const link = { text: position, href: dataLink({ store: "events", open: `${position}` }) };
-    const start = data.slice(0, SHOWN_CHARACTERS) + (data.length > SHOWN_CHARACTERS ? "…" : "");
-    return [link, type, toStream(stream), Number.isSafeInteger(revision) ? revision : "", localTime(createdMs), start];
+    const number = Number.isSafeInteger(revision) ? `${revision}` : "";
+    return [link, type, { text: stream, href: stepLink(stream, number) }, number, localTime(createdMs), excerpt(data, SHOWN_CHARACTERS)];
   }
 </script>
 
@@ -116,6 +120,7 @@
     }}
   />
 </section>
+<StreamSteps />
 <section class="double consumers">
   <h2>Persistent subscriptions</h2>
   <p class="faint">Lag counts the events that a group has yet to process. A message that keeps failing is parked.</p>
@@ -145,8 +150,8 @@
   <Table
     name="Events"
     head={["position", "type", "stream", "revision", "time", "data"]}
-    rows={events.value?.slice(0, SHOWN_EVENTS).map(eventRow)}
-    empty="The store has no events yet."
+    rows={latest?.slice(0, SHOWN_EVENTS).map(eventRow)}
+    empty={events.value?.length ? "The latest records are all system events." : "The store has no events yet."}
   />
 </section>
 
