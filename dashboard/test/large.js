@@ -31,6 +31,7 @@ const answers = {
   "/api/ring": ["nodes", names.map(node), "vnodes", Array.from({ length: 256 }, (_, i) => vnode(i))],
   "/api/data/keys": { items: [], next: "", total: 1_000_000 },
   "/api/events": [],
+  "/api/data/stream": { stream: "", snapshots: [] },
 };
 
 function feed(response) {
