@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
           + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
           + " --suites names them, the additional suites run one round, without the earlier release.",
-      "The suites first-lock, locks,"
+      "The suites first-lock, locks, api-lock (the lock of embedded members, from their start),"
           + " test-cluster, kv-5 and cache-cluster-5 (five nodes) and events-postgres (the"
           + " toolkit's log in PostgreSQL) run only if --suites names them."
     },
@@ -127,6 +127,8 @@ final class AllCommand implements Callable<Integer> {
       List.of(
           new Preset("first-lock", FirstLockCommand::new, "", "", ""),
           new Preset("locks", LocksCommand::new, "", "", ""),
+          new Preset(
+              "api-lock", ApiCommand::new, "--against=curator;--rows=lock;--threads=1", "", ""),
           new Preset("test-cluster", TestClusterCommand::new, "", "", ""),
           new Preset(
               "kv-5", KvCommand::new, "--nodes=5;--clients=100;--first=0", "", "--keys=1000"),

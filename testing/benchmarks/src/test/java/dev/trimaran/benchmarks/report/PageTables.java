@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,15 +34,19 @@ record PageTables(Results results) {
           "hazelcast",
           "Hazelcast",
           "curator",
-          "Curator",
-          SuiteResult.RELEASED,
-          "Release");
+          "Curator");
 
   private record Headline(String title, String suite, String row, Phase phase) {}
 
+  /** This suite has the same baseline as "events", so its table shows only the ratios to it. */
+  private static final String REPEATED_BASELINE = "events-postgres";
+
+  private static final String LOCK = "lock and unlock, 1 thread";
   private static final String CLUSTER_SET = "SET 64 B, pipeline 16, RF 2";
   private static final List<Headline> HEADLINES =
       List.of(
+          new Headline("Lock and unlock, three embedded members", "api-lock", LOCK, COLD),
+          new Headline("Lock and unlock, a client of three servers", "locks", LOCK, COLD),
           new Headline(
               "Key-value reads, 100 clients", "kv", "linearizable read, 100 clients", WARM),
           new Headline("Key-value puts, 100 clients", "kv", "put, 100 clients", WARM),
@@ -59,7 +64,7 @@ record PageTables(Results results) {
 
   private record Column(String title, Function<Comparison, String> cell) {}
 
-  /** Replaces each block of a page. A block names a suite, "headlines" or "machine". */
+  /** Replaces each block of a page. A block names a suite, "headlines", "machine" or "alone". */
   String update(String page) {
     return BLOCK
         .matcher(page)
@@ -72,6 +77,7 @@ record PageTables(Results results) {
     return switch (name) {
       case "machine" -> "The run: " + results.machine() + ".\n";
       case "headlines" -> headlines();
+      case "alone" -> withoutCompetitor();
       default -> tables(suite(name));
     };
   }
@@ -95,16 +101,33 @@ record PageTables(Results results) {
               .findFirst()
               .orElseThrow();
       Spread ratio = requireNonNull(first.ratios().get(headline.phase()));
-      if (ratio.min() <= 1 && ratio.max() >= 1) {
-        throw new AssertionError(headline + " shows no difference; choose another row");
-      }
+      boolean isUnclear = ratio.min() <= 1 && ratio.max() >= 1;
       out.append(
           line(
               List.of(
                   headline.title(),
                   headline.phase() == WARM ? "Warm" : headline.phase().label(suite.firstSeconds()),
                   product(suite, first.baseline()),
-                  suite.ratioText(first, headline.phase()))));
+                  suite.ratioText(first, headline.phase())
+                      + (isUnclear ? ", no clear difference" : ""))));
+    }
+    return out.toString();
+  }
+
+  /** Returns the absolute results of the suites in which only Trimaran ran. */
+  private String withoutCompetitor() {
+    var out = new StringBuilder(header(List.of("Suite", "Measurement", "Median", "Range")));
+    for (SuiteResult suite : results.suites()) {
+      for (Row row : suite.programs().size() == 1 ? suite.rows() : List.<Row>of()) {
+        for (Metric metric : row.compared()) {
+          Spread values = suite.spread(row.name(), WARM, suite.subject(), metric);
+          String label = new Comparison(row.name(), metric, "", "", 0, 0, new TreeMap<>()).label();
+          String range = metric.format(values.min()) + " to " + metric.format(values.max());
+          out.append(
+              line(
+                  List.of("`" + suite.name() + "`", label, metric.format(values.median()), range)));
+        }
+      }
     }
     return out.toString();
   }
@@ -112,8 +135,8 @@ record PageTables(Results results) {
   private static String tables(SuiteResult suite) {
     List<String> baselines = new ArrayList<>(suite.programs().keySet());
     baselines.removeFirst();
-    if (baselines.size() > 1) {
-      baselines.remove(SuiteResult.RELEASED);
+    if (baselines.contains(SuiteResult.RELEASED)) {
+      throw new AssertionError("the manual compares only products; run without --released");
     }
     return String.join("\n", baselines.stream().map(baseline -> table(suite, baseline)).toList());
   }
@@ -125,7 +148,9 @@ record PageTables(Results results) {
     for (Comparison row : rows) {
       out.append(line(columns.stream().map(column -> column.cell().apply(row)).toList()));
       String floor = suite.medianText(row.row(), WARM, row.program(), Metric.FLOOR);
-      if (row.metric() == Metric.PER_SECOND && !floor.isEmpty()) {
+      if (row.metric() == Metric.PER_SECOND
+          && !floor.isEmpty()
+          && !suite.name().equals(REPEATED_BASELINE)) {
         List<String> cells = new ArrayList<>(List.of(row.row() + ": p50 (floor: " + floor + ")"));
         cells.add(suite.medianText(row.row(), WARM, row.program(), Metric.P50));
         cells.add(suite.medianText(row.row(), WARM, baseline, Metric.P50));
@@ -150,6 +175,9 @@ record PageTables(Results results) {
     columns.add(new Column("Trimaran", row -> row.metric().format(row.value())));
     columns.add(
         new Column(product(suite, baseline), row -> row.metric().format(row.baselineValue())));
+    if (suite.name().equals(REPEATED_BASELINE)) {
+      columns.removeLast();
+    }
     for (Phase phase : Phase.values()) {
       columns.add(
           new Column(phase.label(suite.firstSeconds()), row -> ratio(suite, row, phase, pairs)));
