@@ -26,9 +26,6 @@ abstract class MixedCommand implements Callable<Integer> {
   /** The default of the servers' {@code --election-timeout-ms}. */
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-  /** Moving the cache's shards can delay writes for more than an election timeout on two cores. */
-  private static final Duration HANDOVER_PAUSE = Duration.ofSeconds(3);
-
   /** The values of {@code --faults}. */
   enum Choice {
     KILL,
@@ -63,8 +60,7 @@ abstract class MixedCommand implements Callable<Integer> {
       paramLabel = "MS",
       description =
           "Longest time for which a system may acknowledge no write in a run without faults other"
-              + " than membership changes, in milliseconds (default: 1000, the election timeout,"
-              + " or 3000 if the members change).")
+              + " than membership changes, in milliseconds (default: 1000, the election timeout).")
   private @Nullable Duration maxPause;
 
   @Option(
@@ -95,8 +91,6 @@ abstract class MixedCommand implements Callable<Integer> {
     Checks.argument(
         maxPause == null || faults.isEmpty(),
         "--max-pause applies only to a run without faults; add --faults none");
-    boolean keepsMembers = script instanceof Script.Random random && !random.changesMembers();
-    Duration defaultPause = keepsMembers ? ELECTION_TIMEOUT : HANDOVER_PAUSE;
     return new MixedPlan(
         Program.server(options.launcher).with(flags),
         script,
@@ -104,7 +98,7 @@ abstract class MixedCommand implements Callable<Integer> {
         faults,
         options.every(),
         pace,
-        maxPause == null ? defaultPause : maxPause,
+        maxPause == null ? ELECTION_TIMEOUT : maxPause,
         options.seed,
         keep,
         options.directory);

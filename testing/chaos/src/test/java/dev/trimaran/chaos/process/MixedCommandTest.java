@@ -38,15 +38,9 @@ class MixedCommandTest {
 
   @Test
   void aRunWithoutFaultsMayPauseForOneElectionTimeout() {
-    MixedPlan plan = plan(new MixedCommand.All(), "--faults", "none");
+    MixedPlan plan = plan(new MixedCommand.Members(), "--faults", "none");
     assertThat(plan.faults()).isEmpty();
     assertThat(plan.maxPause()).isEqualTo(Duration.ofSeconds(1));
-  }
-
-  @Test
-  void aMembershipChangeMayPauseForAHandover() {
-    assertThat(plan(new MixedCommand.Members(), "--faults", "none").maxPause()).hasSeconds(3);
-    assertThat(plan(new MixedCommand.All(), "--faults", "members").maxPause()).hasSeconds(3);
   }
 
   @Test
