@@ -67,7 +67,8 @@ record ClusterTopology(List<SlotRange> ranges, List<Shard> shards) {
     static Endpoint of(RingNode node) {
       NodeFacts facts = node.facts();
       String address = facts.cluster();
-      String host = address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
+      String host =
+          address.substring(0, address.lastIndexOf(':')).replace("[", "").replace("]", "");
       return new Endpoint(
           idOf(facts), host, Integer.parseInt(portOf(address)), portOf(facts.bus()), node.run());
     }

@@ -61,7 +61,8 @@ final class ClusterErrors {
   private ClusterErrors() {}
 
   static CommandException moved(int slot, NodeFacts to) {
-    return new CommandException("MOVED " + slot + " " + to.cluster().replaceAll("[\\[\\]]", ""));
+    String address = to.cluster().replace("[", "").replace("]", "");
+    return new CommandException("MOVED " + slot + " " + address);
   }
 
   static byte[] bytes(CommandException error) {
