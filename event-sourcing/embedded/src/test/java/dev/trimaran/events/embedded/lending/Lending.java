@@ -36,7 +36,8 @@ final class Lending {
 
   record Returned(String loan) implements Event {}
 
-  record Fined(String loan) implements Event {}
+  /** The lease does not tell who decided: release 0.4.0 fires deadlines after it has lost it. */
+  record Fined(String loan, boolean byEarlierRelease) implements Event {}
 
   private Lending() {}
 
@@ -54,7 +55,10 @@ final class Lending {
     return pool;
   }
 
-  /** Takes the log and the database's URL, and runs until its standard input is closed. */
+  /**
+   * Takes the log, the database's URL, and whether the jars are those of the earlier release. Runs
+   * until its standard input is closed.
+   */
   public static void main(String[] args) throws IOException {
     DataSource database = pool(args[1]);
     EventStore store = open(args[0]);
@@ -82,7 +86,7 @@ final class Lending {
         .start();
     try (store;
         var unusedLoans = projector.async(loans, 2);
-        var unusedFines = store.worker(fines()).start()) {
+        var unusedFines = store.worker(fines(Boolean.parseBoolean(args[2]))).start()) {
       System.out.println("started");
       System.in.readAllBytes();
     }
@@ -104,7 +108,7 @@ final class Lending {
     }
   }
 
-  private static ProcessDefinition<Integer, Event> fines() {
+  private static ProcessDefinition<Integer, Event> fines(boolean isEarlierRelease) {
     Decider<Input<Event>, Integer, Action> decider =
         Decider.of(
             0,
@@ -112,7 +116,7 @@ final class Lending {
                 switch (input) {
                   case Input.Happened(Lent lent) -> List.of(new Action.Remind("due", PERIOD));
                   case Input.Expired(String loan, String deadline) ->
-                      List.of(new Action.Send(loan, new Fined(loan)));
+                      List.of(new Action.Send(loan, new Fined(loan, isEarlierRelease)));
                   default -> List.of(new Action.End());
                 },
             (state, action) -> state);

@@ -86,7 +86,7 @@ final class WorkersCheck implements AutoCloseable {
     check(KILLS + " kills");
     replaceBoth(earlierJars);
     check("rollback");
-    assertThat(isEarlierReleaseActive(Long.MAX_VALUE)).isTrue();
+    assertThat(isEarlierReleaseActive()).isTrue();
   }
 
   private void replaceBoth(String jars) throws Exception {
@@ -105,7 +105,7 @@ final class WorkersCheck implements AutoCloseable {
     List<String> command = new ArrayList<>(ChildJvm.java(Lending.class.getName(), "256m"));
     int classPath = command.indexOf("-cp") + 1;
     command.set(classPath, jars + command.get(classPath));
-    command.addAll(List.of(log, database.url()));
+    command.addAll(List.of(log, database.url(), String.valueOf(!jars.isEmpty())));
     Path output = Files.createTempFile(directory, "instance", ".log");
     instances.add(
         new ProcessBuilder(command)
@@ -152,20 +152,17 @@ final class WorkersCheck implements AutoCloseable {
         Await.until(
             loan + " is decided",
             () -> store.log().read(Read.stream("process:fines-" + loan).upToDate()).last() >= 1);
-        var fine = new Lending.Fined(loan);
-        Await.until(
-            loan + " is fined", () -> returned.isBefore(due) || store.read(loan).contains(fine));
+        Await.until(loan + " is fined", () -> returned.isBefore(due) || !finesOf(loan).isEmpty());
         Await.asserted(() -> {
           List<String> expected = store.read(loan).stream().map(Object::toString).toList();
           assertThat(rows(db, "loans", loan)).isEqualTo(expected).doesNotHaveDuplicates();
           assertThat(rows(db, "mails", loan)).isEqualTo(expected);
         });
-        boolean isFined = store.read(loan).contains(fine);
-        fines += isFined ? 1 : 0;
-        if (isFined && returned.isBefore(due.minus(MAX_COMMIT_DELAY))) {
-          long decided =
-              store.log().read(Read.stream("process:fines-" + loan)).events().get(1).position();
-          assertThat(isEarlierReleaseActive(decided))
+        List<Lending.Fined> issued = finesOf(loan);
+        assertThat(issued).hasSizeLessThanOrEqualTo(1);
+        fines += issued.size();
+        if (!issued.isEmpty() && returned.isBefore(due.minus(MAX_COMMIT_DELAY))) {
+          assertThat(issued.getFirst().byEarlierRelease())
               .as("%s was returned in time, and only release 0.4.0 may fine that", loan)
               .isTrue();
           wrongFines++;
@@ -177,12 +174,19 @@ final class WorkersCheck implements AutoCloseable {
         phase, loans - first, fines, wrongFines);
   }
 
-  private boolean isEarlierReleaseActive(long position) {
+  private List<Lending.Fined> finesOf(String loan) {
+    return store.read(loan).stream()
+        .filter(Lending.Fined.class::isInstance)
+        .map(Lending.Fined.class::cast)
+        .toList();
+  }
+
+  private boolean isEarlierReleaseActive() {
     var query = new EventQuery(List.of(new EventQuery.Item(List.of("ProcessProgress"), List.of())));
     RecordedEvent lease =
         store
             .log()
-            .read(Read.matching(query).upToDate().backwards().from(position))
+            .read(Read.matching(query).upToDate().backwards().from(Long.MAX_VALUE))
             .events()
             .stream()
             .filter(event -> event.stream().equals("process:fines"))
