@@ -149,6 +149,17 @@ final class AclTest {
   }
 
   @Test
+  void aReadOnlyOrWriteOnlyStarDoesNotCoverTheEmptyKey() {
+    admin.run("ACL SETUSER bob resetkeys %R~*");
+    assertThat(admin.run("ACL DRYRUN bob GET x")).isEqualTo("+OK");
+    assertThat(admin.run("ACL DRYRUN bob GET ")).endsWith("access the '' key");
+    admin.run("ACL SETUSER bob resetkeys %W~*");
+    assertThat(admin.run("ACL DRYRUN bob SET  1")).endsWith("access the '' key");
+    admin.run("ACL SETUSER bob resetkeys ~*");
+    assertThat(admin.run("ACL DRYRUN bob SET  1")).isEqualTo("+OK");
+  }
+
+  @Test
   void onePatternMustAllowAllThatIsDone() {
     admin.run("ACL SETUSER bob +incr %R~n* %W~n1* %R~m %W~m");
     assertThat(admin.run("ACL DRYRUN bob INCR n1")).endsWith("access the 'n1' key");

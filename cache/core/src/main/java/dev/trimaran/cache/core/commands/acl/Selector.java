@@ -29,6 +29,11 @@ final class Selector {
       return new KeyPattern(pattern, read || other.read, write || other.write);
     }
 
+    /** As in Redis, only this pattern covers the empty key, which a star does not match. */
+    boolean isAllKeys() {
+      return read && write && pattern.equals("*");
+    }
+
     String text() {
       return read && write ? "~" + pattern : "%" + (read ? "R" : "W") + "~" + pattern;
     }
@@ -69,7 +74,7 @@ final class Selector {
   }
 
   private boolean allowsAllKeys() {
-    return keys.stream().anyMatch(key -> key.pattern.equals("*") && key.read && key.write);
+    return keys.stream().anyMatch(KeyPattern::isAllKeys);
   }
 
   boolean allows(CommandSpec spec, Arguments request) {
@@ -86,7 +91,7 @@ final class Selector {
   boolean allowsKey(byte[] key, KeyUse use) {
     for (KeyPattern each : keys) {
       boolean sufficient = (each.read || !use.reads()) && (each.write || !use.writes());
-      if (sufficient && matches(each.pattern, key)) {
+      if (each.isAllKeys() || (sufficient && matches(each.pattern, key))) {
         return true;
       }
     }
@@ -115,9 +120,8 @@ final class Selector {
   }
 
   private static boolean matches(String pattern, byte[] text) {
-    return pattern.equals("*")
-        || Pattern.matches(
-            new View().of(pattern.getBytes(StandardCharsets.UTF_8)), new View().of(text));
+    return Pattern.matches(
+        new View().of(pattern.getBytes(StandardCharsets.UTF_8)), new View().of(text));
   }
 
   /**
@@ -174,7 +178,7 @@ final class Selector {
           "Adding a pattern after the * pattern (or the 'allkeys' flag) is not valid and does not"
               + " have any effect. Try 'resetkeys' to start with an empty list of patterns");
     }
-    if (added.pattern.equals("*") && added.read && added.write) {
+    if (added.isAllKeys()) {
       keys.clear();
     }
     for (int i = 0; i < keys.size(); i++) {
