@@ -40,7 +40,7 @@ abstract class LogSession implements Adapter.CallingSession {
   // The load sets these fields. The lease's lane uses them only afterward.
   private HistoryReader reader;
   private long undoneFrom;
-  private long fallback;
+  private ProcessProgress previous;
 
   /** The state that the log has, or null if that is unknown. */
   private WorkerLog.@Nullable State savedState;
@@ -54,6 +54,7 @@ abstract class LogSession implements Adapter.CallingSession {
     writes = new OwnWrites(streams.log(), adapter.lease.lastWrite());
     lease = adapter.lease;
     claimed = lease.progress();
+    previous = claimed;
     Read all = Read.matching(streams.inputs(types));
     // A deadline fires because an event is absent, which a lagging node cannot prove.
     request = streams.kind() == WorkerLog.Kind.PROCESS ? all.upToDate() : all;
@@ -84,7 +85,7 @@ abstract class LogSession implements Adapter.CallingSession {
     timers.removeIf(item -> keys.contains(item.key()));
     unfinished.removeIf(item -> keys.contains(item.key()));
     undoneFrom = progress.undoneFrom();
-    fallback = progress.position();
+    previous = progress.with(progress.owner(), details.withMissed(coverage.missed()));
     boolean isChanged =
         details.dueUs() == 0
             || !aside.isEmpty()
@@ -119,17 +120,7 @@ abstract class LogSession implements Adapter.CallingSession {
     } catch (LostHistoryException e) {
       // The write was conditional on the previous checkpoint, so the log has kept that one.
     }
-    long safe = evidence.fallback();
-    Map<String, Long> missed = new TreeMap<>(details.missed());
-    missed.replaceAll((type, from) -> Math.min(from, safe));
-    return new ProcessProgress(
-        stored.owner(),
-        safe,
-        0,
-        safe,
-        stored.stuck().stream().filter(each -> each.position() < safe).toList(),
-        new ProcessProgress.Details(
-            details.types(), missed, 0, -1, details.inputs(), details.resuming(), List.of(), null));
+    return stored.fallBack();
   }
 
   @Override
@@ -222,8 +213,8 @@ abstract class LogSession implements Adapter.CallingSession {
             checkpoint,
             state,
             hung,
-            new ProcessProgress.Evidence(
-                history, written.isEmpty() ? null : written.getLast(), fallback));
+            previous.evidenceForNext(
+                checkpoint.aside(), history, written.isEmpty() ? null : written.getLast()));
     WorkerLog.State changed = state.equals(savedState) ? null : state;
     savedState = null;
     // The conflict may be with an earlier write of this instance that has arrived late.
@@ -233,7 +224,7 @@ abstract class LogSession implements Adapter.CallingSession {
     }
     savedState = state;
     writes.saved(written, lease.lastWrite());
-    fallback = progress.position();
+    previous = progress;
     return Result.OK;
   }
 

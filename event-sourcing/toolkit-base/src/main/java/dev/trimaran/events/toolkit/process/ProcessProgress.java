@@ -4,8 +4,12 @@ import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.history.History;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,9 +69,51 @@ record ProcessProgress(
    * The basis of the checkpoint. The log can lose it between its verification and the write.
    *
    * @param lastWrite the newest step or command
-   * @param fallback a position from which it is safe to continue in that case
+   * @param fallback the previous checkpoint's position, from which it is safe to continue then
+   * @param missed the previous checkpoint's missed types
+   * @param resumed the previous position of each stuck process that has advanced since
    */
-  record Evidence(@Nullable History history, OwnWrites.@Nullable Write lastWrite, long fallback) {}
+  record Evidence(
+      @Nullable History history,
+      OwnWrites.@Nullable Write lastWrite,
+      long fallback,
+      Map<String, Long> missed,
+      Map<String, Long> resumed) {}
+
+  /** Returns the evidence of the next checkpoint, which lets it fall back to this one. */
+  Evidence evidenceForNext(
+      List<Checkpoint.Aside> nextAside,
+      @Nullable History history,
+      OwnWrites.@Nullable Write lastWrite) {
+    Map<String, Long> resumed = new TreeMap<>();
+    stuck.forEach(each -> resumed.put(each.key(), each.position()));
+    nextAside.forEach(each ->
+        resumed.computeIfPresent(each.key(), (key, from) -> from < each.position() ? from : null));
+    return new Evidence(
+        history, lastWrite, position, Objects.requireNonNull(details).missed(), resumed);
+  }
+
+  /** Undoes all progress since the previous checkpoint, including that behind its position. */
+  ProcessProgress fallBack() {
+    Details stored = Objects.requireNonNull(details);
+    Evidence evidence = Objects.requireNonNull(stored.evidence());
+    long safe = evidence.fallback();
+    Map<String, Long> missed = new TreeMap<>(stored.missed());
+    evidence.missed().forEach((type, from) -> missed.merge(type, from, Math::min));
+    missed.replaceAll((type, from) -> Math.min(from, safe));
+
+    Map<String, Long> resumed = evidence.resumed();
+    List<Stuck> aside = new ArrayList<>(stuck);
+    aside.removeIf(each -> resumed.containsKey(each.key()));
+    resumed.forEach((key, from) -> aside.add(new Stuck(key, from, RESUMING)));
+    aside.removeIf(each -> each.position() >= safe);
+    Map<String, String> inputs = new TreeMap<>(stored.inputs());
+    inputs.keySet().removeAll(resumed.keySet());
+    List<String> resuming =
+        Stream.concat(stored.resuming().stream(), resumed.keySet().stream()).distinct().toList();
+    var earlier = new Details(stored.types(), missed, 0, -1, inputs, resuming, List.of(), null);
+    return new ProcessProgress(owner, safe, 0, safe, aside, earlier);
+  }
 
   /** Returns a free lease with a checkpoint that starts at a position. */
   static ProcessProgress at(long position, List<String> types) {
