@@ -222,6 +222,10 @@ abstract class LogSession implements Adapter.CallingSession {
       verify();
       return Result.REJECTED;
     }
+    // A later checkpoint would hide a loss during this write, so reload this one and fall back.
+    if (!written.isEmpty() && writes.isReplaced(written.getLast())) {
+      return Result.REJECTED;
+    }
     savedState = state;
     writes.saved(written, lease.lastWrite());
     previous = progress;
