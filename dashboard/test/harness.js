@@ -50,7 +50,7 @@ export async function open(url, colorScheme = "light") {
   page.on("console", (message) => {
     // The browser itself reports each request that a dead or cut node has failed.
     const isRequest = message.text().startsWith("Failed to load resource") && page.expectsFailures;
-    if (message.type() === "error" && !isRequest) offences.push(message.text());
+    if (message.type() === "error" && !isRequest) offences.push(`${message.text()} at ${message.location().url}`);
   });
   page.on("request", (request) => {
     // A saved file may load nothing but itself.

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -436,20 +437,21 @@ class DataBrowserTest {
 
   record Sum(int total) {}
 
+  private static final Decider<Integer, Sum, Added> RULES =
+      Decider.of(
+          new Sum(0),
+          (count, sum) -> IntStream.range(0, count).mapToObj(Added::new).toList(),
+          (sum, added) -> new Sum(sum.total() + added.amount()));
+
   @Test
   void aStepThroughAStreamShowsTheToolkitsSnapshot() throws IOException {
-    Decider<Integer, Sum, Added> rules =
-        Decider.of(
-            new Sum(0),
-            (count, sum) -> IntStream.range(0, count).mapToObj(Added::new).toList(),
-            (sum, added) -> new Sum(sum.total() + added.amount()));
     var log = RemoteEventLog.connect(requireNonNull(node.events()).address().toString());
     var snapshots = Snapshots.of(Sum.class, SnapshotPolicy.everyEvents(1000));
     try (var store = EventStore.over(log, JsonEvents.of(Added.class)).keeping(snapshots)) {
-      store.handle("sum-1", rules, 1);
-      store.handle("long-sum-1", rules, 5);
-      assertThat(store.snapshot("long-sum-1", rules)).isTrue();
-      store.handle("long-sum-1", rules, 25);
+      store.handle("sum-1", RULES, 1);
+      store.handle("long-sum-1", RULES, 5);
+      assertThat(store.snapshot("long-sum-1", RULES)).isTrue();
+      store.handle("long-sum-1", RULES, 25);
 
       JsonNode latest = ok("GET data/stream");
       assertThat(latest.get("stream").asString()).isEqualTo("long-sum-1");
@@ -464,12 +466,39 @@ class DataBrowserTest {
 
       ok("POST data/stream/delete", "stream", "long-sum-1");
       assertThat(ok("GET data/stream", "stream", "long-sum-1").has("event")).isFalse();
-      store.handle("long-sum-1", rules, 1);
+      store.handle("long-sum-1", RULES, 1);
       JsonNode recreated = ok("GET data/stream", "stream", "long-sum-1", "revision", "0");
       assertThat(recreated.at("/event/revision").asString()).isEqualTo("30");
       assertThat(recreated.get("snapshots")).isEmpty();
     }
     assertRejected(400, "system stream", "GET data/stream", "stream", "$users");
+  }
+
+  @Test
+  @Tag("slow")
+  void eventsCanBeReadWhileOthersAreAppended(@TempDir Path directory) throws IOException {
+    int other = FreePorts.pick();
+    try (RunningRoles busy = start(directory, other, Map.of(), "--roles=events")) {
+      busy.ready().join();
+      String address = requireNonNull(busy.events()).address().toString();
+      var appends =
+          CompletableFuture.runAsync(() -> appendBatches(address), Thread::startVirtualThread);
+      do {
+        for (String route : List.of("events", "streams", "data/events", "data/stream")) {
+          Response response = http(other, "GET /api/" + route + "?stream=absent", "", "");
+          assertThat(response.status()).as("%s: %s", route, response.body()).isEqualTo(200);
+        }
+      } while (!appends.isDone());
+      appends.join();
+    }
+  }
+
+  private static void appendBatches(String address) {
+    try (var store = EventStore.over(RemoteEventLog.connect(address), JsonEvents.of(Added.class))) {
+      for (int i = 0; i < 100; i++) {
+        store.handle("sum-" + i, RULES, 500);
+      }
+    }
   }
 
   @Test

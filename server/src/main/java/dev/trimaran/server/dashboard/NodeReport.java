@@ -102,7 +102,7 @@ final class NodeReport {
 
   private void addEvents(Map<String, Object> next) throws InterruptedException {
     EventServer server = systems.events();
-    if (server == null || !server.parts().reader().isReady()) {
+    if (server == null) {
       return;
     }
     next.put("events", server.parts().reader().nextPosition());

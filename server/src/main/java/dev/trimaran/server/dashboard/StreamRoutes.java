@@ -67,7 +67,6 @@ record StreamRoutes(EventServer.Parts store) {
    */
   Object streams(Request request) throws IOException, RejectedRequestException {
     long from = request.number("from", Long.MAX_VALUE);
-    requireReady();
     return store
         .links()
         .readLinks("$streams", from, Direction.BACKWARDS, MAX_PAGE_EVENTS, MAX_PAGE_BYTES)
@@ -106,15 +105,8 @@ record StreamRoutes(EventServer.Parts store) {
     return chain;
   }
 
-  EventReader reader() throws RejectedRequestException {
-    requireReady();
+  EventReader reader() {
     return store.reader();
-  }
-
-  private void requireReady() throws RejectedRequestException {
-    if (!store.reader().isReady()) {
-      throw new RejectedRequestException(503, "the event store of this node is starting");
-    }
   }
 
   static String idOf(RecordedEvent event) {

@@ -71,7 +71,7 @@ record StreamSteps(StreamRoutes streams) {
   }
 
   /** Returns the stream of the latest snapshot, or else a recently written stream, or else "". */
-  private String suggestion() throws IOException, RejectedRequestException {
+  private String suggestion() throws IOException {
     var recent =
         streams
             .reader()
@@ -85,8 +85,7 @@ record StreamSteps(StreamRoutes streams) {
   }
 
   /** Returns the event with its neighbors, or alone if the neighbors are too large to read. */
-  private List<RecordedEvent> nearby(RecordedEvent event, long last)
-      throws IOException, RejectedRequestException {
+  private List<RecordedEvent> nearby(RecordedEvent event, long last) throws IOException {
     long from =
         Math.max(0, Math.min(event.revision() - NEARBY_EVENTS / 2, last + 1 - NEARBY_EVENTS));
     EventReader reader = streams.reader();
@@ -112,7 +111,7 @@ record StreamSteps(StreamRoutes streams) {
   }
 
   private void addSnapshot(String key, List<RecordedEvent> nearby, List<Object> snapshots)
-      throws IOException, RejectedRequestException {
+      throws IOException {
     EventReader reader = streams.reader();
     String stream = nearby.getFirst().stream();
     String name = "snapshot-" + key + "-" + stream;
