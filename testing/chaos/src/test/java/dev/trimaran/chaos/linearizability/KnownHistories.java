@@ -2,6 +2,7 @@ package dev.trimaran.chaos.linearizability;
 
 import dev.trimaran.chaos.history.History;
 import dev.trimaran.chaos.specification.KeyValueSpecification;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -98,6 +99,12 @@ final class KnownHistories {
   }
 
   static Verdict judge(History history) {
-    return new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT).check(history);
+    return checker(Budget.DEFAULT.configurations()).check(history);
+  }
+
+  /** Limits only the search states, so that a verdict does not depend on the machine's speed. */
+  static LinearizabilityChecker<?> checker(long maxStates) {
+    return new LinearizabilityChecker<>(
+        new KeyValueSpecification(), new Budget(maxStates, Duration.ofDays(1)));
   }
 }

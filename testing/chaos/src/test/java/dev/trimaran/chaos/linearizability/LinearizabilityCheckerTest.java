@@ -7,9 +7,7 @@ import dev.trimaran.chaos.history.Answer;
 import dev.trimaran.chaos.history.Command;
 import dev.trimaran.chaos.history.History;
 import dev.trimaran.chaos.history.HistoryRecorder;
-import dev.trimaran.chaos.specification.KeyValueSpecification;
 import dev.trimaran.testsupport.Seeds;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -60,23 +58,24 @@ class LinearizabilityCheckerTest {
       script.append(" | b:info | b:put " + i + " | b:info");
     }
     script.append(" | c:get | c:found x");
-    var checker =
-        new LinearizabilityChecker<>(
-            new KeyValueSpecification(), new Budget(10_000, Duration.ofSeconds(30)));
-    Verdict verdict = checker.check(HistoryScript.of(script.toString()));
+    Verdict verdict = KnownHistories.checker(10_000).check(HistoryScript.of(script.toString()));
     assertThat(verdict).isInstanceOf(Verdict.Unknown.class);
     assertThat(verdict.isLegal()).isFalse();
   }
 
+  /** The number of search states is cubic in the number of lost writes, not exponential. */
   @Test
   @Tag("long")
   void manyLostWritesAreCheap() {
+    long pairs = 80;
     StringBuilder script = new StringBuilder("a:put 0 | a:ok @2");
-    for (int i = 1; i < 200; i++) {
+    for (int i = 1; i <= pairs; i++) {
       script.append(" | b:put " + i + " | b:info | b:delete | b:info");
     }
     script.append(" | c:get | c:found 0 @500 mod 2 v 2");
-    Verdict verdict = KnownHistories.judge(HistoryScript.of(script.toString()));
+    Verdict verdict =
+        KnownHistories.checker(pairs * pairs * pairs / 4)
+            .check(HistoryScript.of(script.toString()));
     assertThat(verdict).isInstanceOf(Verdict.Illegal.class);
   }
 
@@ -88,9 +87,7 @@ class LinearizabilityCheckerTest {
         seed -> {
           History history = honest(seed, 20_000, 10, 8, 0.01);
           Verdict verdict =
-              new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT)
-                  .inParallel()
-                  .check(history);
+              KnownHistories.checker(Budget.DEFAULT.configurations()).inParallel().check(history);
           assertThat(verdict).isInstanceOf(Verdict.Legal.class);
         });
   }

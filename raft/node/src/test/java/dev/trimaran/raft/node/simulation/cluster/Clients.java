@@ -130,8 +130,10 @@ public final class Clients {
         }
       }
     }
+    // Only the search states are limited, so that a seed has the same verdict on every machine.
+    var budget = new Budget(Budget.DEFAULT.configurations(), Duration.ofDays(1));
     Verdict verdict =
-        new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT)
+        new LinearizabilityChecker<>(new KeyValueSpecification(), budget)
             .check(outcomeResolver.settle(recorder.history()));
     if (!verdict.isLegal()) {
       throw new Invariant.Broken("linearizable", verdict.toString());
