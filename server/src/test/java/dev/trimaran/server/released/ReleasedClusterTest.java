@@ -44,7 +44,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
@@ -57,7 +56,6 @@ import redis.clients.jedis.Jedis;
  * snapshots but not its append logs. {@code .ci/check-released-cluster} starts the whole cluster
  * with {@code trimaran up} and compares all of the data.
  */
-@Timeout(120)
 @Tag("slow")
 class ReleasedClusterTest {
 

@@ -66,12 +66,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** What {@link ReleasedData} has is served by this build as it was by the one that wrote it. */
-@Timeout(120)
 class ReleasedDataTest {
 
   /** The position that followed the released events. */

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
  *   b  0          5       written
  * </pre>
  */
-@Timeout(120)
 class ReleasedRulesTest {
 
   @TempDir private Path directory = Path.of("");

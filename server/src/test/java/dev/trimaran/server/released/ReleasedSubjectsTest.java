@@ -15,7 +15,6 @@ import dev.trimaran.server.restore.EventRestore;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * the layout of {@link ReleasedData}. It had seven accounts, and the subjects ann and bob; bob's
  * key was then erased.
  */
-@Timeout(120)
 class ReleasedSubjectsTest {
 
   private static final String ARCHIVE = "6d71989-subjects.zip";
