@@ -31,8 +31,9 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Applications go on with all that they have kept when they are brought to this release. */
 class ReleasedDataTest {
 
-  /** The commits of releases 0.1.0 to 0.4.0. */
-  static final List<String> RELEASES = List.of("94553e1", "6d71989", "528c051", "0bab055");
+  /** The commits of releases 0.1.0 to 0.5.0. */
+  static final List<String> RELEASES =
+      List.of("94553e1", "6d71989", "528c051", "0bab055", "89e8945");
 
   private static final BigDecimal SUM = new BigDecimal("6.023456789012345678");
 

@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.HandlerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerFunction;
 import dev.trimaran.events.toolkit.process.Stuck;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.Quarantined;
@@ -43,11 +44,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
-/** Applications continue with the PostgreSQL databases of release 0.4.0, and repeat no work. */
+/** Applications continue with the PostgreSQL databases of earlier releases, and repeat no work. */
 class ReleasedPostgresIT {
 
-  private static final Path DUMPS = Path.of("src/test/resources/released/0bab055");
+  private static final String RELEASE_0_4 = "0bab055";
+  private static final String RELEASE_0_5 = "89e8945";
+  static final List<String> RELEASES = List.of(RELEASE_0_4, RELEASE_0_5);
+
   private static final Instant AFTER_ALL_DEADLINES = Instant.parse("2300-01-01T00:00:00Z");
 
   /** The position of the last event in the streams {@code order-*}. */
@@ -69,9 +76,12 @@ class ReleasedPostgresIT {
     }
   }
 
-  @Test
-  void readsEventsTagsSnapshotsAndCommandIds() throws Exception {
-    try (EventStore store = ToolLibrary.store(open(restore("postgres")))) {
+  @ParameterizedTest
+  @CsvSource({RELEASE_0_4 + ", 106", RELEASE_0_5 + ", 117"})
+  void readsEventsTagsSnapshotsAndCommandIds(String release, long taggedPosition) throws Exception {
+    EventLog log = open(restore(release, "postgres"));
+    try (EventStore store =
+        release.equals(RELEASE_0_4) ? ToolLibrary.store(log) : ExtendedToolLibrary.store(log)) {
       var replayed = new AtomicInteger();
       assertThat(store.state("dues-m1", ToolLibrary.dues(replayed::incrementAndGet)))
           .isEqualTo(new Dues(321));
@@ -83,8 +93,13 @@ class ReleasedPostgresIT {
 
       var tagged = Read.matching(Query.tagged("member:m2").in(ToolLibrary.EVENTS));
       assertThat(store.log().read(tagged).events())
-          .extracting(RecordedEvent::position, RecordedEvent::stream, it -> it.event().tags())
-          .containsExactly(tuple(106L, "tool-säge", List.of("tool:säge", "member:m2")));
+          .extracting(
+              RecordedEvent::position,
+              RecordedEvent::stream,
+              RecordedEvent::revision,
+              it -> it.event().tags())
+          .containsExactly(
+              tuple(taggedPosition, "tool-säge", 0L, List.of("tool:säge", "member:m2")));
       ToolLibrary.lend(store, "saw", "m3");
       assertThat(store.read("tool-saw")).containsExactly(new Lent("saw", "m1"));
     }
@@ -92,7 +107,7 @@ class ReleasedPostgresIT {
 
   @Test
   void aHandlerAndAProjectionContinueFromTheirCheckpoints() throws Exception {
-    DataSource database = restore("postgres");
+    DataSource database = restore(RELEASE_0_4, "postgres");
     List<String> projected = new CopyOnWriteArrayList<>();
     try (EventStore store = ToolLibrary.store(open(database))) {
       long last = ToolLibrary.lend(store, "drill", "m3");
@@ -113,7 +128,7 @@ class ReleasedPostgresIT {
   @Test
   void processesKeepTheirStateAndDeadlines() throws Exception {
     List<String> streams = List.of("fees-m1", "fees-m2", "fees-m3");
-    try (EventStore store = ToolLibrary.store(open(restore("postgres")))) {
+    try (EventStore store = ToolLibrary.store(open(restore(RELEASE_0_4, "postgres")))) {
       ToolLibrary.lend(store, "drill", "m3");
       try (var worker = store.worker(ToolLibrary.FEES)) {
         StuckWorkers.drain(worker);
@@ -129,8 +144,84 @@ class ReleasedPostgresIT {
   }
 
   @Test
-  void aHandlerRetriesAndSkipsItsStuckStreams() throws Exception {
-    try (EventStore store = EventStore.over(open(restore("stuck")), StuckWorkers.EVENTS)) {
+  void anErasedSubjectStaysErasedAndAnotherCanBeErased() throws Exception {
+    DataSource database = restore(RELEASE_0_5, "postgres");
+    String named =
+        "SELECT stream FROM trimaran.events"
+            + " WHERE position('Ada Kept' IN data) + position('Bo Gone' IN data) > 0";
+    try (EventStore store = ExtendedToolLibrary.store(open(database))) {
+      assertThat(store.state("profile-m9", ExtendedToolLibrary.PROFILE).name()).isEqualTo("erased");
+      assertThat(store.forget("m9")).isFalse();
+      assertThat(store.state("profile-m1", ExtendedToolLibrary.PROFILE).name())
+          .isEqualTo("Ada Kept");
+      assertThat(column(database, named)).as("the event and the snapshot").hasSize(2);
+      assertThat(store.forget("m1")).isTrue();
+    }
+    assertThat(column(database, named)).isEmpty();
+  }
+
+  @Test
+  void aHandlerAndAProjectionRepeatOnlyTheirStuckEvent() throws Exception {
+    DataSource database = restore(RELEASE_0_5, "postgres");
+    String rows = "SELECT tool || ' ' || member FROM loans";
+    assertThat(column(database, rows)).containsExactlyInAnyOrder("rake m5", "saw m1", "säge m2");
+    List<String> projected = new CopyOnWriteArrayList<>();
+    Map<String, String> keys = new ConcurrentHashMap<>();
+    HandlerFunction<Lent> send =
+        (lent, call) -> {
+          calls.add(lent.tool());
+          keys.put(lent.tool(), call.idempotencyKey().toString());
+        };
+    try (EventStore store = ExtendedToolLibrary.store(open(database))) {
+      assertThat(stuckKeys(Projector.admin(database), "loans")).containsExactly("tool-axe");
+      assertThat(stuckKeys(WorkerAdmin.handlers(store.log()), "loan-mail"))
+          .containsExactly("tool-axe");
+      var projector = Projector.of(store.log(), ExtendedToolLibrary.EVENTS, database);
+      var projection = ToolLibrary.loans(projected);
+      projector.retry(projection, "tool-axe");
+      long last = ToolLibrary.lend(store, "drill", "m3");
+      try (var loans = projector.async(projection);
+          var mail = store.handler("loan-mail").on(Lent.class, send).start()) {
+        assertThat(loans.await(last, Await.TIMEOUT)).isTrue();
+        assertThat(mail.await(last, Await.TIMEOUT)).isTrue();
+      }
+    }
+    assertThat(projected).containsExactly("axe", "drill");
+    assertThat(calls).containsExactlyInAnyOrder("axe", "drill");
+    assertThat(keys)
+        .containsEntry("axe", column(database, "SELECT axe_key FROM mail_service").getFirst());
+    assertThat(column(database, rows))
+        .containsExactlyInAnyOrder("axe m4", "drill m3", "rake m5", "saw m1", "säge m2");
+  }
+
+  @Test
+  void onlyProcessesThatHaveNotEndedReachTheirDeadlines() throws Exception {
+    List<String> lent = List.of("fees-m1", "fees-m2", "fees-m3");
+    List<String> returned = List.of("fees-m4", "fees-m5");
+    try (EventStore store = ExtendedToolLibrary.store(open(restore(RELEASE_0_5, "postgres")))) {
+      assertThat(stuckKeys(WorkerAdmin.processes(store.log()), "fees")).containsExactly("axe");
+      ToolLibrary.lend(store, "drill", "m3");
+      try (var worker = store.worker(ExtendedToolLibrary.FEES)) {
+        StuckWorkers.drain(worker);
+        assertThat(worker.retry("axe")).isTrue();
+        assertThat(worker.stuck()).isEmpty();
+      }
+      assertThat(lent).map(store::read).containsOnly(List.of(new Charged(50)));
+      assertThat(returned).map(store::read).containsOnly(List.of(new Charged(50)));
+      try (var worker =
+          store.worker(ExtendedToolLibrary.FEES, StuckWorkers.clockAt(AFTER_ALL_DEADLINES))) {
+        StuckWorkers.drain(worker);
+        assertThat(worker.stuck()).isEmpty();
+      }
+      assertThat(lent).map(store::read).containsOnly(List.of(new Charged(50), new Charged(900)));
+      assertThat(returned).map(store::read).containsOnly(List.of(new Charged(50)));
+    }
+  }
+
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  void aHandlerRetriesAndSkipsItsStuckStreams(String release) throws Exception {
+    try (EventStore store = EventStore.over(open(restore(release, "stuck")), StuckWorkers.EVENTS)) {
       var admin = HandlerAdmin.of(store.log());
       List<Stuck> stuck = admin.status("mail").stuck();
       assertThat(stuck)
@@ -159,10 +250,11 @@ class ReleasedPostgresIT {
     }
   }
 
-  @Test
-  void aHandlerFinishesAStreamThatWasResumingAtACrash() throws Exception {
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  void aHandlerFinishesAStreamThatWasResumingAtACrash(String release) throws Exception {
     HandlerFunction<Ordered> ship = (event, call) -> calls.add(event.id());
-    try (EventStore store = EventStore.over(open(restore("stuck")), StuckWorkers.EVENTS);
+    try (EventStore store = EventStore.over(open(restore(release, "stuck")), StuckWorkers.EVENTS);
         var shipping =
             store.handler("shipping").lease(StuckWorkers.LEASE).on(Ordered.class, ship).start()) {
       assertThat(shipping.await(LAST_ORDER, Await.TIMEOUT)).isTrue();
@@ -170,9 +262,10 @@ class ReleasedPostgresIT {
     assertThat(calls).containsExactly("a3");
   }
 
-  @Test
-  void aProjectionRetriesAndSkipsItsQuarantinedStreams() throws Exception {
-    DataSource database = restore("stuck");
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  void aProjectionRetriesAndSkipsItsQuarantinedStreams(String release) throws Exception {
+    DataSource database = restore(release, "stuck");
     assertThat(Projector.list(database).getFirst().quarantined())
         .allMatch(it -> it.error().contains("rejected"))
         .extracting(Quarantined::stream, Quarantined::revision, Quarantined::position)
@@ -193,10 +286,11 @@ class ReleasedPostgresIT {
         .containsSubsequence("a1", "a2", "a3");
   }
 
-  @Test
-  void stuckProcessesReceiveTheirMissedEventsAndDeadlines() throws Exception {
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  void stuckProcessesReceiveTheirMissedEventsAndDeadlines(String release) throws Exception {
     var reminders = StuckWorkers.reminders(Set.of());
-    try (EventStore store = EventStore.over(open(restore("stuck")), StuckWorkers.EVENTS)) {
+    try (EventStore store = EventStore.over(open(restore(release, "stuck")), StuckWorkers.EVENTS)) {
       try (var worker =
           store.worker(reminders, StuckWorkers.clockAt(StuckWorkers.BETWEEN_DEADLINES))) {
         StuckWorkers.drain(worker);
@@ -224,13 +318,18 @@ class ReleasedPostgresIT {
     }
   }
 
+  private static List<String> stuckKeys(WorkerAdmin admin, String worker) {
+    return admin.status(worker).stuck().stream().map(Stuck::key).toList();
+  }
+
   private static List<String> notes(EventStore store, String order) {
     return store.read("notes-" + order).stream().map(event -> ((Noted) event).input()).toList();
   }
 
-  private static DataSource restore(String dump) throws Exception {
+  private static DataSource restore(String release, String dump) throws Exception {
+    Path file = Path.of("src/test/resources/released", release, dump + ".sql.gz");
     var database = new JdbcDatabase(server.newDatabase());
-    try (var sql = new GZIPInputStream(Files.newInputStream(DUMPS.resolve(dump + ".sql.gz")));
+    try (var sql = new GZIPInputStream(Files.newInputStream(file));
         var connection = database.getConnection();
         var statement = connection.createStatement()) {
       statement.execute(new String(sql.readAllBytes(), UTF_8));

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The application whose database is in {@code postgres.sql.gz}. Stored data depends on its names.
+ * The application whose database of release 0.4.0 is in {@code postgres.sql.gz}. Stored data
+ * depends on its names.
  */
 final class ToolLibrary {
 
@@ -42,8 +43,8 @@ final class ToolLibrary {
   static final Decider<Charge, Dues, Charged> DUES = dues(() -> {});
 
   /** Charges 50 cents for each loan immediately, and 900 cents after 30,000 days. */
-  static final ProcessDefinition<Borrower, Lent> FEES =
-      ProcessDefinition.<Borrower, Lent>of(
+  static final ProcessDefinition<Borrower, Record> FEES =
+      ProcessDefinition.<Borrower, Record>of(
               "fees", Decider.of(new Borrower(""), ToolLibrary::fees, ToolLibrary::remember))
           .follows(Lent.class, Lent::tool)
           .remembers(Borrower.class)
@@ -85,16 +86,17 @@ final class ToolLibrary {
     return store.decide(Query.tagged("tool:" + tool), ONE_LOAN, new Lent(tool, member)).position();
   }
 
-  private static List<Action> fees(Input<Lent> input, Borrower borrower) {
+  private static List<Action> fees(Input<Record> input, Borrower borrower) {
     return switch (input) {
       case Input.Happened(Lent lent) ->
           List.of(
               new Action.Remember(new Borrower(lent.member())),
               new Action.Send("fees-" + lent.member(), new Charge(50)),
               new Action.Remind("due", Duration.ofDays(30_000)));
-      case Input.Expired<Lent> expired ->
+      case Input.Happened<Record> returned -> List.of(new Action.End());
+      case Input.Expired<Record> expired ->
           List.of(new Action.Send("fees-" + borrower.member(), new Charge(900)), new Action.End());
-      case Input.Refused<Lent> refused -> throw new IllegalStateException(refused.toString());
+      case Input.Refused<Record> refused -> throw new IllegalStateException(refused.toString());
     };
   }
 
