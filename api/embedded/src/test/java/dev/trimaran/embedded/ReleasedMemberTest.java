@@ -2,6 +2,8 @@ package dev.trimaran.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.embedded.MemberSamples.Sample;
+import dev.trimaran.embedded.MemberSamples.Shipped;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
@@ -10,87 +12,46 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Timestamp;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the directory of an embedded member of release 0.4.0. The member ran on the default ports,
- * stored the values below through the Java API, and its JVM then halted without closing the member.
+ * Opens the directories of embedded members of releases 0.4.0 and 0.5.0. Each member ran on the
+ * default ports, stored the {@link MemberSamples} through the Java API, and its JVM then halted
+ * without closing the member.
  *
  * <p>On other ports, the member runs without its cache, which would connect to the default port in
  * its stored ownership table. {@code .ci/check-released-cluster} reserves the default ports, and
  * repeats this test with all systems.
  */
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(strings = {"0bab055", "89e8945"})
 class ReleasedMemberTest {
 
-  private static final Path ARCHIVE = Path.of("src/test/resources/released/0bab055.zip");
-  private static final LocalDate DAY = LocalDate.of(2026, 2, 28);
-
+  @SuppressWarnings("NullAway.Init")
   private static EmbeddedMember member;
 
-  enum Size {
-    SMALL,
-    LARGE
+  private final String release;
+
+  ReleasedMemberTest(String release) {
+    this.release = release;
   }
 
-  record Slot(String depot, int shelf, LocalDate day) {}
-
-  record Parcel(
-      String owner,
-      BigDecimal price,
-      Optional<String> note,
-      List<Size> boxes,
-      Map<String, Long> counts,
-      ZonedDateTime sent) {}
-
-  record Shipped(String parcel) {}
-
-  /** A bean whose property is not named like its field. */
-  public static final class Carrier {
-    private String label = "";
-
-    public String getName() {
-      return label;
-    }
-
-    public void setName(String name) {
-      label = name;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Carrier carrier && label.equals(carrier.label);
-    }
-
-    @Override
-    public int hashCode() {
-      return label.hashCode();
-    }
-  }
-
-  @BeforeAll
-  static void start(@TempDir Path directory) throws IOException {
-    unpack(directory);
+  @BeforeParameterizedClassInvocation
+  static void start(String release, @TempDir Path directory) throws IOException {
+    unpack(release, directory);
     MemberBuilder builder =
         EmbeddedMember.builder()
             .directory(directory.resolve("member"))
@@ -107,7 +68,7 @@ class ReleasedMemberTest {
     member = builder.start();
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     if (member != null) {
       member.close();
@@ -116,29 +77,10 @@ class ReleasedMemberTest {
 
   @Test
   void findsMapEntriesUnderTheSameKeys() {
-    var parcel =
-        new Parcel(
-            "Zoë",
-            new BigDecimal("12.50"),
-            Optional.empty(),
-            List.of(Size.LARGE),
-            Map.of("tea", 3L),
-            DAY.atStartOfDay(ZoneId.of("Europe/Berlin")));
-    var carrier = new Carrier();
-    carrier.setName("north");
-    assertOnlyEntry("text", String.class, "a/b ü", Parcel.class, parcel);
-    assertOnlyEntry("numbers", Long.class, -7L, Double.class, 0.1);
-    assertOnlyEntry("ids", UUID.class, new UUID(1, 2), Size.class, Size.SMALL);
-    assertOnlyEntry(
-        "days", LocalDate.class, DAY, Instant.class, Instant.ofEpochSecond(5, 123_456_789));
-    assertOnlyEntry(
-        "stamps",
-        Timestamp.class,
-        new Timestamp(1_000_123),
-        BigDecimal.class,
-        new BigDecimal("1.10"));
-    assertOnlyEntry("slots", Slot.class, new Slot("west", 4, DAY), Carrier.class, carrier);
-    assertOnlyEntry("carriers", Carrier.class, carrier, String.class, "x");
+    MemberSamples.SINCE_0_4.forEach(ReleasedMemberTest::assertOnlyEntry);
+    if (!release.equals("0bab055")) {
+      MemberSamples.SINCE_0_5.forEach(ReleasedMemberTest::assertOnlyEntry);
+    }
   }
 
   @Test
@@ -161,15 +103,26 @@ class ReleasedMemberTest {
     assertThat(handled).containsExactly("second");
   }
 
-  private static <K, V> void assertOnlyEntry(
-      String name, Class<K> keys, K key, Class<V> values, V value) {
-    var map = member.client().map(name, keys, values);
-    assertThat(map.get(key)).as(name).contains(value);
-    assertThat(map.iterator()).toIterable().as(name).containsExactly(Map.entry(key, value));
+  private static <K, V> void assertOnlyEntry(Sample<K, V> sample) {
+    var map = sample.open().apply(member.client());
+    assertThat(map.get(sample.key())).as(sample.name()).get().isEqualTo(sample.value());
+    assertThat(map.iterator())
+        .toIterable()
+        .as(sample.name())
+        .singleElement()
+        .satisfies(entry -> {
+          assertThat(entry.getKey()).isEqualTo(sample.key());
+          assertThat(entry.getValue()).isEqualTo(sample.value());
+        });
+    assertThat(map.replace(sample.key(), sample.value(), sample.value()))
+        .as(sample.name())
+        .isTrue();
+    assertThat(map.size()).as(sample.name()).isOne();
   }
 
-  private static void unpack(Path directory) throws IOException {
-    try (var zip = new ZipInputStream(Files.newInputStream(ARCHIVE))) {
+  private static void unpack(String release, Path directory) throws IOException {
+    Path archive = Path.of("src/test/resources/released", release + ".zip");
+    try (var zip = new ZipInputStream(Files.newInputStream(archive))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         if (entry.isDirectory()) {
           Files.createDirectories(directory.resolve(entry.getName()));

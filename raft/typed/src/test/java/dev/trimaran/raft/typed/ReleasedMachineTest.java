@@ -7,8 +7,10 @@ import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,17 +19,18 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the directories of a single node of release 0.4.0. For {@code shelves}, the node executed
- * three commands on {@link Shelves}, and its JVM halted. For {@code closed}, the release opened a
- * copy of that directory and closed the node, which wrote a snapshot.
+ * Opens the directories of single nodes of releases 0.4.0 and 0.5.0. Each node executed three
+ * commands. A node whose directory ends in {@code closed} was then closed, which wrote a snapshot.
+ * The JVM of the other nodes halted.
  */
 @Tag("slow")
 class ReleasedMachineTest {
 
-  private static final Path ARCHIVE = Path.of("src/test/resources/released/0bab055.zip");
+  private static final List<String> FOUNDERS = List.of("127.0.0.1:7101");
   private static final LocalDate DAY = LocalDate.of(2026, 2, 28);
 
   record Slot(String depot, int shelf, LocalDate day) {}
@@ -43,17 +46,48 @@ class ReleasedMachineTest {
     }
   }
 
+  /** Its state depends on the order of an enum map, which is sorted since release 0.5.0. */
+  static final class Shifts implements TypedMachine<DayOfWeek, String> {
+    private final Map<DayOfWeek, Integer> counts = new EnumMap<>(DayOfWeek.class);
+    private final List<DayOfWeek> earliest = new ArrayList<>();
+
+    @Override
+    public String apply(DayOfWeek day) {
+      counts.merge(day, 1, Integer::sum);
+      earliest.add(counts.keySet().iterator().next());
+      return counts + " " + earliest;
+    }
+  }
+
+  /** Writes the nodes' data into a directory, with the release that is on the class path. */
+  public static void main(String[] directory) throws Exception {
+    for (boolean closes : List.of(true, false)) {
+      var shelves =
+          TypedNode.start(
+              Shelves.class, options(Path.of(directory[0], closes ? "closed" : "shelves")));
+      shelves.execute(new Slot("west", 1, DAY));
+      shelves.execute(new Slot("east", 2, DAY));
+      shelves.execute(new Slot("west", 3, DAY));
+      var shifts =
+          TypedNode.start(
+              Shifts.class, options(Path.of(directory[0], closes ? "shifts-closed" : "shifts")));
+      shifts.execute(DayOfWeek.FRIDAY);
+      shifts.execute(DayOfWeek.TUESDAY);
+      shifts.execute(DayOfWeek.FRIDAY);
+      if (closes) {
+        shelves.close();
+        shifts.close();
+      }
+    }
+    Runtime.getRuntime().halt(0);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"shelves", "closed"})
-  void recoversTheStateAndAcceptsNewCommands(String name, @TempDir Path directory)
+  @CsvSource({"0bab055, shelves", "0bab055, closed", "89e8945, shelves", "89e8945, closed"})
+  void recoversTheStateAndAcceptsNewCommands(String release, String name, @TempDir Path directory)
       throws Exception {
-    unpack(directory);
-    // The cluster ID depends on the founder's address, but the node can listen on another port.
-    NodeOptions options =
-        NodeOptions.of(1, List.of("127.0.0.1:7101"), directory.resolve(name))
-            .withListenAddress("127.0.0.1:" + FreePorts.pick())
-            .withTimeout(Await.TIMEOUT);
-    try (var node = TypedNode.start(Shelves.class, options)) {
+    unpack(release, directory);
+    try (var node = TypedNode.start(Shelves.class, options(directory.resolve(name)))) {
       Map<String, Integer> sorted = node.query(shelves -> Map.copyOf(shelves.sorted));
       List<LocalDate> days = node.query(shelves -> List.copyOf(shelves.days));
       assertThat(sorted).isEqualTo(Map.of("east", 2, "west", 4));
@@ -62,8 +96,26 @@ class ReleasedMachineTest {
     }
   }
 
-  private static void unpack(Path directory) throws IOException {
-    try (var zip = new ZipInputStream(Files.newInputStream(ARCHIVE))) {
+  @ParameterizedTest
+  @ValueSource(strings = {"shifts", "shifts-closed"})
+  void anEnumMapStaysSorted(String name, @TempDir Path directory) throws Exception {
+    unpack("89e8945", directory);
+    try (var node = TypedNode.start(Shifts.class, options(directory.resolve(name)))) {
+      assertThat(node.execute(DayOfWeek.MONDAY))
+          .isEqualTo("{MONDAY=1, TUESDAY=1, FRIDAY=2} [FRIDAY, TUESDAY, TUESDAY, MONDAY]");
+    }
+  }
+
+  /** The cluster ID depends on the founder's address, but the node can listen on another port. */
+  private static NodeOptions options(Path directory) {
+    return NodeOptions.of(1, FOUNDERS, directory)
+        .withListenAddress("127.0.0.1:" + FreePorts.pick())
+        .withTimeout(Await.TIMEOUT);
+  }
+
+  private static void unpack(String release, Path directory) throws IOException {
+    Path archive = Path.of("src/test/resources/released", release + ".zip");
+    try (var zip = new ZipInputStream(Files.newInputStream(archive))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         if (entry.isDirectory()) {
           Files.createDirectories(directory.resolve(entry.getName()));
