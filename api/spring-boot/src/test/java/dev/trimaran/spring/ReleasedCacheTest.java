@@ -20,29 +20,32 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import redis.clients.jedis.Jedis;
 
 /**
- * During a rolling deployment, this build shares its distributed caches with instances of release
- * 0.4.0. The local cache needs no such test, because its entries never leave the process.
+ * During a rolling deployment, this build shares its distributed caches with instances of an
+ * earlier release. The local cache needs no such test, because its entries never leave the process.
  *
- * <p>{@link #main} wrote the file with the jars of 0.4.0 on the class path. Each line has a key and
- * its value as the server stores them, separated by a tab. {@code \xHH} stands for a byte.
+ * <p>{@link #main} wrote each file with the jars of its release on the class path. Each line has a
+ * key and its value as the server stores them, separated by a tab. {@code \xHH} stands for a byte.
  */
 @Tag("slow")
 class ReleasedCacheTest {
 
-  private static final Path RELEASED = Path.of("src/test/resources/released/0bab055/cache.txt");
+  private static final Path RELEASE_0_4 = Path.of("src/test/resources/released/0bab055/cache.txt");
+  private static final Path RELEASE_0_5 = Path.of("src/test/resources/released/89e8945/cache.txt");
   private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]|\\\\");
   private static final Pattern ESCAPE = Pattern.compile("\\\\x(..)");
 
-  /** The caches whose values have the same bytes in both releases. */
+  /** The caches whose values have the same bytes as in release 0.4.0. */
   private static final Set<String> PLAIN =
       Set.of("keys", "text", "bytes", "longs", "doubles", "decimals", "colors");
 
@@ -53,20 +56,37 @@ class ReleasedCacheTest {
   /** Writes the entries of the release on the class path to a file. */
   public static void main(String[] file) throws IOException {
     try (TrimaranCluster started = CLUSTER.start()) {
-      Files.write(Path.of(file[0]), write(started));
+      Files.write(Path.of(file[0]), write(started, allEntries()));
     }
   }
 
   @Test
-  void readsThePlainEntriesOfTheReleaseAndMissesTheOthers() throws IOException {
-    try (Jedis server = connect(CLUSTER)) {
-      server.flushAll();
-      for (String line : Files.readAllLines(RELEASED)) {
-        String[] fields = line.split("\t", -1);
-        server.set(bytes(fields[0]), bytes(fields[1]));
-      }
-    }
-    CacheSamples.application(CLUSTER.redisUri().toString())
+  void readsAllEntriesOfRelease05() throws IOException {
+    load(RELEASE_0_5);
+    application(CLUSTER)
+        .run(context -> {
+          for (Entry entry : allEntries()) {
+            Cache.ValueWrapper found = cache(context, entry).get(entry.key());
+            assertThat(found).as("%s", entry).isNotNull();
+            assertThat(requireNonNull(found).get())
+                .as("%s", entry)
+                .usingRecursiveComparison()
+                .isEqualTo(entry.value());
+          }
+          callMethods(context, () -> fail("the method's result was not found in the cache"));
+        });
+  }
+
+  @Test
+  void writesTheSameBytesAsRelease05() throws IOException {
+    assertThat(write(CLUSTER, allEntries()))
+        .containsExactlyElementsOf(Files.readAllLines(RELEASE_0_5));
+  }
+
+  @Test
+  void readsThePlainEntriesOfRelease04AndMissesTheOthers() throws IOException {
+    load(RELEASE_0_4);
+    application(CLUSTER)
         .run(context -> {
           for (Entry entry : CacheSamples.entries()) {
             Cache.ValueWrapper found = cache(context, entry).get(entry.key());
@@ -88,10 +108,10 @@ class ReleasedCacheTest {
   }
 
   @Test
-  void writesTheSameKeysAndPlainValuesAsTheRelease() throws IOException {
-    assertThat(write(CLUSTER))
+  void writesTheSameKeysAndPlainValuesAsRelease04() throws IOException {
+    assertThat(write(CLUSTER, CacheSamples.entries()))
         .zipSatisfy(
-            Files.readAllLines(RELEASED),
+            Files.readAllLines(RELEASE_0_4),
             (line, released) -> {
               if (PLAIN.contains(released.split("/", -1)[2]) || released.endsWith("\t\\xff")) {
                 assertThat(line).isEqualTo(released);
@@ -104,12 +124,32 @@ class ReleasedCacheTest {
             });
   }
 
-  private static List<String> write(TrimaranCluster cluster) {
+  private static List<Entry> allEntries() {
+    return Stream.concat(CacheSamples.entries().stream(), TypedCacheSamples.entries().stream())
+        .toList();
+  }
+
+  private static ApplicationContextRunner application(TrimaranCluster cluster) {
+    return CacheSamples.application(cluster.redisUri().toString())
+        .withUserConfiguration(TypedCacheSamples.Methods.class);
+  }
+
+  private static void load(Path file) throws IOException {
+    try (Jedis server = connect(CLUSTER)) {
+      server.flushAll();
+      for (String line : Files.readAllLines(file)) {
+        String[] fields = line.split("\t", -1);
+        server.set(bytes(fields[0]), bytes(fields[1]));
+      }
+    }
+  }
+
+  private static List<String> write(TrimaranCluster cluster, List<Entry> entries) {
     try (Jedis server = connect(cluster)) {
       server.flushAll();
-      CacheSamples.application(cluster.redisUri().toString())
+      application(cluster)
           .run(context -> {
-            CacheSamples.entries().forEach(it -> cache(context, it).put(it.key(), it.value()));
+            entries.forEach(it -> cache(context, it).put(it.key(), it.value()));
             callMethods(context, () -> {});
           });
       return server.keys(bytes("*")).stream()
