@@ -16,7 +16,7 @@ import tools.jackson.databind.module.SimpleModule;
 
 /** Golden files that a release wrote keep passing, and keep noticing real changes. */
 @ParameterizedClass
-@ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
+@ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
 class ReleasedGoldenFilesTest {
 
   private static final class Changed {
