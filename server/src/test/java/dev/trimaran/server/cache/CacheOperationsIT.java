@@ -162,8 +162,19 @@ class CacheOperationsIT {
   }
 
   @ParameterizedTest
+  @ValueSource(ints = {1, 256})
+  void aRollingUpgradeFromTheLastReleaseKeepsAllKeys(int vnodes) throws Exception {
+    upgradeFrom(TestProgram.LAST_RELEASE, vnodes);
+  }
+
+  @ParameterizedTest
   @CsvSource({"0.4.0, 1", "0.4.0, 256", "0.3.0, 1", "0.3.0, 256", "0.2.0, 1", "0.2.0, 256"})
-  void aRollingUpgradeKeepsAllKeys(String release, int vnodes) throws Exception {
+  @Tag("older-releases")
+  void aRollingUpgradeFromAnOlderReleaseKeepsAllKeys(String release, int vnodes) throws Exception {
+    upgradeFrom(release, vnodes);
+  }
+
+  private void upgradeFrom(String release, int vnodes) throws Exception {
     int keys = 20_000;
     prepare(vnodes);
     Program earlier = TestProgram.release(release, "1g");

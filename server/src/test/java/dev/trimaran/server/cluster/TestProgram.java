@@ -23,6 +23,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** The server programs that tests start: this build, earlier releases and etcd. */
 public final class TestProgram {
 
+  /** A test that starts an earlier release than this one needs the tag {@code older-releases}. */
+  public static final String LAST_RELEASE = "0.5.0";
+
   private static final String DEFAULT_HEAP = "1g";
   private static final String MASTER_KEY = "TRIMARAN_EVENTS_MASTER_KEY";
   private static final AtomicBoolean REPORTED = new AtomicBoolean();

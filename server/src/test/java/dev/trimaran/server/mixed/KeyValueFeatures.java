@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvSecurity;
 import dev.trimaran.raft.client.election.CampaignRequest;
 import dev.trimaran.raft.client.election.ElectionGrpc;
 import dev.trimaran.raft.client.election.LeaderKey;
@@ -40,6 +43,7 @@ import dev.trimaran.raft.client.lock.LockRequest;
 import dev.trimaran.raft.client.lock.UnlockRequest;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import dev.trimaran.server.mixed.Feature.Check;
+import dev.trimaran.testsupport.Await;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -60,6 +64,7 @@ final class KeyValueFeatures {
           new Feature("elections", KeyValueFeatures::elections),
           new Feature("alarms", KeyValueFeatures::alarms),
           new Feature("users of the key-value store", KeyValueFeatures::users),
+          new Feature("plain frames", KeyValueFeatures::plainFrames),
           new Feature("the JSON gateway", KeyValueFeatures::gateway));
 
   /** Longer than the test runs. */
@@ -90,6 +95,27 @@ final class KeyValueFeatures {
   private static long lease(Clients node, long seconds) {
     var grant = LeaseGrantRequest.newBuilder().setTTL(seconds).build();
     return LeaseGrpc.newBlockingStub(node.store()).leaseGrant(grant).getID();
+  }
+
+  /** This build's client also sends its frames to a node of the earlier release. */
+  private static Check plainFrames(Clients node, String name) {
+    try (KvClient client = frameClient(node)) {
+      client.put(name + "/a", "framed").join();
+    }
+    Check stored = holds(node, name, "framed");
+    return old -> {
+      stored.through(old);
+      if (old.allSupport("0.5.0")) {
+        try (KvClient client = frameClient(old)) {
+          assertThat(client.get(name + "/a").join().getKvsList()).isEqualTo(under(old, name));
+        }
+      }
+    };
+  }
+
+  private static KvClient frameClient(Clients node) {
+    var config = KvClientConfig.of(List.of(node.address(Port.CLIENT)));
+    return KvClient.connectRequiringLeader(config, KvSecurity.none()).withTimeout(Await.TIMEOUT);
   }
 
   private static Check compaction(Clients node, String name) {

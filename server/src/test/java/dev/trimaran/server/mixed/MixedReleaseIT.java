@@ -45,22 +45,31 @@ class MixedReleaseIT {
   private final List<AssertionError> failures = new ArrayList<>();
 
   @Test
-  void withThePreviousRelease() throws Exception {
+  void withTheLastRelease() throws Exception {
+    run(TestProgram.LAST_RELEASE, Set.of(Role.values()));
+  }
+
+  @Test
+  @Tag("older-releases")
+  void withTheFourthRelease() throws Exception {
     run("0.4.0", Set.of(Role.values()));
   }
 
   @Test
+  @Tag("older-releases")
   void withTheThirdRelease() throws Exception {
     run("0.3.0", Set.of(Role.values()));
   }
 
   @Test
+  @Tag("older-releases")
   void withTheSecondRelease() throws Exception {
     run("0.2.0", Set.of(Role.values()));
   }
 
   /** Release 0.1.0 had no cache cluster. */
   @Test
+  @Tag("older-releases")
   void withTheFirstRelease() throws Exception {
     run("0.1.0", Set.of(Role.KV, Role.EVENTS));
   }
