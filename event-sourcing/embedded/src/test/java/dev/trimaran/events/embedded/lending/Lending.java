@@ -13,7 +13,11 @@ import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -56,8 +60,8 @@ final class Lending {
   }
 
   /**
-   * Takes the log, the database's URL, and whether the jars are those of the earlier release. Runs
-   * until its standard input is closed.
+   * Takes the log, the database's URL, and the earlier release's class path. Runs until its
+   * standard input is closed.
    */
   public static void main(String[] args) throws IOException {
     DataSource database = pool(args[1]);
@@ -86,10 +90,21 @@ final class Lending {
         .start();
     try (store;
         var unusedLoans = projector.async(loans, 2);
-        var unusedFines = store.worker(fines(Boolean.parseBoolean(args[2]))).start()) {
+        var unusedFines = store.worker(fines(isToolkitFrom(args[2]))).start()) {
       System.out.println("started");
       System.in.readAllBytes();
     }
+  }
+
+  private static boolean isToolkitFrom(String classPath) throws IOException {
+    String location =
+        EventStore.class.getProtectionDomain().getCodeSource().getLocation().toString();
+    for (String jar : classPath.split(File.pathSeparator, -1)) {
+      if (Files.isSameFile(Path.of(jar), Path.of(URI.create(location)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Some calls fail at first, so that the instances also hand stuck streams to each other. */

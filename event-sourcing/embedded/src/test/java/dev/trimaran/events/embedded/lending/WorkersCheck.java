@@ -3,7 +3,6 @@ package dev.trimaran.events.embedded.lending;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.EventStore;
-import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
@@ -25,7 +24,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs two instances of {@link Lending} through kills, a rollback to an earlier release and a
@@ -39,6 +37,9 @@ final class WorkersCheck implements AutoCloseable {
    */
   private static final Duration MAX_COMMIT_DELAY = Duration.ofMillis(500);
 
+  private record Release(String version, String classPath) {}
+
+  private final Release earlier;
   private final String log;
   private final JdbcDatabase database;
   private final Path directory;
@@ -47,7 +48,9 @@ final class WorkersCheck implements AutoCloseable {
   private int loans;
   private int checked;
 
-  private WorkersCheck(String log, String url, Path directory) throws SQLException {
+  private WorkersCheck(Release earlier, String log, String url, Path directory)
+      throws SQLException {
+    this.earlier = earlier;
     this.log = log;
     this.database = new JdbcDatabase(url);
     this.directory = directory;
@@ -59,25 +62,31 @@ final class WorkersCheck implements AutoCloseable {
     }
   }
 
-  /** Takes an empty directory, the addresses of a cluster, and the earlier release's class path. */
+  /**
+   * Takes an empty directory, the addresses of a cluster, and the earlier release's version and
+   * class path.
+   */
   public static void main(String[] args) throws Exception {
     Path directory = Path.of(args[0]);
+    var earlier = new Release(args[2], args[3]);
     try (var server = PostgresServer.start(directory, FreePorts.pick())) {
       for (boolean usesCluster : List.of(false, true)) {
         String url = server.newDatabase();
         System.out.println(usesCluster ? "three nodes" : "PostgreSQL");
-        try (var check = new WorkersCheck(usesCluster ? args[1] : url, url, directory)) {
-          check.run(args[2] + File.pathSeparator);
+        try (var check = new WorkersCheck(earlier, usesCluster ? args[1] : url, url, directory)) {
+          check.run();
         }
       }
     }
   }
 
-  private void run(String earlierJars) throws Exception {
+  private void run() throws Exception {
+    String earlierJars = earlier.classPath() + File.pathSeparator;
     start(earlierJars);
     start(earlierJars);
     replaceBoth("");
     check("deployment");
+    assertThat(isEarlierReleaseActive()).isFalse();
     for (int i = 0; i < KILLS; i++) {
       lend(30);
       instances.remove().destroyForcibly().waitFor();
@@ -105,7 +114,7 @@ final class WorkersCheck implements AutoCloseable {
     List<String> command = new ArrayList<>(ChildJvm.java(Lending.class.getName(), "256m"));
     int classPath = command.indexOf("-cp") + 1;
     command.set(classPath, jars + command.get(classPath));
-    command.addAll(List.of(log, database.url(), String.valueOf(!jars.isEmpty())));
+    command.addAll(List.of(log, database.url(), earlier.classPath()));
     Path output = Files.createTempFile(directory, "instance", ".log");
     instances.add(
         new ProcessBuilder(command)
@@ -162,7 +171,7 @@ final class WorkersCheck implements AutoCloseable {
         assertThat(issued).hasSizeLessThanOrEqualTo(1);
         fines += issued.size();
         if (!issued.isEmpty() && returned.isBefore(due.minus(MAX_COMMIT_DELAY))) {
-          assertThat(issued.getFirst().byEarlierRelease())
+          assertThat(issued.getFirst().byEarlierRelease() && earlier.version().equals("0.4.0"))
               .as("%s was returned in time, and only release 0.4.0 may fine that", loan)
               .isTrue();
           wrongFines++;
@@ -170,8 +179,7 @@ final class WorkersCheck implements AutoCloseable {
       }
     }
     System.out.printf(
-        "  %s: %s loans, %s fines, %s of them wrongly by 0.4.0%n",
-        phase, loans - first, fines, wrongFines);
+        "  %s: %s loans, %s fines, %s of them wrongly%n", phase, loans - first, fines, wrongFines);
   }
 
   private List<Lending.Fined> finesOf(String loan) {
@@ -181,18 +189,9 @@ final class WorkersCheck implements AutoCloseable {
         .toList();
   }
 
+  /** The last loan of a phase is never returned, so the active instance has fined it. */
   private boolean isEarlierReleaseActive() {
-    var query = new EventQuery(List.of(new EventQuery.Item(List.of("ProcessProgress"), List.of())));
-    RecordedEvent lease =
-        store
-            .log()
-            .read(Read.matching(query).upToDate().backwards().from(Long.MAX_VALUE))
-            .events()
-            .stream()
-            .filter(event -> event.stream().equals("process:fines"))
-            .findFirst()
-            .orElseThrow();
-    return !JsonMapper.shared().readTree(lease.event().data()).has("details");
+    return finesOf("loan-" + (loans - 1)).getFirst().byEarlierRelease();
   }
 
   private static List<String> rows(Connection db, String table, String loan) throws SQLException {
