@@ -30,14 +30,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** Backs up a loaded cluster, restores it on other ports, and lets two more nodes join. */
 @Tag("long")
-@Timeout(220)
 class BackupUnderLoadIT {
 
   private static final int WRITES_BEFORE_BACKUP = 100;

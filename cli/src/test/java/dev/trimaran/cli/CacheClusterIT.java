@@ -12,13 +12,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** The cache of a local cluster of real processes, operated with the CLI. */
-@Timeout(300)
 class CacheClusterIT {
 
   private static final int TIMEOUT_MILLIS = 60_000;

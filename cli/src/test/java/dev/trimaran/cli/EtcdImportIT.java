@@ -36,12 +36,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from a real etcd into a local cluster, and back. */
 @Tag("long")
-@Timeout(300)
 class EtcdImportIT {
 
   @TempDir private Path directory = Path.of("");

@@ -23,12 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from one key-value store in this process into another. */
 @Tag("slow")
-@Timeout(180)
 class EtcdImportTest {
 
   @TempDir private Path directory = Path.of("");

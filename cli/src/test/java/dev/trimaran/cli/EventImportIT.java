@@ -12,12 +12,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports events between secure clusters, and then restarts, backs up and restores the target. */
 @Tag("long")
-@Timeout(300)
 class EventImportIT {
 
   private static final String EQUAL = "the source and the target are equal";

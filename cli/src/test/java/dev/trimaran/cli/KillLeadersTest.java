@@ -14,14 +14,12 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The leader of each system gets SIGKILL, and the other two nodes must serve every acknowledged
  * write and accept new ones.
  */
-@Timeout(300)
 @Tag("long")
 class KillLeadersTest {
 

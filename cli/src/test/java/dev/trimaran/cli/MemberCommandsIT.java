@@ -12,12 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes the members of a local cluster of real processes with the CLI. */
 @Tag("long")
-@Timeout(300)
 class MemberCommandsIT {
 
   @AutoClose private final ProcessCluster cluster;

@@ -42,11 +42,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports an event log from a real PostgreSQL into a real event store. */
-@Timeout(300)
 class PostgresImportIT {
 
   private static final String EQUAL = "the source and the target are equal";

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,7 +51,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * that restart nodes.
  */
 @Tag("long")
-@Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecureClusterIT {
 

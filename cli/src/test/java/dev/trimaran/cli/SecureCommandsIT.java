@@ -20,12 +20,10 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the client subcommands against a secure cluster, as its owner and as a remote user. */
 @Tag("long")
-@Timeout(300)
 class SecureCommandsIT {
 
   private final SoftAssertions softly = new SoftAssertions();

@@ -40,12 +40,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the command reports when a server lacks something, goes away, or is the wrong server. */
-@Timeout(60)
 class TruthfulAnswersTest {
 
   private final List<AutoCloseable> servers = new ArrayList<>();

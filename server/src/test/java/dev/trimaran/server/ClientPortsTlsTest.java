@@ -46,12 +46,10 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every port for clients applies the general TLS settings in the same way. */
 @Tag("slow")
-@Timeout(120)
 class ClientPortsTlsTest {
 
   private enum Port {

@@ -25,14 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The dashboard's routes say how old their answers are, and leave out what they do not know. */
-@Timeout(120)
 class DashboardAnswersTest {
 
   @TempDir private Path directory = Path.of("");

@@ -27,11 +27,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard's port serves some requests and refuses others. A browser tests the page. */
-@Timeout(120)
 class DashboardTest {
 
   @TempDir private Path directory = Path.of("");

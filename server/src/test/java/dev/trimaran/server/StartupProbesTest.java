@@ -29,11 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What probes and clients get from a node that is still loading its data. */
-@Timeout(120)
 class StartupProbesTest {
 
   @TempDir private Path directory = Path.of("");

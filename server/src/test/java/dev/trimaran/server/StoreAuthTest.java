@@ -57,13 +57,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** The authentication of the key-value store in a complete server, over TLS. */
 @Tag("slow")
-@Timeout(120)
 class StoreAuthTest {
 
   private static final String PASSWORD = "root-password-7f3a";

@@ -28,13 +28,11 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code trimaran proj run --once} ends, whether it gets to the last event or cannot. */
-@Timeout(30)
 class RunCommandTest {
 
   private static final String MODEL =

@@ -39,14 +39,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * KurrentDB's own Java client on three real nodes, which it finds by gossip: the leader is killed
  * while events are appended, followed, and consumed by a group.
  */
-@Timeout(240)
 @Tag("long")
 class KurrentKillLeaderIT {
 

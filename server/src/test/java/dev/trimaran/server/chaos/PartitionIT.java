@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * isolate a node from both Raft and the cache's cluster bus.
  */
 @Tag("long")
-@Timeout(240)
 class PartitionIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);

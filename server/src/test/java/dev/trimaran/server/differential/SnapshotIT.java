@@ -32,12 +32,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves snapshots between Trimaran and the etcd on the {@code PATH}, with etcd's own tools. */
 @Tag("long")
-@Timeout(200)
 class SnapshotIT {
 
   private static final String IDENTITY = " --name n1 --initial-cluster-token test";

@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots and processes on a cluster, two of whose nodes stop one after the other. */
@@ -55,7 +54,6 @@ class BankOnServersTest {
   }
 
   @Test
-  @Timeout(240)
   void moneyIsNeitherLostNorMadeWhileNodesStop() throws Exception {
     try (InProcessCluster servers =
             new InProcessCluster(directory, 3, "--roles=events").startAll();

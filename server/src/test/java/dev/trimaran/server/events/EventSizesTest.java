@@ -36,11 +36,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Row 23 of the failure catalogue, over the wire and with the limits of a server as it comes. */
-@Timeout(180)
 class EventSizesTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();

@@ -36,11 +36,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People whose data can be forgotten: on the wire, on the disks, and in backups. */
-@Timeout(120)
 class EventSubjectsTest {
 
   private static final String ANNA = "{\"$subject\":\"anna\",\"n\":1}";

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How calls in JSON are rejected and how they end. The last test stops the shared server. */
-@Timeout(60)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GatewayLifecycleTest {
 

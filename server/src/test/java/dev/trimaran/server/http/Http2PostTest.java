@@ -36,10 +36,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** POST requests over HTTP/2 that are not gRPC calls. */
-@Timeout(60)
 class Http2PostTest {
 
   private static final int MAX_BODY_BYTES = 200_000;

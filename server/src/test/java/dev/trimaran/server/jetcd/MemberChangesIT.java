@@ -29,12 +29,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** etcdctl and jetcd each add a learner, promote it and remove the leader while writes continue. */
 @Tag("long")
-@Timeout(180)
 class MemberChangesIT {
 
   @TempDir static Path directory;

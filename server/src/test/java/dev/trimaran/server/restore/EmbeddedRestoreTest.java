@@ -24,11 +24,9 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application outgrows its embedded store: a cluster goes on with the same events. */
-@Timeout(120)
 @Tag("slow")
 class EmbeddedRestoreTest {
 

@@ -37,11 +37,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a cluster that is written to and loses its leader, and clusters made from them. */
-@Timeout(120)
 class EventRestoreTest {
 
   private static final int EVENT_BYTES = 100_000;

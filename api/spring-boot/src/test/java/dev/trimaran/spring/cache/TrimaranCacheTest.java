@@ -14,13 +14,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.core.env.StandardEnvironment;
 
 /** What Spring's interface of a cache promises. */
-@Timeout(60)
 class TrimaranCacheTest {
 
   static final CachePolicy POLICY =

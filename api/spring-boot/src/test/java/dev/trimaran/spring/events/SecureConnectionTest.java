@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,9 +53,9 @@ class SecureConnectionTest {
     runner.run(context -> assertCallFails(context.getBean(EventLog.class), message));
   }
 
+  /** The clients wait for an hour, unless they fail fast. */
   @Test
   @Tag("slow")
-  @Timeout(60) // The clients wait for an hour, unless they fail fast.
   void clientCertificatesAndRevocationListsTakeEffect() throws IOException {
     var ca = CertificateAuthority.create("test CA");
     Path authority = ca.writeCertificate(directory.resolve("ca.crt"));

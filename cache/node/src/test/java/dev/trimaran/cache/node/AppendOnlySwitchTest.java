@@ -17,11 +17,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code CONFIG SET appendonly} on a node that runs, over sockets and over restarts. */
-@Timeout(60)
 final class AppendOnlySwitchTest {
 
   @TempDir Path directory;

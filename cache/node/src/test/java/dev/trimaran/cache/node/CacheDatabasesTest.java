@@ -11,10 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Several caches of one node. */
-@Timeout(120)
 final class CacheDatabasesTest {
 
   private final CacheSettings<String, String> settings = CacheSettings.ofStrings().withDatabases(3);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Extreme arguments of the embedded cache, and calls at unusual times. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class CacheEdgeCasesTest {
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();

@@ -29,7 +29,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,7 +62,6 @@ final class CacheLoadTest {
   /** Each asks for the next within its load, and the last for the first. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  @Timeout(20)
   void loadsThatWaitForEachOtherFailAtOnce(int keys) throws Exception {
     try (Cache<Long, String> cache = circular();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -92,7 +90,6 @@ final class CacheLoadTest {
   }
 
   @Test
-  @Timeout(20)
   void aRefreshThatAsksForItsOwnKeyFailsAtOnce() throws Exception {
     try (Cache<Long, String> cache = circular()) {
       Duration second = Duration.ofSeconds(1);

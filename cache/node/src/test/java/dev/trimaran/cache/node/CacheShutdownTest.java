@@ -15,11 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a cache that stops leaves behind, by {@code SHUTDOWN} and without it. */
-@Timeout(60)
 final class CacheShutdownTest {
 
   private static final Durability SAVED =

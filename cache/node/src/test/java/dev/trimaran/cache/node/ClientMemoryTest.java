@@ -11,10 +11,8 @@ import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What all clients hold together has a limit: who holds most is disconnected. */
-@Timeout(120)
 final class ClientMemoryTest {
 
   private static final int VALUE = 16 << 20;

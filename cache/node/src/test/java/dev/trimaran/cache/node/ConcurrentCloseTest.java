@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is removed from its cluster closes itself while its server is also closing it. */
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ConcurrentCloseTest {
 
   @Test
-  @Timeout(90)
   void aSecondCloseNeitherStartsASnapshotNorHangs(@TempDir Path directory) throws Exception {
     Durability logged = new Durability(true, SyncPolicy.ALWAYS, List.of());
     try (FileDisk disk = FileDisk.open(directory, "test-cache");

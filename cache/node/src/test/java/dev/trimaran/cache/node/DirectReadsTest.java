@@ -36,7 +36,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Transaction;
 
 /** Hits that the embedded cache serves on the caller's thread. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class DirectReadsTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);

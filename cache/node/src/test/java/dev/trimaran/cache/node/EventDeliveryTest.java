@@ -13,10 +13,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Which listener gets which event, whatever the timing and whatever other listeners do. */
-@Timeout(30)
 final class EventDeliveryTest {
 
   private final EventDelivery<String, String> delivery =

@@ -13,12 +13,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cache takes no more of the heap than is its own, whatever its limit and its clients say. */
-@Timeout(120)
 @Tag("long")
 final class HeapTest {
 

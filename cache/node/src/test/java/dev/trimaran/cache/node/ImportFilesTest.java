@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * after}, a {@code PEXPIREAT} that saves one of those two keys, and a transaction that appends to
  * the list.
  */
-@Timeout(60)
 final class ImportFilesTest {
 
   private static final Path FILES = Path.of("src", "test", "resources", "import");

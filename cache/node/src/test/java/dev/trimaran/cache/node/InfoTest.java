@@ -19,11 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The numbers of {@code INFO} follow the requests to the node. */
-@Timeout(120)
 final class InfoTest {
 
   private static final Path REDIS = Path.of("src/test/resources/redis-7.0.15-info.txt");

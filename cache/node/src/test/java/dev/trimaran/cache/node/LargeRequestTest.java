@@ -9,12 +9,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Short requests that ask for more memory than there is for one client. */
-@Timeout(60)
 final class LargeRequestTest {
 
   private static final long SHARE = Runtime.getRuntime().maxMemory() / 4;

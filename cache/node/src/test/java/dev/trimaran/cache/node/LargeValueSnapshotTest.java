@@ -14,11 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A standalone node writes large values to its snapshot in slices, and reads them again. */
-@Timeout(60)
 @Tag("slow")
 final class LargeValueSnapshotTest {
 

@@ -15,11 +15,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code DEBUG LOADAOF}: the append log is read again while the node runs. */
-@Timeout(60)
 final class LoadLogTest {
 
   @TempDir Path directory;

@@ -8,12 +8,10 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that get a line for every request. */
-@Timeout(60)
 final class MonitorTest {
 
   private static final String REFUSED = "-ERR Replica can't interact with the keyspace";

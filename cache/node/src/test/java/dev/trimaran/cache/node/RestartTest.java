@@ -19,14 +19,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What lies in the directory of a cache when it starts: users, parameters, a file of Redis. */
-@Timeout(60)
 final class RestartTest {
 
   private static final String DUMP = "redis-7.0.15-dump.rdb";

@@ -14,13 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neither a restart nor {@code ACL LOAD} removes the password or brings back an older one. */
-@Timeout(60)
 final class SavedUsersTest {
   @TempDir Path directory;
   private Optional<String> configured = Optional.empty();

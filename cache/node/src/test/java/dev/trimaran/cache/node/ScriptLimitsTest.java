@@ -9,7 +9,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
@@ -18,7 +17,6 @@ import redis.clients.jedis.args.ClientPauseMode;
 /**
  * What counts against the memory limit of scripts, and which scripts run under which conditions.
  */
-@Timeout(60)
 final class ScriptLimitsTest {
 
   /** Holds 2.5 MB of the limit of 4 MiB, partly in many small objects, which slow the collector. */

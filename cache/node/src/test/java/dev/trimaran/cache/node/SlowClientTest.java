@@ -14,10 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Clients that do not read what they are sent: their limits, over sockets. */
-@Timeout(120)
 final class SlowClientTest {
 
   private static final int VALUE = 16 << 20;

@@ -15,13 +15,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Clients that keep a copy of a key until they get an invalidation message, while others change it:
  * on the wire no reply with an old value may follow the message of the change that made it old.
  */
-@Timeout(120)
 final class TrackingRaceTest {
 
   private static final int ROUNDS = 40;

@@ -20,11 +20,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code WAITAOF} on nodes that never sync their logs unless they are asked to. */
-@Timeout(60)
 final class WaitForLogTest {
 
   private static final Durability UNSYNCED_LOG = new Durability(true, SyncPolicy.NO, List.of());

@@ -27,11 +27,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Row 23: the largest and the smallest events, on real files and sockets. */
-@Timeout(120)
 class EventNodeOnFilesTest {
 
   private static final int LARGEST = EventLimits.DEFAULTS.eventBytes();

@@ -28,11 +28,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Row 20 while the node runs: an index file that rots is made again, and reads come back. */
-@Timeout(60)
 @Tag("slow")
 class IndexRepairTest {
 

@@ -31,7 +31,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,7 +84,6 @@ class FileDiskTest {
 
   /** Of several groups on one disk one may fail while its thread has work of the disk to do. */
   @Test
-  @Timeout(60)
   void aLoopThatFailsDoesWhatItHasTakenOn() throws Exception {
     FileDisk disk = FileDisk.open(directory, "one");
     disk.runLogInline(true);
@@ -278,7 +276,6 @@ class FileDiskTest {
 
   /** It may even close the disk by that. */
   @Test
-  @Timeout(30)
   void theThreadOfALaneItselfPollsTheLoopThatItWakes() throws IOException {
     FileDisk disk = FileDisk.open(directory, "one");
     var writing =

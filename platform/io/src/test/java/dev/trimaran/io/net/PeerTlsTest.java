@@ -37,12 +37,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mutual TLS on the peer port. Node A has the smaller ID, so it dials. */
 @Tag("slow")
-@Timeout(120)
 class PeerTlsTest {
 
   private static final NodeId A = new NodeId(1);

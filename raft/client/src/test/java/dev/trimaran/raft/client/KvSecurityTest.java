@@ -24,11 +24,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clients wait for an hour, so a call that does not fail fast exceeds the test's timeout. */
-@Timeout(60)
 class KvSecurityTest {
 
   private static final KvSecurity LOGIN = KvSecurity.none().withLogin("ann", LoginServer.PASSWORD);

@@ -32,11 +32,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log that is kept, on real files and sockets, with real threads. */
-@Timeout(120)
 @Tag("slow")
 class KeptLogOnFilesTest {
 

@@ -19,13 +19,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node on a file system with the rules of Windows. */
-@Timeout(60)
 class OnWindowsTest {
 
   private static final NodeId SELF = new NodeId(1);

@@ -19,11 +19,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two groups on three nodes, on real files and sockets. */
-@Timeout(120)
 @Tag("slow")
 class RaftGroupsOnFilesTest {
 

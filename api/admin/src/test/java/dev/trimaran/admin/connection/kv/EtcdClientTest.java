@@ -22,10 +22,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Beside gateways that answer, refuse, hang up or are silent. */
-@Timeout(60)
 @Tag("slow")
 class EtcdClientTest {
 

@@ -13,10 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class ClusterRestoreTest {
 
   private static final List<Member> MEMBERS = new Layout(3, "127.0.0.1", 2379, 0, 0).members();

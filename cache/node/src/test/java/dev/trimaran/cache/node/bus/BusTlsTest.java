@@ -33,12 +33,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mutual TLS on the bus. */
 @Tag("slow")
-@Timeout(120)
 final class BusTlsTest {
 
   private static final InetAddress LOOPBACK = IpLiterals.parse("127.0.0.1").orElseThrow();

@@ -20,10 +20,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The bus mentions the cluster secret only when the secrets really differ. */
-@Timeout(60)
 final class BusWarningsTest implements TcpBus.Receiver {
 
   private final EventLoop loop = Transport.NIO.loop("bus-test", true);

@@ -11,10 +11,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Bucket4j over Lettuce: a script compares and swaps the bytes of a token bucket. */
-@Timeout(60)
 final class Bucket4jIT {
 
   private static final BucketConfiguration THREE_AN_HOUR =

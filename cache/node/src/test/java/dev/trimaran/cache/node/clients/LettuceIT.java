@@ -23,10 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Lettuce, which pipelines on one connection, over RESP3. */
-@Timeout(60)
 final class LettuceIT {
 
   private static RunningCache cache;

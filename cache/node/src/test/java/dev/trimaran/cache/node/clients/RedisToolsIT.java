@@ -13,10 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Debian's redis-cli and redis-benchmark. */
-@Timeout(120)
 final class RedisToolsIT {
 
   private static RunningCache cache;

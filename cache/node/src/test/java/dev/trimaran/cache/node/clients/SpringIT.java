@@ -14,7 +14,6 @@ import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cache.Cache;
@@ -44,7 +43,6 @@ import org.springframework.session.events.SessionExpiredEvent;
  * Spring Data Redis: its template, its caches, the sessions of Spring Session, and the locks of
  * Spring Integration.
  */
-@Timeout(120)
 final class SpringIT {
 
   private static RunningCache cache;

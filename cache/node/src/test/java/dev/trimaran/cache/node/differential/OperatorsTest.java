@@ -6,10 +6,8 @@ import dev.trimaran.cache.node.clients.RunningCache;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What operators and the tests of clients ask a running node for. */
-@Timeout(60)
 final class OperatorsTest {
 
   private static final String FORBIDDEN = "-ERR DEBUG command not allowed.";

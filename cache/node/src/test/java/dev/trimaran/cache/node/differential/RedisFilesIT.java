@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -83,7 +82,6 @@ final class RedisFilesIT {
 
   @ParameterizedTest
   @MethodSource("sources")
-  @Timeout(120)
   void everyTypeAndEncodingIsImported(Program program, Format format) throws IOException {
     try (RedisProcess redis = start(program, format);
         RespConnection source = new RespConnection(redis.address())) {

@@ -8,14 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The transcripts are what redis-server answers. With {@code -Dtranscripts.record=true} they are
  * written anew; replies that still match keep their marks of what varies.
  */
-@Timeout(60)
 final class TranscriptIT {
 
   @BeforeAll

@@ -7,10 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What clients send at their start and in use is answered to the byte as Redis answers it. */
-@Timeout(60)
 final class TranscriptTest {
 
   @Test

@@ -22,12 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The embeddable cache with {@link CacheConfig.Tls} and client certificates. */
 @Tag("slow")
-@Timeout(60)
 class CacheTlsTest {
 
   @TempDir private Path directory = Path.of("");

@@ -20,10 +20,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The attempts fail or succeed without sending a request, so the channels never connect. */
-@Timeout(20)
 class FailoverClientTest {
 
   private static final String FIRST = "127.0.0.1:1";

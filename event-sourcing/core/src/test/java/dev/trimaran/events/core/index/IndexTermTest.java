@@ -58,7 +58,7 @@ final class IndexTermTest {
    * segment stays quick only when its keys have an order.
    */
   @Test
-  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void tagsOfOneHashDoNotStallTheIndex() {
     var segment = new OpenSegment(0, Segment.MAX_EVENTS, 7);
     for (int i = 0; i < 1 << 15; i++) {

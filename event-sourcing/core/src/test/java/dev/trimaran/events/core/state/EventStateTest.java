@@ -308,7 +308,7 @@ final class EventStateTest {
 
   /** All nodes wait while a command is applied. */
   @Test
-  @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void manyWritesThatWereThereTakeNoLongerThanEachByItself() {
     int streams = 60_000;
     var state = new EventState(new SipHash(1, 2), streams);

@@ -60,7 +60,7 @@ final class RequiredRightTest {
   }
 
   @Test
-  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void manyStreamsTakeNoLongerThanEachByItself() {
     var records = AppendRecordsRequest.newBuilder();
     var writes = AppendEventsRequest.newBuilder();

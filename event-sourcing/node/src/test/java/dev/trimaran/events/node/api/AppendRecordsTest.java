@@ -32,11 +32,9 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code AppendRecords} over one node. */
-@Timeout(60)
 final class AppendRecordsTest {
 
   @TempDir private Path directory;

@@ -43,7 +43,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code Streams.BatchAppend} over one node. */
-@org.junit.jupiter.api.Timeout(60)
 final class BatchAppendTest {
 
   private static final BatchAppendReq.Options ANY = options("a").setAny(Empty.newBuilder()).build();

@@ -14,11 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Row 20 for clients: an error sends them to another node, or asks them to try again later. */
-@Timeout(60)
 final class DamagedIndexTest {
 
   /** More than the node keeps open. */

@@ -32,13 +32,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams that are read from the index: what was written to one could not be read there. */
-@Timeout(60)
 final class IndexedNamesTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What tests of KurrentDB's Java client begin with: a new node for each, and a client of it. */
-@Timeout(120)
 abstract class KurrentCase {
 
   KurrentFixture fixture;

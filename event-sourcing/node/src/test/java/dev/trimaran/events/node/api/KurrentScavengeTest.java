@@ -35,11 +35,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A scavenge on real files while KurrentDB's Java client appends, reads and follows. */
-@Timeout(120)
 final class KurrentScavengeTest {
 
   private static final int EVENTS = 4000;

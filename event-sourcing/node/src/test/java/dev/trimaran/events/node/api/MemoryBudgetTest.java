@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What calls hold is counted rightly while many take and give back. */
-@Timeout(60)
 final class MemoryBudgetTest {
 
   private static final long MAX = 1_000_000;

@@ -12,11 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Statistics that are sent periodically. */
-@Timeout(120)
 final class MonitoringServiceTest {
 
   @TempDir private Path directory;

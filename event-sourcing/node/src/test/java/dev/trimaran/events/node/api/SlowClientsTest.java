@@ -35,11 +35,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that take or finish nothing use up what there is for them, and never the heap. */
-@Timeout(120)
 final class SlowClientsTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();

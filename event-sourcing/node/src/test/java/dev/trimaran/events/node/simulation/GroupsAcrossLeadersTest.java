@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.node.group.GroupConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Persistent subscriptions of nodes that lead in turn, and notice that late or not at all. */
-@Timeout(120)
 class GroupsAcrossLeadersTest {
 
   private final DrivenCluster cluster = new DrivenCluster();

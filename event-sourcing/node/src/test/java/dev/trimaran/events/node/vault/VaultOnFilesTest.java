@@ -26,11 +26,9 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys on real disks: how they leave them, and how they get another master key. */
-@Timeout(60)
 class VaultOnFilesTest {
 
   private static final NodeId ONE = new NodeId(1);

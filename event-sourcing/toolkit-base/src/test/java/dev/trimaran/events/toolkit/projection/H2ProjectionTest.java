@@ -11,7 +11,6 @@ import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Projections into H2, in a file that stays open between connections. */
@@ -27,7 +26,6 @@ final class H2ProjectionTest extends FaultContract {
 
   /** Row 18 of the failure catalogue: what is behind a slow event is applied, and not yet told. */
   @Test
-  @Timeout(60)
   void thePositionIsThatBeforeTheFirstEventThatIsNotApplied() throws Exception {
     var held = new CountDownLatch(1);
     var release = new CountDownLatch(1);

@@ -28,10 +28,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What projections promise, on each database. */
-@Timeout(180)
 abstract class ProjectionContract {
 
   static final Duration LONG = Await.TIMEOUT;

@@ -22,7 +22,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A cursor gives each event once and in order, whatever happens to the log meanwhile. */
 class SubscriptionTest {
@@ -41,7 +40,6 @@ class SubscriptionTest {
   }
 
   @Test
-  @Timeout(120)
   void historyGoesOverIntoThePresentWithoutLossOrRepetition() throws Exception {
     int half = 2000;
     for (int i = 0; i < half; i++) {

@@ -30,7 +30,6 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class KvServiceTest {
 
@@ -242,7 +241,6 @@ class KvServiceTest {
 
   /** Nobody may write, and what was compacted is freed none the less. */
   @Test
-  @Timeout(60)
   void compactionMakesRoomInAFullStore() throws IOException {
     try (ApiFixture small = new ApiFixture(new KvLimits(50_000, 100, 10))) {
       var store = KVGrpc.newBlockingStub(small.channel);

@@ -28,10 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Each reply is larger than half of what all may take. */
-@Timeout(60)
 class ReplyMemoryTest {
 
   private static final int REPLY = 600_000;

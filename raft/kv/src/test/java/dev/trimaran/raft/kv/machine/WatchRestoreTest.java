@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A node is given a later state whole, while a watch has not heard all of the earlier one. */
 class WatchRestoreTest {
@@ -68,7 +67,6 @@ class WatchRestoreTest {
   }
 
   @Test
-  @Timeout(60)
   void aWatchThatCatchesUpMeanwhileMissesNothing() throws Exception {
     KvMachine machine = filled(BEFORE);
     var sink = new Slow();

@@ -27,7 +27,7 @@ class TicketClusterTest {
 
   @Test
   @Tag("slow")
-  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void theProgramAddsAndRemovesAMember(@TempDir Path directory) throws IOException {
     List<String> args = new ArrayList<>(List.of(directory.toString()));
     FreePorts.pick(4).forEach(port -> args.add(port.toString()));

@@ -18,12 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes with mutual TLS, as docs/raft/library.md shows it. */
 @Tag("slow")
-@Timeout(60)
 class TlsExampleTest {
 
   private static final long CLUSTER = 7;

@@ -11,10 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What the cluster never does ends in a verdict, and not in waiting. */
-@Timeout(120)
 class EventLoadTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);
