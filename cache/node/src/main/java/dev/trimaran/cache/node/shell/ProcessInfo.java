@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.shell;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.commands.settings.MemorySize;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the {@code INFO} fields that describe the operating system process. Some of the fields
- * require Linux's {@code /proc}. Call this class only on the event loop, because the {@code
+ * are approximate without Linux's {@code /proc}. Call this class only on the event loop, because the {@code
  * main_thread} fields report the CPU time of the calling thread.
  */
 final class ProcessInfo {
@@ -30,7 +31,10 @@ final class ProcessInfo {
    */
   private static final double TICKS_PER_SECOND = 100;
 
-  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+  /** The system time and the two times of the child processes follow this field. */
+static final int USER_TIME_FIELD = 11;
+
+private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final LongSupplier nowMs;
   private final long startedMs;
   private final String runId;
@@ -66,10 +70,10 @@ final class ProcessInfo {
                   System.getProperty("os.arch"));
       case "uptime_in_seconds" -> Long.toString(upMs() / 1000);
       case "uptime_in_days" -> Long.toString(upMs() / 86_400_000);
-      case "used_cpu_user" -> cpuSeconds(11);
-      case "used_cpu_sys" -> cpuSeconds(12);
-      case "used_cpu_user_children" -> cpuSeconds(13);
-      case "used_cpu_sys_children" -> cpuSeconds(14);
+      case "used_cpu_user" -> cpuSeconds(STAT, USER_TIME_FIELD);
+      case "used_cpu_sys" -> cpuSeconds(STAT, USER_TIME_FIELD + 1);
+      case "used_cpu_user_children" -> cpuSeconds(STAT, USER_TIME_FIELD + 2);
+      case "used_cpu_sys_children" -> cpuSeconds(STAT, USER_TIME_FIELD + 3);
       case "used_cpu_user_main_thread" -> seconds(threads.getCurrentThreadUserTime());
       case "used_cpu_sys_main_thread" ->
           seconds(threads.getCurrentThreadCpuTime() - threads.getCurrentThreadUserTime());
@@ -96,9 +100,12 @@ final class ProcessInfo {
   }
 
   private static long systemBytes() {
-    return ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
-        .getTotalMemorySize();
-  }
+    return system().getTotalMemorySize();
+}
+
+private static OperatingSystemMXBean system() {
+return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+}
 
   /** Returns the resident set size in bytes, or the heap size if that is unavailable. */
   static long residentBytes() {
@@ -114,11 +121,13 @@ final class ProcessInfo {
    * Returns a CPU time from {@code /proc/self/stat}, in seconds. The file's fields are separated by
    * spaces, but the field with the program name may itself contain spaces. {@code fieldIndex}
    * therefore counts only the fields after the program name.
+   *
+   * <p>Without that file, only the sum of user and system time is known. It is reported as user time.
    */
-  private static @Nullable String cpuSeconds(int fieldIndex) {
-    List<String> lines = lines(STAT);
-    if (lines.isEmpty()) {
-      return null;
+static String cpuSeconds(Path stat, int fieldIndex) {
+List<String> lines = lines(stat);
+if (lines.isEmpty()) {
+return seconds(fieldIndex == USER_TIME_FIELD ? Math.max(0, system().getProcessCpuTime()) : 0);
     }
     String text = lines.getLast();
     String[] words = text.substring(text.lastIndexOf(')') + 2).split(" ");
