@@ -8,7 +8,10 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -17,6 +20,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Writes files so that they survive a power failure. The content is written to a temporary file,
@@ -24,6 +29,7 @@ import java.util.Set;
  * or the new content, also after a failure. Missing parent directories are created and synced too.
  *
  * <p>Only the owner can read the new files and directories, unless a method's name says "public".
+ * On Windows, they inherit the access control list of their parent directory instead.
  */
 public final class DurableFiles {
   /** The suffix of a file that has not been renamed yet. */
@@ -31,7 +37,14 @@ public final class DurableFiles {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** Produces the content of a file. */
+  /** The pause starts at 1 ms and doubles with each retry, for a total of about 2 s. */
+private static final int MAX_RETRIES = 11;
+
+private interface Operation {
+void run() throws IOException;
+}
+
+/** Produces the content of a file. */
   @FunctionalInterface
   public interface Content {
     void writeTo(OutputStream out) throws IOException;
@@ -78,7 +91,8 @@ public final class DurableFiles {
 
   /** Opens an empty file, replacing any existing file. The caller syncs it. */
   public static FileChannel create(Path file) throws IOException {
-    Files.deleteIfExists(file); // an existing file might be readable by other users
+    // An existing file might be readable by other users.
+retryWhileLocked(file, () -> Files.deleteIfExists(file));
     return FileChannel.open(
         file,
         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -87,13 +101,40 @@ public final class DurableFiles {
 
   /** Renames a synced file within its directory, replacing any existing target. */
   public static void rename(Path source, Path target) throws IOException {
-    Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
-    syncDirectory(parent(target));
+    retryWhileLocked(target, () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
+if (Platform.hasWindowsRules(target)) {
+// NTFS journals changes in order, so syncing the file also makes its new name durable.
+retryWhileLocked(target, () -> syncFile(target));
+} else {
+syncDirectory(parent(target));
+}
+}
+
+private static void syncFile(Path file) throws IOException {
+try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+channel.force(true);
+}
+}
+
+/** On Windows, an operation can fail while a virus scanner or a reader has the file open. */
+private static void retryWhileLocked(Path file, Operation operation) throws IOException {
+for (int retries = 0; ; retries++) {
+try {
+operation.run();
+return;
+} catch (FileSystemException e) {
+if (!Platform.hasWindowsRules(file) || e instanceof NoSuchFileException || retries == MAX_RETRIES) {
+throw e;
+}
+LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1L << retries));
+}
+}
   }
 
   /** Deletes a file if it exists. */
   public static void delete(Path file) throws IOException {
-    if (Files.deleteIfExists(file)) {
+    if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+retryWhileLocked(file, () -> Files.deleteIfExists(file));
       syncDirectory(parent(file));
     }
   }
