@@ -15,8 +15,12 @@ import java.util.function.Supplier;
  * <p>The CPU time of an exited child process is attributed to its parent. An external load
  * generator therefore counts toward this process, and a server's worker process counts toward that
  * server.
+ *
+ * <p>Without {@code /proc}, the machine total is NaN, and exited child processes are not counted.
  */
 public final class CpuMeter {
+static final boolean HAS_PROC = Files.exists(Path.of("/proc/stat"));
+
 
   /** The number of clock ticks per second in /proc. It is 100 on all known Linux systems. */
   private static final double TICKS_PER_SECOND = 100;
@@ -64,7 +68,10 @@ public final class CpuMeter {
    * and steal time, and excludes idle and iowait time.
    */
   private static double machineCpuSeconds() {
-    String[] words = read(Path.of("/proc/stat")).lines().findFirst().orElse("").split(" +");
+    if (!HAS_PROC) {
+return Double.NaN;
+}
+String[] words = read(Path.of("/proc/stat")).lines().findFirst().orElse("").split(" +");
     double ticks = 0;
     for (int column : new int[] {1, 2, 3, 6, 7, 8}) {
       ticks += Double.parseDouble(words[column]);
@@ -82,8 +89,11 @@ public final class CpuMeter {
    * to its parent.
    */
   private static double processCpuSeconds(long pid) {
-    String stat;
-    try {
+    if (!HAS_PROC) {
+return ProcessHandle.of(pid).flatMap(process -> process.info().totalCpuDuration()).map(time -> time.toNanos() / 1e9).orElse(0.0);
+}
+String stat;
+try {
       stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
     } catch (IOException _) {
       return 0;
