@@ -36,7 +36,7 @@ public final class Await {
 
   private Await() {}
 
-  /** Waits until the condition holds. CI may repeat a step in which this method times out. */
+  /** Waits until the condition holds.  */
   public static void until(String description, Callable<Boolean> condition) {
     that(description).until(condition);
   }
@@ -47,8 +47,7 @@ public final class Await {
   }
 
   /**
-   * Waits until the assertions pass, and otherwise throws the last assertion error. That is a wrong
-   * value, so CI does not repeat the step.
+   * Waits until the assertions pass, and otherwise throws the last assertion error. 
    */
   public static void asserted(ThrowingRunnable assertions) {
     try {

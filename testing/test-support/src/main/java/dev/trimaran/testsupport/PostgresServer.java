@@ -1,5 +1,6 @@
 package dev.trimaran.testsupport;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,19 +9,22 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A PostgreSQL server from Debian's package, on the loopback interface. The superuser {@code test}
+ * A PostgreSQL server from Debian's or Homebrew's package, on the loopback interface. The superuser {@code test}
  * needs no password. The test's module supplies the JDBC driver.
  */
 public final class PostgresServer implements AutoCloseable {
 
-  private static final Path PACKAGES = Path.of("/usr/lib/postgresql");
+  /** The directories that have a subdirectory for each installed version. */
+private static final List<String> PACKAGES = List.of("/usr/lib/postgresql", "/opt/homebrew/opt", "/usr/local/opt");
 
   private final Path directory;
   private final int port;
@@ -91,17 +95,17 @@ public final class PostgresServer implements AutoCloseable {
     if (System.getenv("PG_BIN") != null) {
       return Path.of(System.getenv("PG_BIN"));
     }
-    try (Stream<Path> versions = Files.isDirectory(PACKAGES) ? Files.list(PACKAGES) : Stream.of()) {
-      return versions
-          .map(version -> version.resolve("bin"))
-          .filter(bin -> Files.isExecutable(bin.resolve("postgres")))
-          .max(Path::compareTo)
-          .orElseThrow(PostgresServer::notInstalled);
-    }
+    return PACKAGES.stream()
+.flatMap(parent -> Stream.ofNullable(new File(parent).listFiles()))
+.flatMap(Arrays::stream)
+.map(version -> version.toPath().resolve("bin"))
+.filter(bin -> Files.isExecutable(bin.resolve("postgres")))
+.max(Path::compareTo)
+.orElseThrow(PostgresServer::notInstalled);
   }
 
   private static RuntimeException notInstalled() {
-    String message = "PostgreSQL is not installed (Debian: apt install postgresql)";
+    String message = "PostgreSQL is not installed (install it with apt or Homebrew, or set PG_BIN)";
     if (System.getenv("CI") != null) {
       return new IllegalStateException(message);
     }
@@ -186,13 +190,20 @@ public final class PostgresServer implements AutoCloseable {
     children.forEach(ProcessHandle::destroyForcibly);
     // A new server does not start while an old process is attached to the shared memory.
     for (ProcessHandle child : children) {
-      Path status = Path.of("/proc", Long.toString(child.pid()), "status");
-      Await.until(
-          "PostgreSQL process " + child.pid() + " has exited",
-          () -> !child.isAlive() || Files.readString(status).contains("(zombie)"));
-    }
-    process.destroyForcibly().waitFor();
-  }
+      Await.until("PostgreSQL process " + child.pid() + " has exited", () -> !child.isAlive() || isZombie(child));
+}
+process.destroyForcibly().waitFor();
+}
+
+private static boolean isZombie(ProcessHandle child) throws IOException {
+String pid = Long.toString(child.pid());
+if (OS.LINUX.isCurrentOs()) {
+return Files.readString(Path.of("/proc", pid, "status")).contains("(zombie)");
+}
+try (var state = new ProcessBuilder("ps", "-o", "stat=", "-p", pid).start().inputReader()) {
+return state.lines().anyMatch(line -> line.strip().startsWith("Z"));
+}
+}
 
   /** Shuts the server down if it is running, and starts it with the same data and port. */
   public void restart() throws IOException, InterruptedException {
