@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the certificates of a directory by connecting with them. */
@@ -88,11 +90,16 @@ class CertificateDirectoryTest {
   }
 
   @Test
-  void keysArePrivateAndNeverOverwrittenSilently() throws IOException {
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+  void keysArePrivate() throws IOException {
     for (String name : List.of("ca", "peer-ca", "n1", "n1-peer", "alice")) {
       assertThat(Files.getPosixFilePermissions(path.resolve(name + ".key")))
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
+  }
+
+  @Test
+  void keysAreNeverOverwrittenSilently() throws IOException {
     assertThatThrownBy(() -> directory.init(YEAR)).isInstanceOf(FileAlreadyExistsException.class);
     assertThatThrownBy(() -> directory.issueNode("alice", List.of(), YEAR, false))
         .isInstanceOf(FileAlreadyExistsException.class);

@@ -7,6 +7,8 @@ import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FaultRouteTest {
@@ -25,6 +27,7 @@ class FaultRouteTest {
       """;
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
   void reusesTheWorkerUntilItExits() throws Exception {
     try (var worker = new FaultWorker(List.of("sh", "-c", WORKER))) {
       assertThat(worker.run(List.of("slow", "n1"))).isEqualTo("1 slow n1");
@@ -36,6 +39,7 @@ class FaultRouteTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
   void aShorterDelayAdvancesTheStart(@TempDir Path directory) {
     Path started = directory.resolve("started");
     try (var worker = new FaultWorker(List.of("touch", started.toString()))) {

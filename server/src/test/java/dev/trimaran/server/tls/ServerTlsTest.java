@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Loading, checking and reloading a server's certificates. No port is opened. */
@@ -227,12 +229,18 @@ class ServerTlsTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+  void aSelfSignedKeyIsPrivate() throws IOException {
+    load("--auto-tls");
+    assertThat(Files.getPosixFilePermissions(directory.resolve("data/tls/client.key")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+  }
+
+  @Test
   void aSelfSignedCertificateIsKeptUntilItsHostsChangeOrItNearsItsEnd() throws IOException {
     ServerTls first = load("--auto-tls --peer-auto-tls");
     assertThat(first.warnings()).hasSize(2).allMatch(line -> line.contains("unverified"));
     assertThat(first.peers().map(Tls::verifies)).contains(false);
-    assertThat(Files.getPosixFilePermissions(directory.resolve("data/tls/client.key")))
-        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(clientCertificate(load("--auto-tls"))).isEqualTo(clientCertificate(first));
     ServerTls moved = load("--auto-tls --advertise-client=moved:1");
     X509Certificate old = clientCertificate(moved);

@@ -64,7 +64,7 @@ final class SourceTree {
     Map<String, String> texts = new TreeMap<>();
     for (Path file : files()) {
       if (file.toString().endsWith(".java")) {
-        texts.put(root.relativize(file).toString(), Files.readString(file));
+        texts.put(root.relativize(file).toString().replace('\\', '/'), Files.readString(file));
       }
     }
     return SourceFile.parse(texts);

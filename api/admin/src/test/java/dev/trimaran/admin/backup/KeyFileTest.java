@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The only copy of the keys is not lost by writing it again. */
@@ -61,6 +63,7 @@ final class KeyFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
   void onlyItsOwnerReadsIt() throws IOException {
     Path path = Files.writeString(directory.resolve("keys.bin"), "for all to read");
     KeyFile file = new KeyFile(path);

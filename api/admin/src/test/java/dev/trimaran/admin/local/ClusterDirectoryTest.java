@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +32,7 @@ class ClusterDirectoryTest {
         "/ann's/c, --dir '/ann'\\''s/c'",
         "~/c, --dir '~/c'"
       })
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX paths")
   void theOptionCanBePastedIntoAShell(String path, String option) {
     assertThat(new WritableDirectory(Path.of(path)).dirOption()).isEqualTo(option);
   }

@@ -7,6 +7,7 @@ import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.resp.RespClient;
+import dev.trimaran.testsupport.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +24,8 @@ class CacheProgramTest {
 
   @Test
   void portAndDirectoryAreFilledIn() {
-    assertThat(PROGRAM.at(17, Path.of("/a")).command())
-        .containsExactly("one", "--listen", "h:17", "--dir", "/a", "");
+    assertThat(PROGRAM.at(17, Path.of("a")).command())
+        .containsExactly("one", "--listen", "h:17", "--dir", "a", "");
   }
 
   @Test
@@ -57,12 +58,12 @@ class CacheProgramTest {
         new CacheProgram(
             "0",
             Protocol.RESP,
-            Program.of("broken", List.of("sh", "-c", "echo no such flag; exit 3")));
+            Program.of("broken", ChildJvm.java("NoSuchServer", "32m")));
     try (var group = ServerGroup.in(directory, "test")) {
       assertThatThrownBy(() -> RunningCache.start(program, group))
           .isInstanceOf(UnavailableException.class)
           .hasMessageContaining("exited unexpectedly before the server has started")
-          .hasMessageContaining("no such flag");
+          .hasMessageContaining("NoSuchServer");
     }
   }
 }
