@@ -6,9 +6,9 @@ import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.testsupport.Growth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** By what an event is found. */
 final class IndexTermTest {
@@ -58,10 +58,13 @@ final class IndexTermTest {
    * segment stays quick only when its keys have an order.
    */
   @Test
-  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void tagsOfOneHashDoNotStallTheIndex() {
+Growth.assertLinear(1 << 15, this::indexCollidingTags);
+}
+
+private void indexCollidingTags(int tags) {
     var segment = new OpenSegment(0, Segment.MAX_EVENTS, 7);
-    for (int i = 0; i < 1 << 15; i++) {
+    for (int i = 0; i < tags; i++) {
       var name = new StringBuilder();
       for (int bit = 0; bit < 15; bit++) {
         name.append((i >> bit & 1) == 0 ? "Aa" : "BB");

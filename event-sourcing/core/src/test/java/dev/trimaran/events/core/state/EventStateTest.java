@@ -13,11 +13,11 @@ import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.core.stream.SipHash;
+import dev.trimaran.testsupport.Growth;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 final class EventStateTest {
 
@@ -308,9 +308,11 @@ final class EventStateTest {
 
   /** All nodes wait while a command is applied. */
   @Test
-  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void manyWritesThatWereThereTakeNoLongerThanEachByItself() {
-    int streams = 60_000;
+Growth.assertLinear(60_000, this::repeatWritesWithANewOne);
+}
+
+private void repeatWritesWithANewOne(int streams) {
     var state = new EventState(new SipHash(1, 2), streams);
     List<StreamAppend> writes = new ArrayList<>();
     for (int i = 0; i < streams; i++) {

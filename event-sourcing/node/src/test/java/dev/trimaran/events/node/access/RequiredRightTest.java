@@ -10,15 +10,14 @@ import dev.trimaran.events.client.log.StreamAppend;
 import dev.trimaran.events.client.records.AppendRecord;
 import dev.trimaran.events.client.records.AppendRecordsRequest;
 import dev.trimaran.events.client.records.ConsistencyCheck;
+import dev.trimaran.testsupport.Growth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What messages ask for, which is found out before it is known whether the caller may have it. */
 final class RequiredRightTest {
 
-  /** As fit into a message. */
-  private static final int STREAMS = 200_000;
+  private static final int STREAMS = 50_000;
 
   private static List<RequiredPermission> of(MessageLite message) {
     return RequiredPermission.of("any", message);
@@ -60,15 +59,18 @@ final class RequiredRightTest {
   }
 
   @Test
-  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void manyStreamsTakeNoLongerThanEachByItself() {
+Growth.assertLinear(STREAMS, this::checkPermissions);
+}
+
+private void checkPermissions(int streams) {
     var records = AppendRecordsRequest.newBuilder();
     var writes = AppendEventsRequest.newBuilder();
-    for (int i = 0; i < STREAMS; i++) {
+    for (int i = 0; i < streams; i++) {
       records.addRecords(record("s" + i));
       writes.addWrites(StreamAppend.newBuilder().setStream("s" + i));
     }
-    assertThat(of(records.build())).hasSize(STREAMS);
-    assertThat(of(writes.build())).hasSize(STREAMS + 1);
+    assertThat(of(records.build())).hasSize(streams);
+    assertThat(of(writes.build())).hasSize(streams + 1);
   }
 }
