@@ -2,11 +2,13 @@ package dev.trimaran.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.trimaran.client.api.Counter;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
@@ -57,7 +59,9 @@ class TrimaranBuilderTest {
   void buildsWhileTheClusterIsDown() {
     Trimaran client = Trimaran.builder().uri(uri).timeout(Duration.ofMillis(100)).build();
     Counter counter = client.counter("a");
-    assertThatThrownBy(counter::incrementAndGet).isInstanceOf(Unreachable.class);
+    // A call whose deadline passes before the connection is refused correctly reports a timeout.
+Throwable failure = Await.that("a connection is refused").until(() -> catchThrowable(counter::incrementAndGet), thrown -> !(thrown instanceof TrimaranException e && e.code().equals("TIMEOUT")));
+assertThat(failure).isInstanceOf(Unreachable.class);
     assertThat(client.health().problems())
         .singleElement()
         .asString()

@@ -47,7 +47,7 @@ public final class EventCalls {
       throws InterruptedException, StatusException {
     BlockingClientCall<AppendReq, AppendResp> call =
         StreamsGrpc.newBlockingV2Stub(cluster.channel(node, Port.EVENTS))
-            .withDeadlineAfter(60, TimeUnit.SECONDS)
+            .withDeadlineAfter(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
             .append();
     var stream = StreamIdentifier.newBuilder().setStreamName(ByteString.copyFromUtf8("s"));
     call.write(

@@ -30,6 +30,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The toolkit's client of a cluster: what is particular to a network, to nodes and to rights. */
 class RemoteEventLogTest {
@@ -75,10 +77,12 @@ class RemoteEventLogTest {
     }
   }
 
-  @Test
-  void tellsWhatIsCertainWhenNobodyAnswers() throws Exception {
+  /** The result is the same whether the deadline passes before or after the connection is refused. */
+@ParameterizedTest
+@ValueSource(ints = {1, 300})
+void reportsThatAnUnsentWriteHadNoEffect(int timeoutMs) throws Exception {
     String nobody = "127.0.0.1:" + FreePorts.pick();
-    RemoteConfig config = RemoteConfig.of(nobody).withTimeout(Duration.ofMillis(300));
+    RemoteConfig config = RemoteConfig.of(nobody).withTimeout(Duration.ofMillis(timeoutMs));
     try (var log = RemoteEventLog.connect(config)) {
       EventLogException failure =
           catchThrowableOfType(

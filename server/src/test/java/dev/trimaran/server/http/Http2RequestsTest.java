@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.PutRequest;
+import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -152,7 +153,7 @@ class Http2RequestsTest {
           new DefaultHttp2DataFrame(Unpooled.copiedBuffer(body, StandardCharsets.UTF_8), false));
     }
     stream.flush();
-    return reader.answer.orTimeout(30, TimeUnit.SECONDS);
+    return reader.answer.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static Http2Headers request(String method, String path) {

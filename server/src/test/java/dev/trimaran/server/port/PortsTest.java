@@ -76,7 +76,7 @@ class PortsTest {
       Await.until("all streams have begun", () -> begun.getCount() == 0);
     }
     for (CompletableFuture<Status> end : ends) {
-      assertThat(end.orTimeout(20, TimeUnit.SECONDS).join().getCode())
+      assertThat(end.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join().getCode())
           .isEqualTo(Status.Code.UNAVAILABLE);
     }
     channel.shutdownNow();

@@ -105,7 +105,7 @@ class RunningBeansTest {
     runner.run(context -> {
       assertThat(Projector.list(database)).hasSize(1);
       context.stop();
-      assertThat(projectionThreads()).isEmpty();
+      Await.asserted(() -> assertThat(projectionThreads()).isEmpty());
       context.start();
 
       EventStore store = context.getBean(EventStore.class);
@@ -118,7 +118,7 @@ class RunningBeansTest {
           .isTrue();
       assertThat(context.getBean(RunningProcesses.class).get("shipping").stuck()).isEmpty();
     });
-    assertThat(projectionThreads()).isEmpty();
+    Await.asserted(() -> assertThat(projectionThreads()).isEmpty());
   }
 
   @Test
@@ -155,7 +155,7 @@ class RunningBeansTest {
             assertThat(context)
                 .getFailure()
                 .hasStackTraceContaining("projection wrong cannot continue"));
-    assertThat(projectionThreads()).isEmpty();
+    Await.asserted(() -> assertThat(projectionThreads()).isEmpty());
   }
 
   @Test

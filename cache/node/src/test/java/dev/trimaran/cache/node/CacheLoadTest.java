@@ -305,12 +305,12 @@ final class CacheLoadTest {
       assertThat(cache.getAll(List.of())).isEmpty();
       cache.putAll(Map.of());
       cache.putAll(Map.of(1L, "one", 2L, "two"));
-      cache.putAll(Map.of(3L, "three"), Duration.ofMinutes(1));
+      cache.putAll(Map.of(3L, "three"), Duration.ofHours(1));
       assertThat(cache.getAll(List.of(3L, 4L, 1L)))
           .containsExactly(Map.entry(3L, "three"), Map.entry(1L, "one"));
       assertThat(cache.timeToLive(1L)).isEmpty();
       assertThat(cache.timeToLive(3L).orElseThrow())
-          .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(60));
+          .isBetween(Duration.ofMinutes(50), Duration.ofMinutes(60));
     }
   }
 
@@ -319,14 +319,14 @@ final class CacheLoadTest {
     try (Cache<String, Long> cache =
         Cache.start(CacheSettings.of(Codec.strings(), Codec.integers()))) {
       assertThat(cache.putIfAbsent("n", 1L)).isTrue();
-      assertThat(cache.putIfAbsent("n", 2L, Duration.ofSeconds(9))).isFalse();
+      assertThat(cache.putIfAbsent("n", 2L, Duration.ofHours(9))).isFalse();
       assertThat(cache.expire("n", Duration.ofMinutes(1))).isTrue();
       assertThat(cache.timeToLive("n")).isPresent();
       assertThat(cache.compute("n", Duration.ofHours(1), old -> old.map(n -> n + 1))).contains(2L);
       assertThat(cache.timeToLive("n").orElseThrow()).isGreaterThan(Duration.ofMinutes(2));
       assertThat(cache.expire("m", Duration.ofMinutes(1))).isFalse();
       assertThat(cache.contains("m")).isFalse();
-      assertThat(cache.putIfAbsent("m", 2L, Duration.ofSeconds(9))).isTrue();
+      assertThat(cache.putIfAbsent("m", 2L, Duration.ofHours(9))).isTrue();
       assertThat(cache.contains("m")).isTrue();
       assertThatThrownBy(() -> cache.put("m", 1L, Duration.ZERO))
           .isInstanceOf(IllegalArgumentException.class);

@@ -117,10 +117,11 @@ class EmbeddedLifeTest {
     Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
     try (var log = EmbeddedEvents.start(directory)) {
       log.append(one());
-      assertThat(Thread.getAllStackTraces().keySet())
+      // An earlier test may have started Netty's global thread, which exits when it is idle.
+Await.asserted(() -> assertThat(Thread.getAllStackTraces().keySet())
           .filteredOn(thread -> !before.contains(thread))
           .isNotEmpty()
-          .allMatch(Thread::isDaemon);
+          .allMatch(Thread::isDaemon));
     }
   }
 

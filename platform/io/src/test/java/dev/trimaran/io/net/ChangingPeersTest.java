@@ -37,7 +37,7 @@ class ChangingPeersTest {
   private static final NodeId B = new NodeId(2);
   private static final NodeId C = new NodeId(3);
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Await.TIMEOUT;
 
   private record Node(TcpNetwork network, Set<NodeId> senders, Set<NodeId> removedBy)
       implements Network.Receiver {

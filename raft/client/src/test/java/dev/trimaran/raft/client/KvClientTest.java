@@ -40,7 +40,7 @@ class KvClientTest {
   }
 
   private KvClient client(String... endpoints) {
-    return client(KvClientConfig.of(List.of(endpoints)).withTimeout(Duration.ofSeconds(20)));
+    return client(KvClientConfig.of(List.of(endpoints)).withTimeout(Await.TIMEOUT));
   }
 
   private KvClient client(KvClientConfig config) {

@@ -11,6 +11,7 @@ import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,7 +91,7 @@ class ApplyingLoopsTest {
 
   /** Runs what the other loop does at this moment; fails when that has to wait for this one. */
   private static void beside(Runnable other) {
-    CompletableFuture.runAsync(other).orTimeout(20, TimeUnit.SECONDS).join();
+    CompletableFuture.runAsync(other).orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   @Test

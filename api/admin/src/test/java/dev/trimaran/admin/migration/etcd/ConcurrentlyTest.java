@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -22,9 +21,8 @@ class ConcurrentlyTest {
           started.countDown();
           try {
             var awaited = item == 0 ? started : new CountDownLatch(1);
-            if (awaited.await(10, TimeUnit.SECONDS)) {
-              throw failure;
-            }
+            awaited.await();
+throw failure;
           } catch (InterruptedException e) {
             interrupted.incrementAndGet();
           }

@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.listener;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.trimaran.cache.core.protocol.resp.RequestLimits;
 import dev.trimaran.testsupport.Await;
@@ -18,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -68,13 +71,23 @@ final class CacheListenerTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Transport.class)
-  void answersOverEveryTransportThereIs(Transport transport) throws IOException {
-    if (!transport.unavailableReason().isEmpty()) {
-      assertThat(transport).isNotIn(Transport.AUTO, Transport.NIO);
-      return;
-    }
-    close();
+@EnumSource(names = {"EPOLL", "IO_URING"})
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+void answersOverTheNativeTransports(Transport transport) throws IOException {
+// Containers often forbid io_uring. The test is then reported as skipped, which fails in CI.
+assumeTrue(transport.unavailableReason().isEmpty(), transport::unavailableReason);
+assertAnswersOver(transport);
+}
+
+@ParameterizedTest
+@EnumSource(names = {"EPOLL", "IO_URING"}, mode = EnumSource.Mode.EXCLUDE)
+void answersOverThePortableTransports(Transport transport) throws IOException {
+assertThat(transport.unavailableReason()).isEmpty();
+assertAnswersOver(transport);
+}
+
+private void assertAnswersOver(Transport transport) throws IOException {
+close();
     loop = transport.loop("test-cache", false);
     listener = listener(transport);
     try (ByteClient wire = connect()) {

@@ -51,7 +51,7 @@ final class GroupClients implements AutoCloseable {
     this.node = node;
     calls =
         PersistentSubscriptionsGrpc.newBlockingStub(node.channel)
-            .withDeadlineAfter(60, TimeUnit.SECONDS);
+            .withDeadlineAfter(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Override

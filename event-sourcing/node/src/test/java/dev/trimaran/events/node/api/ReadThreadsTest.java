@@ -3,6 +3,7 @@ package dev.trimaran.events.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.port.Clock;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -62,7 +63,7 @@ class ReadThreadsTest {
     }
 
     boolean servedHere() {
-      return served.orTimeout(20, TimeUnit.SECONDS).join() == Thread.currentThread();
+      return served.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join() == Thread.currentThread();
     }
   }
 

@@ -94,7 +94,7 @@ final class ReaderOnFilesTest {
                     5000,
                     5000,
                     4096,
-                    Duration.ofSeconds(20),
+                    Await.TIMEOUT,
                     Duration.ofSeconds(2)));
     IndexConfig index = new IndexConfig(3, 256, 1 << 16, 4, recentBytes, Hashes::stream);
     return NodeOnFiles.start(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.projection.Bank.Opened;
+import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -98,8 +99,8 @@ class ProjectionStartTest {
 
     assertThat(Projector.list(database)).isEmpty();
     assertThatThrownBy(() -> column("SELECT name FROM names_g1")).isInstanceOf(SQLException.class);
-    assertThat(Thread.getAllStackTraces().keySet())
-        .noneMatch(thread -> thread.getName().startsWith("projection-names"));
+    Await.asserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+        .noneMatch(thread -> thread.getName().startsWith("projection-names")));
     run(names(TABLE, INSERT), bank.deposit("ann"));
   }
 

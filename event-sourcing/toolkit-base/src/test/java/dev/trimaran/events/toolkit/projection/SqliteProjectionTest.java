@@ -2,8 +2,11 @@ package dev.trimaran.events.toolkit.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.events.toolkit.worker.WorkerClock;
+import dev.trimaran.events.toolkit.worker.WorkerRunner;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -24,9 +27,12 @@ final class SqliteProjectionTest extends FaultContract {
   @Test
   void anEventInTheMiddleOfABatchTimesOutOnlyOnce() throws Exception {
     var calls = new AtomicInteger();
+// The timeout is longer than a test may run, so only the hanging call's clock jump reaches it.
+Duration timeout = Duration.ofMinutes(10);
+var clock = new WorkerClock(() -> WorkerClock.SYSTEM.nowMs() + calls.get() * timeout.toMillis(), InstantSource.system());
     Projection hanging =
         Projection.named("hanging")
-            .callTimeout(Duration.ofMillis(300))
+            .callTimeout(timeout)
             .onType(
                 "Deposited",
                 (event, db) -> {
@@ -38,9 +44,15 @@ final class SqliteProjectionTest extends FaultContract {
     bank.deposit("ann", new long[14]);
     bank.deposit("slow", 1);
     long last = bank.deposit("bob", 1);
-    try (var running = projector().async(hanging)) {
-      assertThat(running.await(last, LONG)).isTrue();
-    }
+    Options options = QUICK.withLease(timeout.multipliedBy(100));
+var projector = Projector.of(bank.log, Bank.EVENTS, database(), options, clock.wall());
+var runner = new WorkerRunner(ProjectionWorkers.of(projector, hanging, 1, clock));
+runner.start();
+try {
+assertThat(runner.await(core -> core.handledBefore() > last, LONG)).isTrue();
+} finally {
+runner.close(true);
+}
     assertThat(calls).hasValue(1);
     assertThat(Projector.list(database()).getFirst().quarantined())
         .extracting(Quarantined::stream)

@@ -15,6 +15,7 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** A cursor gives each event once and in order, whatever happens to the log meanwhile. */
 class SubscriptionTest {
 
-  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final Duration LONG = Await.TIMEOUT;
   private static final EventQuery BLUE =
       new EventQuery(List.of(new EventQuery.Item(List.of("Blue"), List.of())));
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
@@ -28,6 +29,7 @@ final class ApiFixture implements AutoCloseable {
   static final Duration NOTICES = Duration.ofMinutes(10);
 
   private final AtomicLong offset = new AtomicLong();
+  private volatile LongSupplier nanos = System::nanoTime;
   final KvMachine machine;
   final LocalNode node;
   final LocalMembership membership = new LocalMembership();
@@ -62,7 +64,7 @@ final class ApiFixture implements AutoCloseable {
         new Clock() {
           @Override
           public long nanoTime() {
-            return System.nanoTime() + offset.get();
+            return nanos.getAsLong() + offset.get();
           }
 
           @Override
@@ -98,7 +100,13 @@ final class ApiFixture implements AutoCloseable {
     this(KvLimits.DEFAULT);
   }
 
-  void pass(Duration time) {
+  /** From now on, only {@link #pass} advances the monotonic clock. */
+void stopClock() {
+long now = System.nanoTime();
+nanos = () -> now;
+}
+
+void pass(Duration time) {
     offset.addAndGet(time.toNanos());
   }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import dev.trimaran.testsupport.Await;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -94,7 +95,7 @@ record AuthClient(ApiFixture fixture, Channel channel) {
     return new Call(
         channel.newCall(
             method.toBuilder().setType(MethodDescriptor.MethodType.BIDI_STREAMING).build(),
-            CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS)),
+            CallOptions.DEFAULT.withDeadlineAfter(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS)),
         requireNonNull(marshaller.getMessagePrototype()));
   }
 

@@ -22,6 +22,7 @@ import dev.trimaran.raft.client.etcd.WatchRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.time.Duration;
@@ -89,6 +90,7 @@ class LeaseServiceTest {
 
   @Test
   void timeToLiveTellsWhatIsLeftAndWhatHangsOnIt() {
+    fixture.stopClock();
     grant(5, 60);
     attach(5);
     fixture.pass(Duration.ofSeconds(20));
@@ -104,6 +106,7 @@ class LeaseServiceTest {
   /** Another node has applied the grant and answered its client; the leader is about to. */
   @Test
   void aLeaseThatOthersKnowAlreadyIsNotSaidToBeGone() {
+    fixture.stopClock();
     for (boolean renewed : new boolean[] {true, false}) {
       long id = renewed ? 5 : 6;
       fixture.node.committed(
@@ -156,7 +159,7 @@ class LeaseServiceTest {
   }
 
   private static <T> T next(BlockingQueue<T> reads) throws InterruptedException {
-    return Objects.requireNonNull(reads.poll(30, TimeUnit.SECONDS), "no read index was requested");
+    return Objects.requireNonNull(reads.poll(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no read index was requested");
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -105,7 +106,7 @@ class RecordingClientTest {
   }
 
   private Operation outcome(Command command) {
-    return outcome(command, config(server.getPort(), Duration.ofSeconds(20)));
+    return outcome(command, config(server.getPort(), Await.TIMEOUT));
   }
 
   private static KvClientConfig config(int port, Duration timeout) {
