@@ -3,11 +3,11 @@ package dev.trimaran.testcluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.testcluster.model.FailureMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -51,7 +51,7 @@ final class PlanFile {
     try (var out = Files.newOutputStream(temporary)) {
       fields.store(out, null);
     }
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.rename(temporary, file);
   }
 
   /** Returns an empty plan if the file is missing or damaged. */

@@ -8,10 +8,8 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -20,8 +18,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Writes files so that they survive a power failure. The content is written to a temporary file,
@@ -37,14 +33,7 @@ public final class DurableFiles {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** The pause starts at 1 ms and doubles with each retry, for a total of about 2 s. */
-private static final int MAX_RETRIES = 11;
-
-private interface Operation {
-void run() throws IOException;
-}
-
-/** Produces the content of a file. */
+  /** Produces the content of a file. */
   @FunctionalInterface
   public interface Content {
     void writeTo(OutputStream out) throws IOException;
@@ -92,7 +81,7 @@ void run() throws IOException;
   /** Opens an empty file, replacing any existing file. The caller syncs it. */
   public static FileChannel create(Path file) throws IOException {
     // An existing file might be readable by other users.
-retryWhileLocked(file, () -> Files.deleteIfExists(file));
+WindowsRetries.run(file, () -> Files.deleteIfExists(file));
     return FileChannel.open(
         file,
         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -101,10 +90,10 @@ retryWhileLocked(file, () -> Files.deleteIfExists(file));
 
   /** Renames a synced file within its directory, replacing any existing target. */
   public static void rename(Path source, Path target) throws IOException {
-    retryWhileLocked(target, () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
+    WindowsRetries.run(target, () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
 if (Platform.hasWindowsRules(target)) {
 // NTFS journals changes in order, so syncing the file also makes its new name durable.
-retryWhileLocked(target, () -> syncFile(target));
+WindowsRetries.run(target, () -> syncFile(target));
 } else {
 syncDirectory(parent(target));
 }
@@ -116,25 +105,10 @@ channel.force(true);
 }
 }
 
-/** On Windows, an operation can fail while a virus scanner or a reader has the file open. */
-private static void retryWhileLocked(Path file, Operation operation) throws IOException {
-for (int retries = 0; ; retries++) {
-try {
-operation.run();
-return;
-} catch (FileSystemException e) {
-if (!Platform.hasWindowsRules(file) || e instanceof NoSuchFileException || retries == MAX_RETRIES) {
-throw e;
-}
-LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1L << retries));
-}
-}
-  }
-
-  /** Deletes a file if it exists. */
+/** Deletes a file if it exists. */
   public static void delete(Path file) throws IOException {
     if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-retryWhileLocked(file, () -> Files.deleteIfExists(file));
+WindowsRetries.run(file, () -> Files.deleteIfExists(file));
       syncDirectory(parent(file));
     }
   }
