@@ -51,7 +51,17 @@ class SourceTreeTest {
   }
 
   @Test
-  void everyPackageIsDescribedAndNullMarked() {
+  void noTestHasAShortTimeout() {
+assertThat(violations(new ShortTimeouts())).isEmpty();
+}
+
+@Test
+void quickTestsArePortableOrGuarded() {
+assertThat(PortableTests.violations(sources)).isEmpty();
+}
+
+@Test
+void everyPackageIsDescribedAndNullMarked() {
     assertThat(NullMarkedPackages.missing(sources)).isEmpty();
   }
 
