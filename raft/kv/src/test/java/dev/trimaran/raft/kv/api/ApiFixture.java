@@ -100,10 +100,9 @@ final class ApiFixture implements AutoCloseable {
     this(KvLimits.DEFAULT);
   }
 
-  /** From now on, only {@link #pass} advances the monotonic clock. */
+  /** From now on, the monotonic clock advances only by {@link #pass}, and by 1 ns for each read. */
 void stopClock() {
-long now = System.nanoTime();
-nanos = () -> now;
+nanos = new AtomicLong(System.nanoTime())::incrementAndGet;
 }
 
 void pass(Duration time) {

@@ -47,6 +47,7 @@ class LeaseServiceTest {
   @BeforeEach
   void start() throws IOException {
     fixture = new ApiFixture();
+    fixture.stopClock();
     leases = LeaseGrpc.newBlockingStub(fixture.channel);
     kv = KVGrpc.newBlockingStub(fixture.channel);
   }
@@ -90,7 +91,6 @@ class LeaseServiceTest {
 
   @Test
   void timeToLiveTellsWhatIsLeftAndWhatHangsOnIt() {
-    fixture.stopClock();
     grant(5, 60);
     attach(5);
     fixture.pass(Duration.ofSeconds(20));
@@ -106,7 +106,6 @@ class LeaseServiceTest {
   /** Another node has applied the grant and answered its client; the leader is about to. */
   @Test
   void aLeaseThatOthersKnowAlreadyIsNotSaidToBeGone() {
-    fixture.stopClock();
     for (boolean renewed : new boolean[] {true, false}) {
       long id = renewed ? 5 : 6;
       fixture.node.committed(
