@@ -59,7 +59,7 @@ assertThat(violations(text)).singleElement().asString().contains("Shell.java:3",
 }
 
 @ParameterizedTest
-@ValueSource(strings = {"class ATest extends b.SlowContract {}", "class ATest { @Test void m() { Shell.portable(); } }",
+@ValueSource(strings = {"class ATest extends b.SlowContract {}", "class ATest { @Test void m() { Shell.portable(); task.run(\"#!lua\"); } }",
 "class ATest { @Test @DisabledOnOs(WINDOWS) void m() { n(); } void n() { Shell.run(); } }"})
 void codeThatNoUnguardedTestReachesIsAllowed(String text) {
 assertThat(violations(text)).isEmpty();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.OS;
  */
 final class PortableTests {
 private static final Pattern LINUX_TEXT = Pattern.compile("/proc(/.*)?|/dev/full");
-private static final Pattern POSIX_TEXT = Pattern.compile("(?s)(ba)?sh -c .*|sh|(#!|/(usr/)?s?bin/|/dev/).*");
+private static final Pattern POSIX_TEXT = Pattern.compile("(?s)(ba)?sh -c .*|sh|(#! ?/|/(usr/)?s?bin/|/dev/).*");
 private static final Pattern POSIX_NAME = Pattern.compile("([gs]et)?PosixFile(Permission|Attribute)\\w*|UnixOperatingSystemMXBean"
 + "|createSymbolicLink|set(Executable|Readable|Writable)");
 

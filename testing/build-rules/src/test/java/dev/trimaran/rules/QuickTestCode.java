@@ -13,12 +13,16 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.Name;
 import org.junit.jupiter.api.condition.OS;
 
 /**
@@ -38,6 +42,9 @@ record Code(SourceFile file, Tree tree) {}
 private final Map<String, Code> classes;
 private final OS system;
 private final Set<Tree> reachedClasses = new HashSet<>();
+private final Map<Tree, ClassTree> owners = new HashMap<>();
+
+/** The names in use. {@code a.B.c} adds both {@code B.c} and {@code .c}. */
 private final Set<String> names = new HashSet<>();
 private final List<Code> candidates = new ArrayList<>();
 
@@ -86,6 +93,7 @@ private void enter(Code type, boolean runsTests) {
 for (Code owner : withSupertypes(type).toList()) {
 if (reachedClasses.add(owner.tree())) {
 for (Tree member : ((ClassTree) owner.tree()).getMembers()) {
+owners.put(member, (ClassTree) owner.tree());
 offer(new Code(owner.file(), member), runsTests);
 }
 }
@@ -111,12 +119,27 @@ default -> candidates.add(member);
 
 private boolean isUsed(Tree member) {
 return switch (member) {
-case ClassTree type -> names.contains(type.getSimpleName().toString());
+case ClassTree type -> isNamed(type, type.getSimpleName(), type.getModifiers());
 case MethodTree method -> method.getReturnType() == null || method.getName().contentEquals("main")
-|| !method.getModifiers().getAnnotations().isEmpty() || names.contains(method.getName().toString());
-case VariableTree field when field.getInitializer() instanceof LiteralTree -> names.contains(field.getName().toString());
+|| !method.getModifiers().getAnnotations().isEmpty() || isNamed(method, method.getName(), method.getModifiers());
+case VariableTree field when field.getInitializer() instanceof LiteralTree -> isNamed(field, field.getName(), field.getModifiers());
 default -> true;
 };
+}
+
+private boolean isNamed(Tree member, Name name, ModifiersTree modifiers) {
+ClassTree owner = Objects.requireNonNull(owners.get(member));
+String qualifier = modifiers.getFlags().contains(Modifier.STATIC) ? owner.getSimpleName() + "." : ".";
+return names.contains(name.toString()) || names.contains(qualifier + name);
+}
+
+private void addQualified(Tree qualifier, Name name) {
+names.add("." + name);
+if (qualifier instanceof IdentifierTree simple) {
+names.add(simple.getName() + "." + name);
+} else if (qualifier instanceof MemberSelectTree select) {
+names.add(select.getIdentifier() + "." + name);
+}
 }
 
 private static boolean isSlow(ModifiersTree modifiers) {
@@ -166,7 +189,7 @@ return super.visitIdentifier(identifier, file);
 
 @Override
 public Void visitMemberSelect(MemberSelectTree select, SourceFile file) {
-names.add(select.getIdentifier().toString());
+addQualified(select.getExpression(), select.getIdentifier());
 if (Character.isUpperCase(select.getIdentifier().charAt(0))) {
 lookUp(select.toString()).forEach(type -> enter(type, false));
 }
@@ -175,7 +198,7 @@ return super.visitMemberSelect(select, file);
 
 @Override
 public Void visitMemberReference(MemberReferenceTree reference, SourceFile file) {
-names.add(reference.getName().toString());
+addQualified(reference.getQualifierExpression(), reference.getName());
 return super.visitMemberReference(reference, file);
 }
 
