@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.trimaran.client.api.Counter;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import dev.trimaran.io.loopback.FreePorts;
