@@ -14,7 +14,13 @@ import java.util.List;
 /** The result of running the command in this process, with empty standard input. */
 public record Invocation(int exit, String out, String err) {
 
-  /** Runs a line whose words are separated by single spaces. */
+  /** Gives the output the same line ends on every platform. */
+public Invocation {
+out = out.replace(System.lineSeparator(), "\n");
+err = err.replace(System.lineSeparator(), "\n");
+}
+
+/** Runs a line whose words are separated by single spaces. */
   public static Invocation of(String line) {
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();

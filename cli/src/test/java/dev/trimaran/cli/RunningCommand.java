@@ -66,7 +66,7 @@ public final class RunningCommand {
   public String assertFails(int expectedExit, String... messages) {
     assertThat(result().exit()).as(this::err).isEqualTo(expectedExit);
     assertThat(err()).contains(messages).doesNotContain("Exception");
-    return out.toString(UTF_8);
+    return out.toString(UTF_8).replace(System.lineSeparator(), "\n");
   }
 
   /** Waits until the command exits. */
@@ -76,6 +76,6 @@ public final class RunningCommand {
   }
 
   public String err() {
-    return err.toString(UTF_8);
+    return err.toString(UTF_8).replace(System.lineSeparator(), "\n");
   }
 }

@@ -23,7 +23,7 @@ class ProgressLineTest {
       line.note("warning");
       line.count("copying", 1000, 2000, Unit.BYTES);
     }
-    return bytes.toString(UTF_8).replace("\r\u001b[K", "|");
+    return bytes.toString(UTF_8).replace(System.lineSeparator(), "\n").replace("\r\u001b[K", "|");
   }
 
   @Test

@@ -39,7 +39,7 @@ class RingPictureTest {
     var out = new ByteArrayOutputStream();
     new RingPrinter(new RingState(RingReply.of(reply)))
         .print(new PrintStream(out, true, UTF_8), listed);
-    return out.toString(UTF_8);
+    return out.toString(UTF_8).replace(System.lineSeparator(), "\n");
   }
 
   @Test

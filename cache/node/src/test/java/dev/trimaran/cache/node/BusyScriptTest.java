@@ -13,11 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A script that does not end: others get answers, it can be killed, and no log has half of it. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 final class BusyScriptTest {
 
   private static final String ENDLESS = "while true do end";

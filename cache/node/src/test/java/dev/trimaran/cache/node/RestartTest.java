@@ -19,6 +19,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -167,6 +169,7 @@ final class RestartTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void aFileOfRedisIsWhatAnEmptyCacheBeginsWith(boolean log) throws IOException {
     Files.write(directory.resolve("dump.rdb"), dump());
     start(
@@ -243,6 +246,7 @@ final class RestartTest {
 
   /** What {@code redis-cli --rdb} asks for. */
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void aCopyOfAllKeysIsAFileOfRedis() throws IOException {
     Files.write(directory.resolve("dump.rdb"), dump());
     byte[][] copy = new byte[1][];

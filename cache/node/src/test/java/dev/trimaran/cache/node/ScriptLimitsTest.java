@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
@@ -17,6 +19,7 @@ import redis.clients.jedis.args.ClientPauseMode;
 /**
  * What counts against the memory limit of scripts, and which scripts run under which conditions.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 final class ScriptLimitsTest {
 
   /** Holds 2.5 MB of the limit of 4 MiB, partly in many small objects, which slow the collector. */

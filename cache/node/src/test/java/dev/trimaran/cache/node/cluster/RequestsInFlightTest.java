@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** A request that is sent again after a failover or handover means what it first meant. */
 final class RequestsInFlightTest {
@@ -210,6 +212,7 @@ final class RequestsInFlightTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void scriptsThatAConnectionUsedSurviveAFailover() {
     Scenario story = started(1);
     SimulatedClient client = story.at(story.other("k"));
@@ -226,6 +229,7 @@ final class RequestsInFlightTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void scriptsFollowTheKeysOfAShardedClusterUntilTheyAreFlushed() {
     Scenario story = started(16);
     SimulatedClient client = story.at("n1");
@@ -243,6 +247,7 @@ final class RequestsInFlightTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void theAnswerToAQuestionDoesNotRestoreAFlushedScript() {
     Scenario story = started(1);
     SimulatedClient client = story.at(story.other("k"));

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** What clients send at their start and in use is answered to the byte as Redis answers it. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 final class TranscriptTest {
 
   @Test
