@@ -15,12 +15,12 @@ import java.util.List;
 public record Invocation(int exit, String out, String err) {
 
   /** Gives the output the same line ends on every platform. */
-public Invocation {
-out = out.replace(System.lineSeparator(), "\n");
-err = err.replace(System.lineSeparator(), "\n");
-}
+  public Invocation {
+    out = out.replace(System.lineSeparator(), "\n");
+    err = err.replace(System.lineSeparator(), "\n");
+  }
 
-/** Runs a line whose words are separated by single spaces. */
+  /** Runs a line whose words are separated by single spaces. */
   public static Invocation of(String line) {
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();

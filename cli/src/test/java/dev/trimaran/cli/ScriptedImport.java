@@ -70,7 +70,11 @@ final class ScriptedImport {
         .as("the import has triggered every action: %s", err.toString(UTF_8))
         .containsOnly(NOTHING);
     return new Invocation(
-        exit, out.toString(UTF_8), err.toString(UTF_8).replace(System.lineSeparator(), "\n").replaceAll("\r[^\r\n]*(?=\r)", ""));
+        exit,
+        out.toString(UTF_8),
+        err.toString(UTF_8)
+            .replace(System.lineSeparator(), "\n")
+            .replaceAll("\r[^\r\n]*(?=\r)", ""));
   }
 
   static void assertEqual(Invocation ran, KvClient source, KvClient target) {

@@ -61,8 +61,12 @@ class TrimaranBuilderTest {
     Trimaran client = Trimaran.builder().uri(uri).timeout(Duration.ofMillis(100)).build();
     Counter counter = client.counter("a");
     // A call whose deadline passes before the connection is refused correctly reports a timeout.
-Throwable failure = Await.that("a connection is refused").until(() -> catchThrowable(counter::incrementAndGet), thrown -> !(thrown instanceof TrimaranException e && e.code().equals("TIMEOUT")));
-assertThat(failure).isInstanceOf(Unreachable.class);
+    Throwable failure =
+        Await.that("a connection is refused")
+            .until(
+                () -> catchThrowable(counter::incrementAndGet),
+                thrown -> !(thrown instanceof TrimaranException e && e.code().equals("TIMEOUT")));
+    assertThat(failure).isInstanceOf(Unreachable.class);
     assertThat(client.health().problems())
         .singleElement()
         .asString()

@@ -77,10 +77,12 @@ class RemoteEventLogTest {
     }
   }
 
-  /** The result is the same whether the deadline passes before or after the connection is refused. */
-@ParameterizedTest
-@ValueSource(ints = {1, 300})
-void reportsThatAnUnsentWriteHadNoEffect(int timeoutMs) throws Exception {
+  /**
+   * The result is the same whether the deadline passes before or after the connection is refused.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 300})
+  void reportsThatAnUnsentWriteHadNoEffect(int timeoutMs) throws Exception {
     String nobody = "127.0.0.1:" + FreePorts.pick();
     RemoteConfig config = RemoteConfig.of(nobody).withTimeout(Duration.ofMillis(timeoutMs));
     try (var log = RemoteEventLog.connect(config)) {

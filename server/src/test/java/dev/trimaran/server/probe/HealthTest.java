@@ -41,7 +41,8 @@ class HealthTest {
       Await.until("the node has noticed the full disk", node::isDiskFull);
       var routes = new Health(node, machine.reader(), Map.of(), () -> "", () -> "").routes();
       HttpRoute health = Objects.requireNonNull(routes.get("/health"));
-      var reply = health.handle("").toCompletableFuture().get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      var reply =
+          health.handle("").toCompletableFuture().get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(reply.status()).isEqualTo(503);
       assertThat(new String(reply.body(), UTF_8))
           .isEqualTo("{\"health\":\"false\",\"reason\":\"DISK FULL\"}");

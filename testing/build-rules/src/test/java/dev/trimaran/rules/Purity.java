@@ -148,7 +148,8 @@ final class Purity {
    * The classes of {@code base} start no thread and wait for none. Its TLS package implements JDK
    * interfaces that mention sockets and that many threads call, so it may use those types and
    * concurrent collections, but no executor. Its hosting package needs URLs and the context class
-   * loader, but may not create a thread or a socket. {@code WindowsRetries} sleeps within a file operation, which blocks anyway.
+   * loader, but may not create a thread or a socket. {@code WindowsRetries} sleeps within a file
+   * operation, which blocks anyway.
    */
   static ArchRule ofBase(String base) {
     ArchRule withoutThreads =
@@ -157,7 +158,8 @@ final class Purity {
             .resideInAPackage(base + "..")
             .and()
             .resideOutsideOfPackage(base + ".hosting")
-.and().doNotHaveFullyQualifiedName(base + ".file.WindowsRetries")
+            .and()
+            .doNotHaveFullyQualifiedName(base + ".file.WindowsRetries")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(

@@ -26,187 +26,203 @@ import javax.lang.model.element.Name;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * Finds the test code that one quick test class can run on one operating system, including its fixtures.
+ * Finds the test code that one quick test class can run on one operating system, including its
+ * fixtures.
  *
- * <p>The sources are parsed but not compiled, so the search goes by names and may find too much. A class is reached
- * when reached code names it. A method or constant of such a class is reached when reached code uses its name. Constructors,
- * other fields, and annotated methods, which JUnit or a supertype calls, are reached with their class.
+ * <p>The sources are parsed but not compiled, so the search goes by names and may find too much. A
+ * class is reached when reached code names it. A method or constant of such a class is reached when
+ * reached code uses its name. Constructors, other fields, and annotated methods, which JUnit or a
+ * supertype calls, are reached with their class.
  */
 final class QuickTestCode extends TreeScanner<Void, SourceFile> {
-private static final Pattern SLOW = Pattern.compile("@([\\w.]+\\.)?Tag\\((value = )?\"(slow|long|mutants)\"\\)");
-private static final Pattern TEST = Pattern.compile("@([\\w.]+\\.)?(\\w*Test|TestFactory|TestTemplate)\\b");
+  private static final Pattern SLOW =
+      Pattern.compile("@([\\w.]+\\.)?Tag\\((value = )?\"(slow|long|mutants)\"\\)");
+  private static final Pattern TEST =
+      Pattern.compile("@([\\w.]+\\.)?(\\w*Test|TestFactory|TestTemplate)\\b");
 
-/** A declaration and its file. */
-record Code(SourceFile file, Tree tree) {}
+  /** A declaration and its file. */
+  record Code(SourceFile file, Tree tree) {}
 
-private final Map<String, Code> classes;
-private final OS system;
-private final Set<Tree> reachedClasses = new HashSet<>();
-private final Map<Tree, ClassTree> owners = new HashMap<>();
+  private final Map<String, Code> classes;
+  private final OS system;
+  private final Set<Tree> reachedClasses = new HashSet<>();
+  private final Map<Tree, ClassTree> owners = new HashMap<>();
 
-/** The names in use. {@code a.B.c} adds both {@code B.c} and {@code .c}. */
-private final Set<String> names = new HashSet<>();
-private final List<Code> candidates = new ArrayList<>();
+  /** The names in use. {@code a.B.c} adds both {@code B.c} and {@code .c}. */
+  private final Set<String> names = new HashSet<>();
 
-private QuickTestCode(Map<String, Code> classes, OS system) {
-this.classes = classes;
-this.system = system;
-}
+  private final List<Code> candidates = new ArrayList<>();
 
-/**
- * Returns the methods, fields and initializers that a test class reaches.
- *
- * @param classes the top-level classes of all tests and fixtures, by qualified name
- */
-static List<Code> of(Code test, Map<String, Code> classes, OS system) {
-return new QuickTestCode(classes, system).search(test);
-}
+  private QuickTestCode(Map<String, Code> classes, OS system) {
+    this.classes = classes;
+    this.system = system;
+  }
 
-private List<Code> search(Code test) {
-List<Code> reached = new ArrayList<>();
-enterTest(test);
-while (true) {
-List<Code> next = candidates.stream().filter(code -> isUsed(code.tree())).toList();
-if (next.isEmpty()) {
-return reached;
-}
-candidates.removeAll(new HashSet<>(next));
-for (Code code : next) {
-if (code.tree() instanceof ClassTree) {
-enter(code, false);
-} else {
-reached.add(code);
-scan(code.tree(), code.file());
-}
-}
-}
-}
+  /**
+   * Returns the methods, fields and initializers that a test class reaches.
+   *
+   * @param classes the top-level classes of all tests and fixtures, by qualified name
+   */
+  static List<Code> of(Code test, Map<String, Code> classes, OS system) {
+    return new QuickTestCode(classes, system).search(test);
+  }
 
-/** A subclass inherits the tags of its supertypes, but not their operating system conditions. */
-private void enterTest(Code test) {
-if (runs(((ClassTree) test.tree()).getModifiers()) && withSupertypes(test).noneMatch(type -> isSlow(((ClassTree) type.tree()).getModifiers()))) {
-enter(test, true);
-}
-}
+  private List<Code> search(Code test) {
+    List<Code> reached = new ArrayList<>();
+    enterTest(test);
+    while (true) {
+      List<Code> next = candidates.stream().filter(code -> isUsed(code.tree())).toList();
+      if (next.isEmpty()) {
+        return reached;
+      }
+      candidates.removeAll(new HashSet<>(next));
+      for (Code code : next) {
+        if (code.tree() instanceof ClassTree) {
+          enter(code, false);
+        } else {
+          reached.add(code);
+          scan(code.tree(), code.file());
+        }
+      }
+    }
+  }
 
-private void enter(Code type, boolean runsTests) {
-for (Code owner : withSupertypes(type).toList()) {
-if (reachedClasses.add(owner.tree())) {
-for (Tree member : ((ClassTree) owner.tree()).getMembers()) {
-owners.put(member, (ClassTree) owner.tree());
-offer(new Code(owner.file(), member), runsTests);
-}
-}
-}
-}
+  /** A subclass inherits the tags of its supertypes, but not their operating system conditions. */
+  private void enterTest(Code test) {
+    if (runs(((ClassTree) test.tree()).getModifiers())
+        && withSupertypes(test)
+            .noneMatch(type -> isSlow(((ClassTree) type.tree()).getModifiers()))) {
+      enter(test, true);
+    }
+  }
 
-private void offer(Code member, boolean runsTests) {
-switch (member.tree()) {
-case MethodTree method when TEST.matcher(method.getModifiers().toString()).find() -> {
-if (runsTests && runs(method.getModifiers())) {
-candidates.add(member);
-names.add(method.getName().toString()); // The default name of a @MethodSource.
-}
-}
-case ClassTree nested when nested.getModifiers().toString().contains("@Nested") -> {
-if (runsTests) {
-enterTest(member);
-}
-}
-default -> candidates.add(member);
-}
-}
+  private void enter(Code type, boolean runsTests) {
+    for (Code owner : withSupertypes(type).toList()) {
+      if (reachedClasses.add(owner.tree())) {
+        for (Tree member : ((ClassTree) owner.tree()).getMembers()) {
+          owners.put(member, (ClassTree) owner.tree());
+          offer(new Code(owner.file(), member), runsTests);
+        }
+      }
+    }
+  }
 
-private boolean isUsed(Tree member) {
-return switch (member) {
-case ClassTree type -> isNamed(type, type.getSimpleName(), type.getModifiers());
-case MethodTree method -> method.getReturnType() == null || method.getName().contentEquals("main")
-|| !method.getModifiers().getAnnotations().isEmpty() || isNamed(method, method.getName(), method.getModifiers());
-case VariableTree field when field.getInitializer() instanceof LiteralTree -> isNamed(field, field.getName(), field.getModifiers());
-default -> true;
-};
-}
+  private void offer(Code member, boolean runsTests) {
+    switch (member.tree()) {
+      case MethodTree method when TEST.matcher(method.getModifiers().toString()).find() -> {
+        if (runsTests && runs(method.getModifiers())) {
+          candidates.add(member);
+          names.add(method.getName().toString()); // The default name of a @MethodSource.
+        }
+      }
+      case ClassTree nested when nested.getModifiers().toString().contains("@Nested") -> {
+        if (runsTests) {
+          enterTest(member);
+        }
+      }
+      default -> candidates.add(member);
+    }
+  }
 
-private boolean isNamed(Tree member, Name name, ModifiersTree modifiers) {
-ClassTree owner = Objects.requireNonNull(owners.get(member));
-String qualifier = modifiers.getFlags().contains(Modifier.STATIC) ? owner.getSimpleName() + "." : ".";
-return names.contains(name.toString()) || names.contains(qualifier + name);
-}
+  private boolean isUsed(Tree member) {
+    return switch (member) {
+      case ClassTree type -> isNamed(type, type.getSimpleName(), type.getModifiers());
+      case MethodTree method ->
+          method.getReturnType() == null
+              || method.getName().contentEquals("main")
+              || !method.getModifiers().getAnnotations().isEmpty()
+              || isNamed(method, method.getName(), method.getModifiers());
+      case VariableTree field when field.getInitializer() instanceof LiteralTree ->
+          isNamed(field, field.getName(), field.getModifiers());
+      default -> true;
+    };
+  }
 
-private void addQualified(Tree qualifier, Name name) {
-names.add("." + name);
-if (qualifier instanceof IdentifierTree simple) {
-names.add(simple.getName() + "." + name);
-} else if (qualifier instanceof MemberSelectTree select) {
-names.add(select.getIdentifier() + "." + name);
-}
-}
+  private boolean isNamed(Tree member, Name name, ModifiersTree modifiers) {
+    ClassTree owner = Objects.requireNonNull(owners.get(member));
+    String qualifier =
+        modifiers.getFlags().contains(Modifier.STATIC) ? owner.getSimpleName() + "." : ".";
+    return names.contains(name.toString()) || names.contains(qualifier + name);
+  }
 
-private static boolean isSlow(ModifiersTree modifiers) {
-return SLOW.matcher(modifiers.toString()).find();
-}
+  private void addQualified(Tree qualifier, Name name) {
+    names.add("." + name);
+    if (qualifier instanceof IdentifierTree simple) {
+      names.add(simple.getName() + "." + name);
+    } else if (qualifier instanceof MemberSelectTree select) {
+      names.add(select.getIdentifier() + "." + name);
+    }
+  }
 
-private boolean runs(ModifiersTree modifiers) {
-for (AnnotationTree annotation : modifiers.getAnnotations()) {
-String text = annotation.toString().replaceAll("\"[^\"]*\"", "");
-boolean isNamed = text.contains(system.name());
-boolean namesAny = Stream.of(OS.values()).anyMatch(os -> text.contains(os.name()));
-if ((text.contains("EnabledOnOs(") && namesAny && !isNamed) || (text.contains("DisabledOnOs(") && isNamed && !text.contains("architectures"))) {
-return false;
-}
-}
-return !isSlow(modifiers);
-}
+  private static boolean isSlow(ModifiersTree modifiers) {
+    return SLOW.matcher(modifiers.toString()).find();
+  }
 
-private Stream<Code> withSupertypes(Code code) {
-var type = (ClassTree) code.tree();
-Stream<Code> supertypes = Stream.concat(Stream.ofNullable(type.getExtendsClause()), type.getImplementsClause().stream())
-.flatMap(parent -> resolve(parent.toString().replaceFirst("<.*", ""), code.file()));
-return Stream.concat(Stream.of(code), supertypes.flatMap(this::withSupertypes));
-}
+  private boolean runs(ModifiersTree modifiers) {
+    for (AnnotationTree annotation : modifiers.getAnnotations()) {
+      String text = annotation.toString().replaceAll("\"[^\"]*\"", "");
+      boolean isNamed = text.contains(system.name());
+      boolean namesAny = Stream.of(OS.values()).anyMatch(os -> text.contains(os.name()));
+      if ((text.contains("EnabledOnOs(") && namesAny && !isNamed)
+          || (text.contains("DisabledOnOs(") && isNamed && !text.contains("architectures"))) {
+        return false;
+      }
+    }
+    return !isSlow(modifiers);
+  }
 
-/** Returns the top-level class that has the name, or from which the name is imported. */
-private Stream<Code> resolve(String name, SourceFile file) {
-for (ImportTree line : file.unit().getImports()) {
-if (line.getQualifiedIdentifier() instanceof MemberSelectTree imported && imported.getIdentifier().contentEquals(name)) {
-return lookUp(imported.toString(), imported.getExpression().toString());
-}
-}
-return lookUp(name, file.unit().getPackageName() + "." + name);
-}
+  private Stream<Code> withSupertypes(Code code) {
+    var type = (ClassTree) code.tree();
+    Stream<Code> supertypes =
+        Stream.concat(
+                Stream.ofNullable(type.getExtendsClause()), type.getImplementsClause().stream())
+            .flatMap(parent -> resolve(parent.toString().replaceFirst("<.*", ""), code.file()));
+    return Stream.concat(Stream.of(code), supertypes.flatMap(this::withSupertypes));
+  }
 
-private Stream<Code> lookUp(String... qualifiedNames) {
-return Stream.of(qualifiedNames).flatMap(name -> Stream.ofNullable(classes.get(name)));
-}
+  /** Returns the top-level class that has the name, or from which the name is imported. */
+  private Stream<Code> resolve(String name, SourceFile file) {
+    for (ImportTree line : file.unit().getImports()) {
+      if (line.getQualifiedIdentifier() instanceof MemberSelectTree imported
+          && imported.getIdentifier().contentEquals(name)) {
+        return lookUp(imported.toString(), imported.getExpression().toString());
+      }
+    }
+    return lookUp(name, file.unit().getPackageName() + "." + name);
+  }
 
-@Override
-public Void visitIdentifier(IdentifierTree identifier, SourceFile file) {
-String name = identifier.getName().toString();
-names.add(name);
-resolve(name, file).forEach(type -> enter(type, false));
-return super.visitIdentifier(identifier, file);
-}
+  private Stream<Code> lookUp(String... qualifiedNames) {
+    return Stream.of(qualifiedNames).flatMap(name -> Stream.ofNullable(classes.get(name)));
+  }
 
-@Override
-public Void visitMemberSelect(MemberSelectTree select, SourceFile file) {
-addQualified(select.getExpression(), select.getIdentifier());
-if (Character.isUpperCase(select.getIdentifier().charAt(0))) {
-lookUp(select.toString()).forEach(type -> enter(type, false));
-}
-return super.visitMemberSelect(select, file);
-}
+  @Override
+  public Void visitIdentifier(IdentifierTree identifier, SourceFile file) {
+    String name = identifier.getName().toString();
+    names.add(name);
+    resolve(name, file).forEach(type -> enter(type, false));
+    return super.visitIdentifier(identifier, file);
+  }
 
-@Override
-public Void visitMemberReference(MemberReferenceTree reference, SourceFile file) {
-addQualified(reference.getQualifierExpression(), reference.getName());
-return super.visitMemberReference(reference, file);
-}
+  @Override
+  public Void visitMemberSelect(MemberSelectTree select, SourceFile file) {
+    addQualified(select.getExpression(), select.getIdentifier());
+    if (Character.isUpperCase(select.getIdentifier().charAt(0))) {
+      lookUp(select.toString()).forEach(type -> enter(type, false));
+    }
+    return super.visitMemberSelect(select, file);
+  }
 
-@Override
-public Void visitAnnotation(AnnotationTree annotation, SourceFile file) {
-if (annotation.getAnnotationType().toString().endsWith("MethodSource")) {
-names.addAll(List.of(annotation.toString().split("\\W+")));
-}
-return super.visitAnnotation(annotation, file);
-}
+  @Override
+  public Void visitMemberReference(MemberReferenceTree reference, SourceFile file) {
+    addQualified(reference.getQualifierExpression(), reference.getName());
+    return super.visitMemberReference(reference, file);
+  }
+
+  @Override
+  public Void visitAnnotation(AnnotationTree annotation, SourceFile file) {
+    if (annotation.getAnnotationType().toString().endsWith("MethodSource")) {
+      names.addAll(List.of(annotation.toString().split("\\W+")));
+    }
+    return super.visitAnnotation(annotation, file);
+  }
 }

@@ -11,55 +11,64 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A timeout only ends a hang, so no test has less time than the default. A shorter timeout asserts the speed of the machine.
- * A test may repeat the default to run on a separate thread, which also ends a hang that ignores interrupts.
+ * A timeout only ends a hang, so no test has less time than the default. A shorter timeout asserts
+ * the speed of the machine. A test may repeat the default to run on a separate thread, which also
+ * ends a hang that ignores interrupts.
  */
 final class ShortTimeouts implements SourceRule {
-private static final long DEFAULT_SECONDS = 300;
+  private static final long DEFAULT_SECONDS = 300;
 
-@Override
-public List<String> violations(SourceFile file) {
-List<String> found = new ArrayList<>();
-// The samples are built without the default, and the runner's test needs timeouts that expire.
-if (!file.isTest() || file.isIn("testing/samples") || file.path().endsWith("/testsupport/runner/RunnerTest.java")) {
-return found;
-}
-new TreeScanner<Void, Void>() {
-@Override
-public Void visitAnnotation(AnnotationTree annotation, Void nothing) {
-if (simpleName(annotation.getAnnotationType().toString()).equals("Timeout") && !isAllowed(annotation)) {
-found.add(file.at(annotation) + ": remove @Timeout, or give it a literal above the default of 5 minutes");
-}
-return super.visitAnnotation(annotation, nothing);
-}
+  @Override
+  public List<String> violations(SourceFile file) {
+    List<String> found = new ArrayList<>();
+    // The samples are built without the default, and the runner's test needs timeouts that expire.
+    if (!file.isTest()
+        || file.isIn("testing/samples")
+        || file.path().endsWith("/testsupport/runner/RunnerTest.java")) {
+      return found;
+    }
+    new TreeScanner<Void, Void>() {
+      @Override
+      public Void visitAnnotation(AnnotationTree annotation, Void nothing) {
+        if (simpleName(annotation.getAnnotationType().toString()).equals("Timeout")
+            && !isAllowed(annotation)) {
+          found.add(
+              file.at(annotation)
+                  + ": remove @Timeout, or give it a literal above the default of 5 minutes");
+        }
+        return super.visitAnnotation(annotation, nothing);
+      }
 
-@Override
-public Void visitMethodInvocation(MethodInvocationTree call, Void nothing) {
-if (simpleName(call.getMethodSelect().toString()).matches("assertTimeout(Preemptively)?")) {
-found.add(file.at(call) + ": rely on the default timeout, or count operations");
-}
-return super.visitMethodInvocation(call, nothing);
-}
-}.scan(file.unit(), null);
-return found;
-}
+      @Override
+      public Void visitMethodInvocation(MethodInvocationTree call, Void nothing) {
+        if (simpleName(call.getMethodSelect().toString()).matches("assertTimeout(Preemptively)?")) {
+          found.add(file.at(call) + ": rely on the default timeout, or count operations");
+        }
+        return super.visitMethodInvocation(call, nothing);
+      }
+    }.scan(file.unit(), null);
+    return found;
+  }
 
-private static boolean isAllowed(AnnotationTree timeout) {
-long value = 0;
-TimeUnit unit = TimeUnit.SECONDS;
-for (ExpressionTree argument : timeout.getArguments()) {
-ExpressionTree expression = argument instanceof AssignmentTree named ? named.getExpression() : argument;
-if (expression instanceof LiteralTree literal && literal.getValue() instanceof Number number) {
-value = number.longValue();
-} else if (argument.toString().startsWith("unit =")) {
-unit = TimeUnit.valueOf(simpleName(expression.toString()));
-}
-}
-long seconds = unit.toSeconds(value);
-return seconds > DEFAULT_SECONDS || (seconds == DEFAULT_SECONDS && timeout.toString().contains("SEPARATE_THREAD"));
-}
+  private static boolean isAllowed(AnnotationTree timeout) {
+    long value = 0;
+    TimeUnit unit = TimeUnit.SECONDS;
+    for (ExpressionTree argument : timeout.getArguments()) {
+      ExpressionTree expression =
+          argument instanceof AssignmentTree named ? named.getExpression() : argument;
+      if (expression instanceof LiteralTree literal
+          && literal.getValue() instanceof Number number) {
+        value = number.longValue();
+      } else if (argument.toString().startsWith("unit =")) {
+        unit = TimeUnit.valueOf(simpleName(expression.toString()));
+      }
+    }
+    long seconds = unit.toSeconds(value);
+    return seconds > DEFAULT_SECONDS
+        || (seconds == DEFAULT_SECONDS && timeout.toString().contains("SEPARATE_THREAD"));
+  }
 
-private static String simpleName(String name) {
-return name.substring(name.lastIndexOf('.') + 1);
-}
+  private static String simpleName(String name) {
+    return name.substring(name.lastIndexOf('.') + 1);
+  }
 }

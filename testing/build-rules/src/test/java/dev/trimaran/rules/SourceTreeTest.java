@@ -52,16 +52,16 @@ class SourceTreeTest {
 
   @Test
   void noTestHasAShortTimeout() {
-assertThat(violations(new ShortTimeouts())).isEmpty();
-}
+    assertThat(violations(new ShortTimeouts())).isEmpty();
+  }
 
-@Test
-void quickTestsArePortableOrGuarded() {
-assertThat(PortableTests.violations(sources)).isEmpty();
-}
+  @Test
+  void quickTestsArePortableOrGuarded() {
+    assertThat(PortableTests.violations(sources)).isEmpty();
+  }
 
-@Test
-void everyPackageIsDescribedAndNullMarked() {
+  @Test
+  void everyPackageIsDescribedAndNullMarked() {
     assertThat(NullMarkedPackages.missing(sources)).isEmpty();
   }
 

@@ -36,7 +36,7 @@ public final class Await {
 
   private Await() {}
 
-  /** Waits until the condition holds.  */
+  /** Waits until the condition holds. */
   public static void until(String description, Callable<Boolean> condition) {
     that(description).until(condition);
   }
@@ -46,9 +46,7 @@ public final class Await {
     return that(description).until(probe, Optional::isPresent).orElseThrow();
   }
 
-  /**
-   * Waits until the assertions pass, and otherwise throws the last assertion error. 
-   */
+  /** Waits until the assertions pass, and otherwise throws the last assertion error. */
   public static void asserted(ThrowingRunnable assertions) {
     try {
       that("the assertions pass").untilAsserted(assertions);

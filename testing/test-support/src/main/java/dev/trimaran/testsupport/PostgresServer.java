@@ -18,13 +18,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A PostgreSQL server from Debian's or Homebrew's package, on the loopback interface. The superuser {@code test}
- * needs no password. The test's module supplies the JDBC driver.
+ * A PostgreSQL server from Debian's or Homebrew's package, on the loopback interface. The superuser
+ * {@code test} needs no password. The test's module supplies the JDBC driver.
  */
 public final class PostgresServer implements AutoCloseable {
 
   /** The directories that have a subdirectory for each installed version. */
-private static final List<String> PACKAGES = List.of("/usr/lib/postgresql", "/opt/homebrew/opt", "/usr/local/opt");
+  private static final List<String> PACKAGES =
+      List.of("/usr/lib/postgresql", "/opt/homebrew/opt", "/usr/local/opt");
 
   private final Path directory;
   private final int port;
@@ -96,12 +97,12 @@ private static final List<String> PACKAGES = List.of("/usr/lib/postgresql", "/op
       return Path.of(System.getenv("PG_BIN"));
     }
     return PACKAGES.stream()
-.flatMap(parent -> Stream.ofNullable(new File(parent).listFiles()))
-.flatMap(Arrays::stream)
-.map(version -> version.toPath().resolve("bin"))
-.filter(bin -> Files.isExecutable(bin.resolve("postgres")))
-.max(Path::compareTo)
-.orElseThrow(PostgresServer::notInstalled);
+        .flatMap(parent -> Stream.ofNullable(new File(parent).listFiles()))
+        .flatMap(Arrays::stream)
+        .map(version -> version.toPath().resolve("bin"))
+        .filter(bin -> Files.isExecutable(bin.resolve("postgres")))
+        .max(Path::compareTo)
+        .orElseThrow(PostgresServer::notInstalled);
   }
 
   private static RuntimeException notInstalled() {
@@ -190,20 +191,22 @@ private static final List<String> PACKAGES = List.of("/usr/lib/postgresql", "/op
     children.forEach(ProcessHandle::destroyForcibly);
     // A new server does not start while an old process is attached to the shared memory.
     for (ProcessHandle child : children) {
-      Await.until("PostgreSQL process " + child.pid() + " has exited", () -> !child.isAlive() || isZombie(child));
-}
-process.destroyForcibly().waitFor();
-}
+      Await.until(
+          "PostgreSQL process " + child.pid() + " has exited",
+          () -> !child.isAlive() || isZombie(child));
+    }
+    process.destroyForcibly().waitFor();
+  }
 
-private static boolean isZombie(ProcessHandle child) throws IOException {
-String pid = Long.toString(child.pid());
-if (OS.LINUX.isCurrentOs()) {
-return Files.readString(Path.of("/proc", pid, "status")).contains("(zombie)");
-}
-try (var state = new ProcessBuilder("ps", "-o", "stat=", "-p", pid).start().inputReader()) {
-return state.lines().anyMatch(line -> line.strip().startsWith("Z"));
-}
-}
+  private static boolean isZombie(ProcessHandle child) throws IOException {
+    String pid = Long.toString(child.pid());
+    if (OS.LINUX.isCurrentOs()) {
+      return Files.readString(Path.of("/proc", pid, "status")).contains("(zombie)");
+    }
+    try (var state = new ProcessBuilder("ps", "-o", "stat=", "-p", pid).start().inputReader()) {
+      return state.lines().anyMatch(line -> line.strip().startsWith("Z"));
+    }
+  }
 
   /** Shuts the server down if it is running, and starts it with the same data and port. */
   public void restart() throws IOException, InterruptedException {

@@ -26,16 +26,16 @@ final class CacheListenTest {
 
   @Test
   void changesAreToldInTheirOrder() throws Exception {
-try (var fixture = new EmbeddedFixture(CacheSettings.ofStrings())) {
-Cache<String, String> cache = fixture.cache;
-long expiredMs = fixture.nowMs + 1_000;
+    try (var fixture = new EmbeddedFixture(CacheSettings.ofStrings())) {
+      Cache<String, String> cache = fixture.cache;
+      long expiredMs = fixture.nowMs + 1_000;
       Cache.Subscription subscription = cache.listen(received::add);
       cache.put("k", "v");
       cache.put("k", "w", Duration.ofMillis(20));
       assertThat(next()).isEqualTo(new CacheEvent.Created<>("k", Optional.of("v")));
       assertThat(next()).isEqualTo(new CacheEvent.Updated<>("k", Optional.of("w")));
       fixture.nowMs = expiredMs;
-assertThat(next()).isEqualTo(new CacheEvent.Expired<>("k"));
+      assertThat(next()).isEqualTo(new CacheEvent.Expired<>("k"));
       cache.getOrLoad("l", key -> "loaded");
       cache.remove("l");
       cache.clear();

@@ -118,10 +118,11 @@ class EmbeddedLifeTest {
     try (var log = EmbeddedEvents.start(directory)) {
       log.append(one());
       // An earlier test may have started Netty's global thread, which exits when it is idle.
-Await.asserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-          .filteredOn(thread -> !before.contains(thread))
-          .isNotEmpty()
-          .allMatch(Thread::isDaemon));
+      Await.asserted(() ->
+          assertThat(Thread.getAllStackTraces().keySet())
+              .filteredOn(thread -> !before.contains(thread))
+              .isNotEmpty()
+              .allMatch(Thread::isDaemon));
     }
   }
 

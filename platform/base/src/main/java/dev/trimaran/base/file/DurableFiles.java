@@ -81,7 +81,7 @@ public final class DurableFiles {
   /** Opens an empty file, replacing any existing file. The caller syncs it. */
   public static FileChannel create(Path file) throws IOException {
     // An existing file might be readable by other users.
-WindowsRetries.run(file, () -> Files.deleteIfExists(file));
+    WindowsRetries.run(file, () -> Files.deleteIfExists(file));
     return FileChannel.open(
         file,
         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -91,24 +91,24 @@ WindowsRetries.run(file, () -> Files.deleteIfExists(file));
   /** Renames a synced file within its directory, replacing any existing target. */
   public static void rename(Path source, Path target) throws IOException {
     WindowsRetries.run(target, () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
-if (Platform.hasWindowsRules(target)) {
-// NTFS journals changes in order, so syncing the file also makes its new name durable.
-WindowsRetries.run(target, () -> syncFile(target));
-} else {
-syncDirectory(parent(target));
-}
-}
+    if (Platform.hasWindowsRules(target)) {
+      // NTFS journals changes in order, so syncing the file also makes its new name durable.
+      WindowsRetries.run(target, () -> syncFile(target));
+    } else {
+      syncDirectory(parent(target));
+    }
+  }
 
-private static void syncFile(Path file) throws IOException {
-try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-channel.force(true);
-}
-}
+  private static void syncFile(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.force(true);
+    }
+  }
 
-/** Deletes a file if it exists. */
+  /** Deletes a file if it exists. */
   public static void delete(Path file) throws IOException {
     if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-WindowsRetries.run(file, () -> Files.deleteIfExists(file));
+      WindowsRetries.run(file, () -> Files.deleteIfExists(file));
       syncDirectory(parent(file));
     }
   }

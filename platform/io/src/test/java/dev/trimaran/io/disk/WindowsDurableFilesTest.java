@@ -15,28 +15,29 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** This test is not in the module of {@link DurableFiles}, which cannot use the simulation. */
 class WindowsDurableFilesTest {
-private final WindowsFileSystem windows = new WindowsFileSystem();
+  private final WindowsFileSystem windows = new WindowsFileSystem();
 
-@TempDir Path directory;
+  @TempDir Path directory;
 
-@Test
-void retriesWhileAVirusScannerHasTheFileOpen() throws IOException {
-Path real = Files.writeString(directory.resolve("file"), "old");
-Path file = windows.view(real);
-windows.hold(file, 3);
-DurableFiles.write(file, "new");
-assertThat(real).hasContent("new");
-windows.hold(file, 3);
-DurableFiles.delete(file);
-assertThat(directory).isEmptyDirectory();
-assertThat(windows.openFiles()).isEmpty();
-}
+  @Test
+  void retriesWhileAVirusScannerHasTheFileOpen() throws IOException {
+    Path real = Files.writeString(directory.resolve("file"), "old");
+    Path file = windows.view(real);
+    windows.hold(file, 3);
+    DurableFiles.write(file, "new");
+    assertThat(real).hasContent("new");
+    windows.hold(file, 3);
+    DurableFiles.delete(file);
+    assertThat(directory).isEmptyDirectory();
+    assertThat(windows.openFiles()).isEmpty();
+  }
 
-@Test
-@Tag("slow")
-void failsIfTheRenamedFileCannotBeSynced() {
-Path file = windows.view(directory.resolve("file"));
-windows.deny(file);
-assertThatThrownBy(() -> DurableFiles.write(file, "new")).isInstanceOf(AccessDeniedException.class);
-}
+  @Test
+  @Tag("slow")
+  void failsIfTheRenamedFileCannotBeSynced() {
+    Path file = windows.view(directory.resolve("file"));
+    windows.deny(file);
+    assertThatThrownBy(() -> DurableFiles.write(file, "new"))
+        .isInstanceOf(AccessDeniedException.class);
+  }
 }

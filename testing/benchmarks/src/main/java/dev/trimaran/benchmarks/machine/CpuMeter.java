@@ -19,8 +19,7 @@ import java.util.function.Supplier;
  * <p>Without {@code /proc}, the machine total is NaN, and exited child processes are not counted.
  */
 public final class CpuMeter {
-static final boolean HAS_PROC = Files.exists(Path.of("/proc/stat"));
-
+  static final boolean HAS_PROC = Files.exists(Path.of("/proc/stat"));
 
   /** The number of clock ticks per second in /proc. It is 100 on all known Linux systems. */
   private static final double TICKS_PER_SECOND = 100;
@@ -69,9 +68,9 @@ static final boolean HAS_PROC = Files.exists(Path.of("/proc/stat"));
    */
   private static double machineCpuSeconds() {
     if (!HAS_PROC) {
-return Double.NaN;
-}
-String[] words = read(Path.of("/proc/stat")).lines().findFirst().orElse("").split(" +");
+      return Double.NaN;
+    }
+    String[] words = read(Path.of("/proc/stat")).lines().findFirst().orElse("").split(" +");
     double ticks = 0;
     for (int column : new int[] {1, 2, 3, 6, 7, 8}) {
       ticks += Double.parseDouble(words[column]);
@@ -90,10 +89,13 @@ String[] words = read(Path.of("/proc/stat")).lines().findFirst().orElse("").spli
    */
   private static double processCpuSeconds(long pid) {
     if (!HAS_PROC) {
-return ProcessHandle.of(pid).flatMap(process -> process.info().totalCpuDuration()).map(time -> time.toNanos() / 1e9).orElse(0.0);
-}
-String stat;
-try {
+      return ProcessHandle.of(pid)
+          .flatMap(process -> process.info().totalCpuDuration())
+          .map(time -> time.toNanos() / 1e9)
+          .orElse(0.0);
+    }
+    String stat;
+    try {
       stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
     } catch (IOException _) {
       return 0;

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.condition.OS;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs ps")
 class MemoryIT {
-@Test
-void psReportsTheResidentMemoryInBytes() throws IOException {
-long pid = ProcessHandle.current().pid();
-long expected = Memory.resident(pid);
-assertThat(Memory.residentFromPs(pid)).isBetween(expected / 4, expected * 4);
-}
+  @Test
+  void psReportsTheResidentMemoryInBytes() throws IOException {
+    long pid = ProcessHandle.current().pid();
+    long expected = Memory.resident(pid);
+    assertThat(Memory.residentFromPs(pid)).isBetween(expected / 4, expected * 4);
+  }
 }

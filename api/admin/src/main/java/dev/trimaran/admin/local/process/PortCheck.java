@@ -20,10 +20,10 @@ public final class PortCheck {
 
   private static final String LOOPBACK = "127.0.0.1";
 
-/** The kernel completes a local connection at once, unless a firewall drops the packets. */
-private static final int CONNECT_TIMEOUT_MS = 100;
+  /** The kernel completes a local connection at once, unless a firewall drops the packets. */
+  private static final int CONNECT_TIMEOUT_MS = 100;
 
-private PortCheck() {}
+  private PortCheck() {}
 
   /**
    * A TCP port of a node.
@@ -76,7 +76,8 @@ private PortCheck() {}
         }
       }
     }
-    members.forEach(member -> ports(member).forEach(port -> requireFree(layout, layout.host(), port)));
+    members.forEach(
+        member -> ports(member).forEach(port -> requireFree(layout, layout.host(), port)));
   }
 
   /**
@@ -85,57 +86,61 @@ private PortCheck() {}
    */
   public static void requireDashboards(Layout layout, List<Member> members) {
     for (Member member : members) {
-      requireFree(layout, LOOPBACK, new Port(member, layout.dashboardPort(member), "dashboard", ""));
+      requireFree(
+          layout, LOOPBACK, new Port(member, layout.dashboardPort(member), "dashboard", ""));
     }
   }
 
   /** Returns whether the port can be bound on 127.0.0.1, and nothing answers on it at localhost. */
-public static boolean isFree(int port) {
-try {
-check(LOOPBACK, port);
-return true;
-} catch (IOException | IllegalArgumentException ignored) {
-return false;
-}
-}
+  public static boolean isFree(int port) {
+    try {
+      check(LOOPBACK, port);
+      return true;
+    } catch (IOException | IllegalArgumentException ignored) {
+      return false;
+    }
+  }
 
-/**
- * A successful bind does not prove that a port is unused. macOS and Windows allow binding one address
- * while another program listens on the wildcard address, and every system allows binding 127.0.0.1 while
- * a program listens on ::1. A node would then receive requests that are meant for that program.
- */
-private static void check(String host, int port) throws IOException {
-InetAddress address = InetAddress.getByName(host);
-try (ServerSocket socket = new ServerSocket()) {
-socket.bind(new InetSocketAddress(address, port));
-}
-List<InetAddress> localhost = List.of(InetAddress.getByName(LOOPBACK), InetAddress.getByName("::1"));
-boolean servesLocalhost = address.isAnyLocalAddress() || localhost.contains(address);
-for (InetAddress target : servesLocalhost ? localhost : List.of(address)) {
-if (answers(target, port)) {
-throw new BindException("another program accepts connections on it at " + target.getHostAddress());
-}
-}
-}
+  /**
+   * A successful bind does not prove that a port is unused. macOS and Windows allow binding one
+   * address while another program listens on the wildcard address, and every system allows binding
+   * 127.0.0.1 while a program listens on ::1. A node would then receive requests that are meant for
+   * that program.
+   */
+  private static void check(String host, int port) throws IOException {
+    InetAddress address = InetAddress.getByName(host);
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(address, port));
+    }
+    List<InetAddress> localhost =
+        List.of(InetAddress.getByName(LOOPBACK), InetAddress.getByName("::1"));
+    boolean servesLocalhost = address.isAnyLocalAddress() || localhost.contains(address);
+    for (InetAddress target : servesLocalhost ? localhost : List.of(address)) {
+      if (answers(target, port)) {
+        throw new BindException(
+            "another program accepts connections on it at " + target.getHostAddress());
+      }
+    }
+  }
 
-private static boolean answers(InetAddress address, int port) {
-try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-socket.connect(new InetSocketAddress(address, port), CONNECT_TIMEOUT_MS);
-if (socket.getLocalPort() != port) {
-return true;
-}
-// In the ephemeral range, a socket can connect to itself. A reset frees the port at once.
-socket.setSoLinger(true, 0);
-return false;
-} catch (IOException ignored) {
-return false;
-}
-}
+  private static boolean answers(InetAddress address, int port) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(new InetSocketAddress(address, port), CONNECT_TIMEOUT_MS);
+      if (socket.getLocalPort() != port) {
+        return true;
+      }
+      // In the ephemeral range, a socket can connect to itself. A reset frees the port at once.
+      socket.setSoLinger(true, 0);
+      return false;
+    } catch (IOException ignored) {
+      return false;
+    }
+  }
 
-private static void requireFree(Layout layout, String host, Port port) {
-try {
-check(host, port.number());
-} catch (IOException e) {
+  private static void requireFree(Layout layout, String host, Port port) {
+    try {
+      check(host, port.number());
+    } catch (IOException e) {
       int base = layout.portBase() > 50_000 ? 12_379 : layout.portBase() + 10_000;
       throw TrimaranException.failed(
           "PORT_TAKEN",

@@ -20,12 +20,13 @@ public final class Spawner {
   public static final String LOOPBACK_PREFIX = "127.0.0.1:";
 
   /**
- * Replaces {@code setsid}, which macOS does not have. An ignored signal stays ignored after {@code exec}, and
- * the JVM does not shut down on a signal that was ignored when it started.
- */
-static final List<String> IGNORE_TERMINAL_SIGNALS = List.of("sh", "-c", "trap '' HUP INT QUIT TSTP; exec \"$@\"", "sh");
+   * Replaces {@code setsid}, which macOS does not have. An ignored signal stays ignored after
+   * {@code exec}, and the JVM does not shut down on a signal that was ignored when it started.
+   */
+  static final List<String> IGNORE_TERMINAL_SIGNALS =
+      List.of("sh", "-c", "trap '' HUP INT QUIT TSTP; exec \"$@\"", "sh");
 
-private final WritableDirectory cluster;
+  private final WritableDirectory cluster;
   private final Layout layout;
   private final List<String> serverFlags;
 

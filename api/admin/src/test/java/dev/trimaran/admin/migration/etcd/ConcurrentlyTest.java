@@ -22,7 +22,7 @@ class ConcurrentlyTest {
           try {
             var awaited = item == 0 ? started : new CountDownLatch(1);
             awaited.await();
-throw failure;
+            throw failure;
           } catch (InterruptedException e) {
             interrupted.incrementAndGet();
           }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the {@code INFO} fields that describe the operating system process. Some of the fields
- * are approximate without Linux's {@code /proc}. Call this class only on the event loop, because the {@code
- * main_thread} fields report the CPU time of the calling thread.
+ * are approximate without Linux's {@code /proc}. Call this class only on the event loop, because
+ * the {@code main_thread} fields report the CPU time of the calling thread.
  */
 final class ProcessInfo {
 
@@ -32,9 +32,9 @@ final class ProcessInfo {
   private static final double TICKS_PER_SECOND = 100;
 
   /** The system time and the two times of the child processes follow this field. */
-static final int USER_TIME_FIELD = 11;
+  static final int USER_TIME_FIELD = 11;
 
-private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final LongSupplier nowMs;
   private final long startedMs;
   private final String runId;
@@ -101,11 +101,11 @@ private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
   private static long systemBytes() {
     return system().getTotalMemorySize();
-}
+  }
 
-private static OperatingSystemMXBean system() {
-return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-}
+  private static OperatingSystemMXBean system() {
+    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+  }
 
   /** Returns the resident set size in bytes, or the heap size if that is unavailable. */
   static long residentBytes() {
@@ -122,12 +122,13 @@ return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
    * spaces, but the field with the program name may itself contain spaces. {@code fieldIndex}
    * therefore counts only the fields after the program name.
    *
-   * <p>Without that file, only the sum of user and system time is known. It is reported as user time.
+   * <p>Without that file, only the sum of user and system time is known. It is reported as user
+   * time.
    */
-static String cpuSeconds(Path stat, int fieldIndex) {
-List<String> lines = lines(stat);
-if (lines.isEmpty()) {
-return seconds(fieldIndex == USER_TIME_FIELD ? Math.max(0, system().getProcessCpuTime()) : 0);
+  static String cpuSeconds(Path stat, int fieldIndex) {
+    List<String> lines = lines(stat);
+    if (lines.isEmpty()) {
+      return seconds(fieldIndex == USER_TIME_FIELD ? Math.max(0, system().getProcessCpuTime()) : 0);
     }
     String text = lines.getLast();
     String[] words = text.substring(text.lastIndexOf(')') + 2).split(" ");

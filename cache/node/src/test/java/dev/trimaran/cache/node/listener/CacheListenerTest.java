@@ -71,23 +71,25 @@ final class CacheListenerTest {
   }
 
   @ParameterizedTest
-@EnumSource(names = {"EPOLL", "IO_URING"})
-@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
-void answersOverTheNativeTransports(Transport transport) throws IOException {
-// Containers often forbid io_uring. The test is then reported as skipped, which fails in CI.
-assumeTrue(transport.unavailableReason().isEmpty(), transport::unavailableReason);
-assertAnswersOver(transport);
-}
+  @EnumSource(names = {"EPOLL", "IO_URING"})
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void answersOverTheNativeTransports(Transport transport) throws IOException {
+    // Containers often forbid io_uring. The test is then reported as skipped, which fails in CI.
+    assumeTrue(transport.unavailableReason().isEmpty(), transport::unavailableReason);
+    assertAnswersOver(transport);
+  }
 
-@ParameterizedTest
-@EnumSource(names = {"EPOLL", "IO_URING"}, mode = EnumSource.Mode.EXCLUDE)
-void answersOverThePortableTransports(Transport transport) throws IOException {
-assertThat(transport.unavailableReason()).isEmpty();
-assertAnswersOver(transport);
-}
+  @ParameterizedTest
+  @EnumSource(
+      names = {"EPOLL", "IO_URING"},
+      mode = EnumSource.Mode.EXCLUDE)
+  void answersOverThePortableTransports(Transport transport) throws IOException {
+    assertThat(transport.unavailableReason()).isEmpty();
+    assertAnswersOver(transport);
+  }
 
-private void assertAnswersOver(Transport transport) throws IOException {
-close();
+  private void assertAnswersOver(Transport transport) throws IOException {
+    close();
     loop = transport.loop("test-cache", false);
     listener = listener(transport);
     try (ByteClient wire = connect()) {

@@ -59,10 +59,10 @@ final class IndexTermTest {
    */
   @Test
   void tagsOfOneHashDoNotStallTheIndex() {
-Growth.assertLinear(1 << 15, this::indexCollidingTags);
-}
+    Growth.assertLinear(1 << 15, this::indexCollidingTags);
+  }
 
-private void indexCollidingTags(int tags) {
+  private void indexCollidingTags(int tags) {
     var segment = new OpenSegment(0, Segment.MAX_EVENTS, 7);
     for (int i = 0; i < tags; i++) {
       var name = new StringBuilder();

@@ -309,10 +309,10 @@ final class EventStateTest {
   /** All nodes wait while a command is applied. */
   @Test
   void manyWritesThatWereThereTakeNoLongerThanEachByItself() {
-Growth.assertLinear(60_000, this::repeatWritesWithANewOne);
-}
+    Growth.assertLinear(60_000, this::repeatWritesWithANewOne);
+  }
 
-private void repeatWritesWithANewOne(int streams) {
+  private void repeatWritesWithANewOne(int streams) {
     var state = new EventState(new SipHash(1, 2), streams);
     List<StreamAppend> writes = new ArrayList<>();
     for (int i = 0; i < streams; i++) {

@@ -60,10 +60,10 @@ final class RequiredRightTest {
 
   @Test
   void manyStreamsTakeNoLongerThanEachByItself() {
-Growth.assertLinear(STREAMS, this::checkPermissions);
-}
+    Growth.assertLinear(STREAMS, this::checkPermissions);
+  }
 
-private void checkPermissions(int streams) {
+  private void checkPermissions(int streams) {
     var records = AppendRecordsRequest.newBuilder();
     var writes = AppendEventsRequest.newBuilder();
     for (int i = 0; i < streams; i++) {

@@ -63,7 +63,8 @@ class ReadThreadsTest {
     }
 
     boolean servedHere() {
-      return served.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join() == Thread.currentThread();
+      return served.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join()
+          == Thread.currentThread();
     }
   }
 

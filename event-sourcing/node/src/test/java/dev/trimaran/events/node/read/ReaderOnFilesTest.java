@@ -88,14 +88,7 @@ final class ReaderOnFilesTest {
             .withWal(new WalConfig(8 << 20, 1 << 20, 1, 0))
             .withLimits(
                 new NodeLimits(
-                    4 << 20,
-                    1000,
-                    1000,
-                    5000,
-                    5000,
-                    4096,
-                    Await.TIMEOUT,
-                    Duration.ofSeconds(2)));
+                    4 << 20, 1000, 1000, 5000, 5000, 4096, Await.TIMEOUT, Duration.ofSeconds(2)));
     IndexConfig index = new IndexConfig(3, 256, 1 << 16, 4, recentBytes, Hashes::stream);
     return NodeOnFiles.start(
         directory, new EventNodeConfig(raft, LIMITS, () -> new SipHash(1, drawn++), index));

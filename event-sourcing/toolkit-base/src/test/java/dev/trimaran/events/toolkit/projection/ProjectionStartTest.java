@@ -99,8 +99,9 @@ class ProjectionStartTest {
 
     assertThat(Projector.list(database)).isEmpty();
     assertThatThrownBy(() -> column("SELECT name FROM names_g1")).isInstanceOf(SQLException.class);
-    Await.asserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-        .noneMatch(thread -> thread.getName().startsWith("projection-names")));
+    Await.asserted(() ->
+        assertThat(Thread.getAllStackTraces().keySet())
+            .noneMatch(thread -> thread.getName().startsWith("projection-names")));
     run(names(TABLE, INSERT), bank.deposit("ann"));
   }
 

@@ -27,9 +27,12 @@ final class SqliteProjectionTest extends FaultContract {
   @Test
   void anEventInTheMiddleOfABatchTimesOutOnlyOnce() throws Exception {
     var calls = new AtomicInteger();
-// The timeout is longer than a test may run, so only the hanging call's clock jump reaches it.
-Duration timeout = Duration.ofMinutes(10);
-var clock = new WorkerClock(() -> WorkerClock.SYSTEM.nowMs() + calls.get() * timeout.toMillis(), InstantSource.system());
+    // The timeout is longer than a test may run, so only the hanging call's clock jump reaches it.
+    Duration timeout = Duration.ofMinutes(10);
+    var clock =
+        new WorkerClock(
+            () -> WorkerClock.SYSTEM.nowMs() + calls.get() * timeout.toMillis(),
+            InstantSource.system());
     Projection hanging =
         Projection.named("hanging")
             .callTimeout(timeout)
@@ -45,14 +48,14 @@ var clock = new WorkerClock(() -> WorkerClock.SYSTEM.nowMs() + calls.get() * tim
     bank.deposit("slow", 1);
     long last = bank.deposit("bob", 1);
     Options options = QUICK.withLease(timeout.multipliedBy(100));
-var projector = Projector.of(bank.log, Bank.EVENTS, database(), options, clock.wall());
-var runner = new WorkerRunner(ProjectionWorkers.of(projector, hanging, 1, clock));
-runner.start();
-try {
-assertThat(runner.await(core -> core.handledBefore() > last, LONG)).isTrue();
-} finally {
-runner.close(true);
-}
+    var projector = Projector.of(bank.log, Bank.EVENTS, database(), options, clock.wall());
+    var runner = new WorkerRunner(ProjectionWorkers.of(projector, hanging, 1, clock));
+    runner.start();
+    try {
+      assertThat(runner.await(core -> core.handledBefore() > last, LONG)).isTrue();
+    } finally {
+      runner.close(true);
+    }
     assertThat(calls).hasValue(1);
     assertThat(Projector.list(database()).getFirst().quarantined())
         .extracting(Quarantined::stream)

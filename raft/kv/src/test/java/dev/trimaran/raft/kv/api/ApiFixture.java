@@ -101,11 +101,11 @@ final class ApiFixture implements AutoCloseable {
   }
 
   /** From now on, the monotonic clock advances only by {@link #pass}, and by 1 ns for each read. */
-void stopClock() {
-nanos = new AtomicLong(System.nanoTime())::incrementAndGet;
-}
+  void stopClock() {
+    nanos = new AtomicLong(System.nanoTime())::incrementAndGet;
+  }
 
-void pass(Duration time) {
+  void pass(Duration time) {
     offset.addAndGet(time.toNanos());
   }
 

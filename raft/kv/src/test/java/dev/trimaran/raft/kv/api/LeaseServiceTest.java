@@ -158,7 +158,8 @@ class LeaseServiceTest {
   }
 
   private static <T> T next(BlockingQueue<T> reads) throws InterruptedException {
-    return Objects.requireNonNull(reads.poll(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no read index was requested");
+    return Objects.requireNonNull(
+        reads.poll(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no read index was requested");
   }
 
   @Test

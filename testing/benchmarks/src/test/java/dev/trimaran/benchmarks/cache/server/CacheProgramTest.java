@@ -56,9 +56,7 @@ class CacheProgramTest {
   void aServerThatExitsAtOnceIsAnErrorWithItsOutput(@TempDir Path directory) throws IOException {
     var program =
         new CacheProgram(
-            "0",
-            Protocol.RESP,
-            Program.of("broken", ChildJvm.java("NoSuchServer", "32m")));
+            "0", Protocol.RESP, Program.of("broken", ChildJvm.java("NoSuchServer", "32m")));
     try (var group = ServerGroup.in(directory, "test")) {
       assertThatThrownBy(() -> RunningCache.start(program, group))
           .isInstanceOf(UnavailableException.class)
