@@ -69,7 +69,8 @@ final class IndexTermTest {
       for (int bit = 0; bit < 15; bit++) {
         name.append((i >> bit & 1) == 0 ? "Aa" : "BB");
       }
-      segment.add(new EventLocation(i + 1, 0, 0), 0, i, List.of(IndexTerm.tag(name.toString())));
+      // All events are in one stream, so that only the table of terms grows.
+      segment.add(new EventLocation(i + 1, 0, i), 0, 1, List.of(IndexTerm.tag(name.toString())));
     }
     assertThat(segment.count(IndexTerm.tag("Aa".repeat(15)))).isEqualTo(1);
   }
