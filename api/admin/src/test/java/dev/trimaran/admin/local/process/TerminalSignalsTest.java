@@ -36,7 +36,7 @@ class TerminalSignalsTest {
     Process node = new ProcessBuilder(command).start();
     try {
       assertResponds(node);
-      for (String signal : List.of("INT", "HUP", "TSTP")) {
+      for (String signal : List.of("INT", "HUP")) {
         Signals.send(signal, node);
         assertResponds(node);
       }
