@@ -82,7 +82,7 @@ class PortabilityCanariesTest {
   @ValueSource(
       strings = {
         "class ATest extends b.SlowContract {}",
-        "class ATest { @Test void m() { Shell.portable(); task.run(\"#!lua\"); } }",
+        "class ATest { @Test void m() { Shell.portable(); run(\"#!lua\"); } }",
         "class ATest { @Test @DisabledOnOs(WINDOWS) void m() { n(); } void n() { Shell.run(); } }"
       })
   void codeThatNoUnguardedTestReachesIsAllowed(String text) {

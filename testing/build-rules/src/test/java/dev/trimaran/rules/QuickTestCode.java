@@ -51,6 +51,7 @@ final class QuickTestCode extends TreeScanner<Void, SourceFile> {
   /** The names in use. {@code a.B.c} adds both {@code B.c} and {@code .c}. */
   private final Set<String> names = new HashSet<>();
 
+  private final Set<String> resolvedNames = new HashSet<>();
   private final List<Code> candidates = new ArrayList<>();
 
   private QuickTestCode(Map<String, Code> classes, OS system) {
@@ -112,7 +113,8 @@ final class QuickTestCode extends TreeScanner<Void, SourceFile> {
       case MethodTree method when TEST.matcher(method.getModifiers().toString()).find() -> {
         if (runsTests && runs(method.getModifiers())) {
           candidates.add(member);
-          names.add(method.getName().toString()); // The default name of a @MethodSource.
+          // A @MethodSource has the name of its test by default.
+          addSimple(method.getName().toString(), member.file());
         }
       }
       case ClassTree nested when nested.getModifiers().toString().contains("@Nested") -> {
@@ -140,9 +142,28 @@ final class QuickTestCode extends TreeScanner<Void, SourceFile> {
 
   private boolean isNamed(Tree member, Name name, ModifiersTree modifiers) {
     ClassTree owner = Objects.requireNonNull(owners.get(member));
-    String qualifier =
-        modifiers.getFlags().contains(Modifier.STATIC) ? owner.getSimpleName() + "." : ".";
-    return names.contains(name.toString()) || names.contains(qualifier + name);
+    if (modifiers.getFlags().contains(Modifier.STATIC) && !owners.containsKey(owner)) {
+      return names.contains(owner.getSimpleName() + "." + name);
+    }
+    return names.contains(name.toString()) || names.contains("." + name);
+  }
+
+  /**
+   * A simple name can be a class, or a static member that the file declares, inherits or imports.
+   */
+  private void addSimple(String name, SourceFile file) {
+    if (!resolvedNames.add(file.path() + ":" + name)) {
+      return;
+    }
+    names.add(name);
+    resolve(name, file).forEach(type -> enter(type, false));
+    Stream<Code> declared =
+        file.unit().getTypeDecls().stream()
+            .filter(ClassTree.class::isInstance)
+            .map(type -> new Code(file, type));
+    Stream.concat(declared, resolve(name, file))
+        .flatMap(this::withSupertypes)
+        .forEach(type -> names.add(((ClassTree) type.tree()).getSimpleName() + "." + name));
   }
 
   private void addQualified(Tree qualifier, Name name) {
@@ -197,9 +218,7 @@ final class QuickTestCode extends TreeScanner<Void, SourceFile> {
 
   @Override
   public Void visitIdentifier(IdentifierTree identifier, SourceFile file) {
-    String name = identifier.getName().toString();
-    names.add(name);
-    resolve(name, file).forEach(type -> enter(type, false));
+    addSimple(identifier.getName().toString(), file);
     return super.visitIdentifier(identifier, file);
   }
 
@@ -221,7 +240,7 @@ final class QuickTestCode extends TreeScanner<Void, SourceFile> {
   @Override
   public Void visitAnnotation(AnnotationTree annotation, SourceFile file) {
     if (annotation.getAnnotationType().toString().endsWith("MethodSource")) {
-      names.addAll(List.of(annotation.toString().split("\\W+")));
+      Stream.of(annotation.toString().split("\\W+")).forEach(name -> addSimple(name, file));
     }
     return super.visitAnnotation(annotation, file);
   }
