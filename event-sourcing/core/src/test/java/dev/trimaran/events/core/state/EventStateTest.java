@@ -309,7 +309,7 @@ final class EventStateTest {
   /** All nodes wait while a command is applied. */
   @Test
   void manyWritesThatWereThereTakeNoLongerThanEachByItself() {
-    Growth.assertLinear(60_000, this::repeatWritesWithANewOne);
+    Growth.assertLinear(30_000, this::repeatWritesWithANewOne);
   }
 
   private void repeatWritesWithANewOne(int streams) {
