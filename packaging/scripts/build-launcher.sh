@@ -14,6 +14,35 @@ build_alone() {
   umask "$own_umask"
 }
 
+# create_pending_caches SUBCOMMAND...
+create_pending_caches() {
+  . "$root/packaging/scripts/train.sh"
+  lock
+  (
+    unset TRIMARAN_JAVA_OPTS # The caches also serve later commands, with other options.
+    archive_listed_classes "$@"
+  )
+  unlock
+}
+
+# train_for_benchmark ARGUMENT...: a benchmark must measure the caches that an archive has.
+train_for_benchmark() {
+  case " $* " in
+    " bench " | " bench help "* | " bench report "* | *" -h "* | *" --help "*) return ;;
+  esac
+  if [ -n "${TRIMARAN_NO_BUILD:-}" ] || [ ! -w "$out/$generation" ]; then
+    echo "trimaran: this build's servers warm up more slowly than an archive's until 'trimaran train' has run" >&2
+    return
+  fi
+  . "$root/packaging/scripts/train.sh"
+  lock
+  if [ -f "$out/$generation/short-training" ]; then
+    echo "trimaran: completing the AOT training for the benchmark (about a minute, once per build) ..." >&2
+    train || fail "the training failed; see $log, or set TRIMARAN_NO_BUILD=1 to measure without it"
+  fi
+  unlock
+}
+
 # Checks every directory that the build writes to. The checkout may belong to another user or be read-only.
 check_writable() {
   for place in "$out" "$root"/*/pom.xml "$root"/*/*/pom.xml; do
@@ -76,7 +105,7 @@ build() {
   # Files with future timestamps, from a wrong clock or an archive, must not trigger a build on every run.
   latest=$(newer_than "$new/stamp" -exec ls -dt {} + | head -n 1)
   [ -z "$latest" ] || touch -r "$latest" "$new/stamp" || true
-  [ ! -t 2 ] || echo "trimaran: building (the first build takes a few minutes) ..." >&2
+  [ ! -t 2 ] || echo "trimaran: building (the first build takes a minute or two) ..." >&2
   if ! (cd "$root" && JAVA_HOME=$jdk mvn -q -B -T2 -Dmaven.test.skip=true \
     -pl cli -am package) >"$out/build.log" 2>&1 </dev/null; then
     rm -rf "$new"
@@ -85,7 +114,7 @@ build() {
   fi
   collect
   . "$root/packaging/scripts/train.sh"
-  train || true # Everything also runs without the AOT caches.
+  train_briefly || true # Everything also runs without the AOT caches.
   printf '%s\n' "$generation" >"$out/current.$$"
   mv -f "$out/current.$$" "$out/current"
   tidy

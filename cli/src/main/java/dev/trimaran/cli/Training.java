@@ -6,7 +6,7 @@ import java.io.IOException;
 /**
  * Runs sample commands to determine which classes belong in the JVM's class data sharing archive.
  * It reads command lines from standard input, one per line, and runs them all in a single process.
- * The {@code trimaran} launcher script runs this class once after each build and archives the
+ * The {@code trimaran} launcher script runs this class during the AOT training and archives the
  * loaded classes, so that later processes start faster.
  */
 final class Training {
