@@ -60,11 +60,14 @@
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- By default, only the quick tests run: classes named *Test that are not tagged "slow", "long" or "mutants".
+    <!-- By default, only the quick tests run: classes named *Test that have none of the excluded tags.
          The profile "integration" and .ci/tests run the other tests. -->
     <skipTests>false</skipTests>
     <skipITs>true</skipITs>
-    <excludedGroups>slow,long,mutants</excludedGroups>
+    <long.run.tags>older-releases,variants,mutants</long.run.tags>
+    <excludedGroups>slow,${long.run.tags}</excludedGroups>
+    <!-- The timeout of every test. It only ends a hang, so it allows for a slow machine. -->
+    <test.timeout>-Djunit.jupiter.execution.timeout.default=5m</test.timeout>
     <!-- A regular expression for the sources below dev/trimaran that are public API and appear in the Javadoc.
          The plugin would replace any slash or backslash in it. -->
     <javadoc.sources>none</javadoc.sources>
@@ -84,7 +87,7 @@
     <hot.code.jit>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</hot.code.jit>
     <!-- Page faults are expensive in virtual machines. Only Linux has this option. -->
     <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
-    <test.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${test.jvm.jit} --enable-native-access=ALL-UNNAMED</test.jvm.args>
+    <test.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${test.jvm.jit} --enable-native-access=ALL-UNNAMED ${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.jvm.args>
   </properties>
 
   <dependencyManagement>
@@ -748,11 +751,14 @@
         </plugins>
       </build>
     </profile>
-    <!-- If Maven runs on a JDK older than 25, finds a JDK 25 and forks its javac. -->
+    <!-- If Maven runs on a JDK older than 25, finds a JDK 25 and forks its javac. The libraries do not need one. -->
     <profile>
       <id>maven-on-older-jdk</id>
       <activation>
         <jdk>(,25)</jdk>
+        <property>
+          <name>!libraries</name>
+        </property>
       </activation>
       <build>
         <plugins>
@@ -818,7 +824,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs classes named *IT and tests tagged "slow" or "long". -->
+    <!-- Runs classes named *IT and tests tagged "slow". -->
     <profile>
       <id>integration</id>
       <activation>
@@ -828,7 +834,7 @@
       </activation>
       <properties>
         <skipITs>${skipTests}</skipITs>
-        <excludedGroups>mutants</excludedGroups>
+        <excludedGroups>${long.run.tags}</excludedGroups>
         <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
       </properties>
       <build>
@@ -837,7 +843,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <groups>slow,long</groups>
+              <groups>slow</groups>
             </configuration>
           </plugin>
         </plugins>
@@ -853,6 +859,8 @@
       </activation>
       <properties>
         <excludedGroups>mutants</excludedGroups>
+        <!-- A named test may run in a debugger, or with any number of seeds. -->
+        <test.timeout/>
         <test.jvm.jit>${hot.code.jit}</test.jvm.jit>
       </properties>
     </profile>

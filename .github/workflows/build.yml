@@ -11,7 +11,11 @@ permissions:
 
 jobs:
   verify:
-    runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
@@ -22,6 +26,6 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: ./build verify
+      - run: mvn verify
         env:
           MAVEN_ARGS: --batch-mode --no-transfer-progress

@@ -13,6 +13,8 @@
 
   <properties>
     <module.name>dev.trimaran.events.node</module.name>
+    <!-- Two test JVMs, because all remaining modules wait for this one. -->
+    <test.jvms>2</test.jvms>
   </properties>
 
   <dependencies>

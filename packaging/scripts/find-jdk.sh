@@ -7,6 +7,8 @@
 
 # The program that must exist in the bin directory. A runtime-only installation has no compiler.
 jdk_program=javac
+# The oldest acceptable version. The libraries alone can also be built with JDK 21.
+min_jdk=25
 
 jdk_major() {
   [ -f "$1/release" ] && [ -x "$1/bin/$jdk_program" ] || return 1
@@ -24,7 +26,7 @@ jdk_major() {
 
 is_new_enough() {
   major=$(jdk_major "$1") || return 1
-  [ -n "$major" ] && [ "$major" -ge 25 ]
+  [ -n "$major" ] && [ "$major" -ge $min_jdk ]
 }
 
 jdk_roots() {
@@ -34,6 +36,12 @@ jdk_roots() {
     printf '%s' "/usr/lib/jvm:${HOME:-}/.sdkman/candidates/java:${HOME:-}/.jdks:/opt"
     printf '%s' ":/Library/Java/JavaVirtualMachines:${HOME:-}/Library/Java/JavaVirtualMachines"
     printf '%s' ":${HOME:-}/.asdf/installs/java:${HOME:-}/.local/share/mise/installs/java"
+    # Homebrew links its JDKs neither into the PATH nor into /Library.
+    for prefix in "${HOMEBREW_PREFIX:-/opt/homebrew}" /usr/local; do
+      for keg in "$prefix"/opt/openjdk*; do
+        [ ! -d "$keg" ] || printf '%s' ":$keg:$keg/libexec"
+      done
+    done
   fi
 }
 
@@ -77,8 +85,8 @@ find_jdk() {
     done
   done
   IFS=$saved_ifs
-  echo "trimaran: no JDK 25 or newer was found: install one, for example from https://adoptium.net, or" \
-    "export TRIMARAN_JAVA_HOME=/path/to/jdk-25" >&2
+  echo "trimaran: no JDK $min_jdk or newer was found: install one, for example from https://adoptium.net, or" \
+    "export TRIMARAN_JAVA_HOME=/path/to/jdk-$min_jdk" >&2
   return 1
 }
 
