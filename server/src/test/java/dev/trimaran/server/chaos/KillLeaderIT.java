@@ -8,6 +8,7 @@ import dev.trimaran.chaos.process.scenario.RunPlan;
 import dev.trimaran.chaos.process.scenario.RunReport;
 import dev.trimaran.chaos.process.scenario.Scenario;
 import dev.trimaran.server.cluster.TestProgram;
+import dev.trimaran.testsupport.ChildJvm;
 import dev.trimaran.testsupport.Seeds;
 import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * Nothing acknowledged is lost while leaders are killed, paused, and all nodes die at once. What a
  * failed run leaves is kept.
  */
-@Tag("long")
+@Tag("slow")
 @Tag("soak")
 class KillLeaderIT {
 
@@ -29,16 +30,21 @@ class KillLeaderIT {
 
   @Test
   void nothingAcknowledgedIsLostWhenLeadersAreKilled() throws Exception {
-    proves(Scenario.KILL_LEADER);
+    // The other tests start servers with cheaper flags, which could hide a data race.
+    proves(
+        Scenario.KILL_LEADER,
+        ChildJvm.shippedServer()
+            .map(launcher -> Program.of("trimaran", launcher).with("etcd"))
+            .orElseGet(TestProgram::trimaran));
   }
 
   @Test
   void aLeaderThatWasPausedAnswersNoStaleRead() throws Exception {
-    proves(Scenario.PAUSE_LEADER);
+    proves(Scenario.PAUSE_LEADER, TestProgram.trimaran());
   }
 
-  private static void proves(Scenario scenario) throws IOException, InterruptedException {
-    Program trimaran = TestProgram.trimaran();
+  private static void proves(Scenario scenario, Program trimaran)
+      throws IOException, InterruptedException {
     Path directory = Files.createDirectories(Path.of("target", "chaos"));
     RunReport report =
         FaultRun.run(

@@ -3,6 +3,7 @@ package dev.trimaran.testsupport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Command lines for the JVMs that tests start. A heap size has the form {@code 512m}. */
 public final class ChildJvm {
@@ -16,6 +17,15 @@ public final class ChildJvm {
   public static List<String> server(String heap) {
     String launcher = System.getProperty("test.launcher", "");
     return launcher.isEmpty() ? java("dev.trimaran.server.Main", heap) : launcher(launcher, heap);
+  }
+
+  /**
+   * Returns the launcher with only the JVM flags that users get, which include the optimizing
+   * compiler and G1. The result is empty unless the property {@code test.launcher} is set.
+   */
+  public static Optional<List<String>> shippedServer() {
+    return Optional.ofNullable(System.getProperty("test.launcher"))
+        .map(path -> List.of("env", "TRIMARAN_NO_BUILD=1", "TRIMARAN_JAVA_OPTS=", path));
   }
 
   /** Returns the command that runs a built launcher. {@code env} keeps the process ID. */
