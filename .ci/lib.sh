@@ -9,11 +9,22 @@ check() {
   echo "check ($SECONDS s): $*"
 }
 
-# timed COMMAND...
+# cpu_seconds PID: prints the user and system time of the process's descendants that have exited.
+cpu_seconds() {
+  sed 's/.*) //' "/proc/$1/stat" | awk -v hertz="$(getconf CLK_TCK)" '{ print int(($14 + $15) / hertz) }'
+}
+
+# print_times NAME SECONDS CPU-SECONDS RESULT
+print_times() {
+  printf '%-26s %5d s %5d s CPU  %s\n' "$@"
+}
+
+# timed NAME COMMAND...
 timed() {
-  local began=$SECONDS
-  "$@"
-  echo "ci: $1 took $((SECONDS - began)) s"
+  local began=$SECONDS cpu
+  cpu=$(cpu_seconds $$)
+  "${@:2}"
+  print_times "$1" $((SECONDS - began)) $(($(cpu_seconds $$) - cpu)) passed
 }
 
 # same EXPECTED ACTUAL
@@ -29,7 +40,7 @@ has() {
   esac
 }
 
-# fail_as STATUS MESSAGE...: fails, and passes on the status 124 of a timeout, after which CI may repeat the step.
+# fail_as STATUS MESSAGE...: fails. For the status 124 of a timeout, it first saves the stacks.
 fail_as() {
   [ "$1" = 124 ] || fail "${@:2}"
   echo "TIMED OUT: ${*:2}" >&2
@@ -107,6 +118,10 @@ pom_value() {
 project_version() {
   sed -n 's/^-Drevision=//p' .mvn/maven.config
 }
+
+# The releases and their commits, oldest first.
+releases=(0.1.0=94553e1 0.2.0=6d71989 0.3.0=528c051 0.4.0=0bab055d9 0.5.0=89e8945ed)
+last_release=${releases[${#releases[@]} - 1]%=*}
 
 # Prints JVM flags that make a short run cheaper. With the default sizes, loading and compiling classes triggers full
 # collections. Mapping the class archive at its preferred address saves rewriting every pointer in it.

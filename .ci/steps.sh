@@ -67,17 +67,19 @@ kill_leftovers() {
   local pid
   while IFS=/ read -r _ _ pid _; do
     ! kill -KILL "$pid" 2>/dev/null || echo "killed the leftover process $pid" >>"$step_logs/$1.log"
-  done < <(grep -lsxzF "STEP_WRONG_RESULT=$step_results/$1/wrong" /proc/[0-9]*/environ)
+  done < <(grep -lsxzF "STEP_ID=$step_results/$1" /proc/[0-9]*/environ)
 }
 
 # run_step NAME TEXT: runs a step, and reports TEXT if it passes.
 run_step() {
-  local name=$1 result=$2 own=$step_results/$1 began=$SECONDS status=0 running
+  local name=$1 result=$2 own=$step_results/$1 began=$SECONDS status=0 worker=$BASHPID running cpu
+  cpu=$(cpu_seconds "$worker")
   local -x STEP_STACKS
   STEP_STACKS=$(realpath "$step_logs")/$name.stacks.log
   rm -f "$STEP_STACKS"
   # When timeout is signaled, it signals the step's whole process group, and gives the step 30 s to stop its servers.
-  STEP_WRONG_RESULT=$own/wrong timeout -k 30 0 bash -euo pipefail -c "${step_command[$name]}" \
+  # tini adopts the nodes that `trimaran up` leaves behind, so that their CPU time counts for the step.
+  STEP_ID=$own tini -s -- timeout -k 30 0 bash -euo pipefail -c "${step_command[$name]}" \
     >"$step_logs/$name.log" 2>&1 </dev/null &
   running=$!
   trap 'kill $running 2>/dev/null; wait; kill_leftovers "$name"; exit 143' TERM
@@ -85,19 +87,19 @@ run_step() {
   if wait $!; then
     wait $running || status=$?
   else
-    STEP_WRONG_RESULT=$own/wrong "$STEP_SAVE_STACKS" "the step ran for ${step_minutes[$name]} minutes"
+    "$STEP_SAVE_STACKS" "the step ran for ${step_minutes[$name]} minutes"
     kill $running 2>/dev/null || true
     wait $running || true
     status=124
   fi
   kill_leftovers "$name"
-  if [ $status = 124 ] && [ ! -e "$own/wrong" ]; then
+  if [ $status = 124 ]; then
     result="TIMED OUT"
-    touch "$own/timed-out"
   elif [ $status != 0 ]; then
     result="FAILED with status $status"
   fi
-  printf '%-26s %5d s  %s\n' "$name" $((SECONDS - began)) "$result" | tee "$own/line"
+  cpu=$(($(cpu_seconds "$worker") - cpu))
+  print_times "$name" $((SECONDS - began)) $cpu "$result" | tee "$own/line"
   [ $status != 0 ] || cp "$own/line" "$(record_of "$name")"
 }
 
@@ -134,18 +136,7 @@ run_exclusive_steps() {
   done
 }
 
-# The other worker's load may cause a timeout, but never excuses a wrong result.
-repeat_timed_out_steps() {
-  local name
-  for name in "${step_names[@]}"; do
-    [ -e "$step_results/$name/timed-out" ] || continue
-    mv "$step_logs/$name.log" "$step_logs/$name.timed-out.log"
-    [ ! -e "$step_logs/$name.stacks.log" ] || mv "$step_logs/$name.stacks.log" "$step_logs/$name.timed-out.stacks.log"
-    run_step "$name" "FLAKY: timed out, then passed alone (see $name.timed-out.*)"
-  done
-}
-
-# Runs all steps, even after a failure, and prints a summary. Fails if any step failed.
+# Runs each step once, even after a failure, and prints a summary. Fails if any step failed or timed out.
 run_steps() {
   local name worker failed workers=()
   step_results=$(mktemp -d)
@@ -158,7 +149,7 @@ run_steps() {
   run_background_steps &
   workers+=($!)
   wait "${workers[@]}"
-  { run_exclusive_steps; repeat_timed_out_steps; } &
+  run_exclusive_steps &
   workers=($!)
   wait "${workers[@]}"
 

@@ -17,7 +17,7 @@ const browser = await chromium.launch({
   args: ["--no-sandbox", "--disable-background-networking", "--disable-gpu"],
 });
 
-/** Waits for an expected value. If it never appears, the result is wrong, and CI does not repeat the step. */
+/** Waits for an expected value. If it never appears, the result is wrong. */
 export async function until(what, condition, Failure = Error) {
   for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(50)) {
     const found = await condition();
@@ -106,7 +106,7 @@ async function screenshots(page, prefix) {
   await page.setViewportSize(before);
 }
 
-/** Prints a failure, and sets the exit status. CI may repeat a step after the status 124. */
+/** Prints a failure, and sets the exit status. The status 124 reports a timeout. */
 export function report(error) {
   const isTimeout = error instanceof errors.TimeoutError && offences.length === 0;
   console.log(isTimeout ? "TIMED OUT" : "FAILED", error.stack ?? error, ...offences);

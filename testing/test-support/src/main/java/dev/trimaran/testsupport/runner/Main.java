@@ -1,9 +1,6 @@
 package dev.trimaran.testsupport.runner;
 
-import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +31,7 @@ public final class Main {
               .sorted(Comparator.comparing(Class::getName))
               .map(DiscoverySelectors::selectClass)
               .toList();
-      status = run(classes, Selection.parse(args[1]), System.out, Main::forbidRetry);
+      status = run(classes, Selection.parse(args[1]), System.out);
     } catch (IllegalArgumentException e) {
       System.err.println(e.getMessage());
       status = USAGE;
@@ -42,11 +39,7 @@ public final class Main {
     System.exit(status);
   }
 
-  static int run(
-      List<? extends DiscoverySelector> classes,
-      Selection selection,
-      PrintStream out,
-      Runnable onWrongResult) {
+  static int run(List<? extends DiscoverySelector> classes, Selection selection, PrintStream out) {
     Launcher launcher = LauncherFactory.create();
     TestPlan plan =
         launcher.discover(
@@ -60,20 +53,8 @@ public final class Main {
       throw new IllegalArgumentException("the module has no test " + named.unmatched());
     }
     boolean seeded = selection instanceof Selection.Tagged tagged && tagged.suite() == Suite.SEEDED;
-    var report = new Report(out, seeded, onWrongResult);
+    var report = new Report(out, seeded);
     launcher.execute(plan, report);
     return report.finish();
-  }
-
-  /** Records a wrong result at once, so that CI does not repeat the step if a later test hangs. */
-  private static void forbidRetry() {
-    String marker = System.getenv("STEP_WRONG_RESULT");
-    if (marker != null) {
-      try {
-        Files.write(Path.of(marker), new byte[0]);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
   }
 }

@@ -1,25 +1,17 @@
 package dev.trimaran.testsupport.runner;
 
 import java.io.PrintStream;
-import java.net.SocketTimeoutException;
-import java.net.http.HttpTimeoutException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeoutException;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Prints results as they arrive, and distinguishes timeouts from other failures. */
+/** Prints results as they arrive. A skipped test is a failure. */
 final class Report implements TestExecutionListener {
-
-  /** The exit status of {@code timeout}, and of a run in which every failure was a timeout. */
-  static final int TIMED_OUT = 124;
 
   private static final double MIN_PRINTED_SECONDS = 3;
 
@@ -27,16 +19,13 @@ final class Report implements TestExecutionListener {
 
   private final PrintStream out;
   private final boolean requireSeeds;
-  private final Runnable onWrongResult;
   private final Map<TestIdentifier, Start> running = new HashMap<>();
   private int passed;
-  private int timedOut;
-  private int wrong;
+  private int failed;
 
-  Report(PrintStream out, boolean requireSeeds, Runnable onWrongResult) {
+  Report(PrintStream out, boolean requireSeeds) {
     this.out = out;
     this.requireSeeds = requireSeeds;
-    this.onWrongResult = onWrongResult;
   }
 
   @Override
@@ -71,34 +60,14 @@ final class Report implements TestExecutionListener {
 
   /** Prints the totals, and returns the exit status. */
   synchronized int finish() {
-    out.println(passed + " passed, " + (timedOut + wrong) + " failed");
-    return wrong > 0 ? 1 : timedOut > 0 ? TIMED_OUT : 0;
+    out.println(passed + " passed, " + failed + " failed");
+    return failed > 0 ? 1 : 0;
   }
 
   private void fail(TestIdentifier test, Throwable failure) {
-    if (isTimeout(failure) && !hasAssertionError(failure)) {
-      timedOut++;
-      out.println("TIMED OUT " + name(test));
-    } else {
-      wrong++;
-      onWrongResult.run();
-      out.println("FAILED " + name(test));
-    }
+    failed++;
+    out.println("FAILED " + name(test));
     failure.printStackTrace(out);
-  }
-
-  static boolean isTimeout(Throwable failure) {
-    return failure instanceof TimeoutException
-        || failure instanceof ConditionTimeoutException
-        || failure instanceof SocketTimeoutException
-        || failure instanceof HttpTimeoutException
-        || (failure.getCause() != null && isTimeout(failure.getCause()));
-  }
-
-  private static boolean hasAssertionError(Throwable failure) {
-    return failure instanceof AssertionError
-        || Arrays.stream(failure.getSuppressed()).anyMatch(Report::hasAssertionError)
-        || (failure.getCause() != null && hasAssertionError(failure.getCause()));
   }
 
   private static boolean isTopLevelClass(TestIdentifier test) {

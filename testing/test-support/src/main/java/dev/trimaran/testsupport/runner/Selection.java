@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.toSet;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
@@ -23,15 +23,16 @@ sealed interface Selection extends PostDiscoveryFilter {
       List<String> names = List.of(text.split(",", -1));
       return new Named(names, new LinkedHashSet<>(names));
     }
+    List<String> suites = Stream.of(Suite.values()).map(Suite::tag).toList();
     Matcher suite =
-        Pattern.compile("--(quick|slow|mutants|seeded|soak)=([1-9])/([1-9])")
+        Pattern.compile("--(" + String.join("|", suites) + ")=([1-9])/([1-9])")
             .matcher(text.contains("=") ? text : text + "=1/1");
     if (!suite.matches() || suite.group(2).compareTo(suite.group(3)) > 0) {
       throw new IllegalArgumentException(
-          text + " is not a suite; use --quick, --slow, --mutants, --seeded, --soak or --slow=1/2");
+          text + " is not a suite; use --" + String.join(", --", suites) + " or --slow=1/2");
     }
     return new Tagged(
-        Suite.valueOf(suite.group(1).toUpperCase(Locale.ROOT)),
+        Suite.values()[suites.indexOf(suite.group(1))],
         Integer.parseInt(suite.group(2)),
         Integer.parseInt(suite.group(3)));
   }

@@ -2,6 +2,10 @@ package dev.trimaran.testsupport.runner;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.util.concurrent.TimeoutException;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.PreInterruptCallback;
@@ -68,8 +72,16 @@ public final class ThreadStacks
     throw saveIfTimeout(test, failure);
   }
 
+  private static boolean isTimeout(Throwable failure) {
+    return failure instanceof TimeoutException
+        || failure instanceof ConditionTimeoutException
+        || failure instanceof SocketTimeoutException
+        || failure instanceof HttpTimeoutException
+        || (failure.getCause() != null && isTimeout(failure.getCause()));
+  }
+
   private static Throwable saveIfTimeout(ExtensionContext test, Throwable failure) {
-    if (Report.isTimeout(failure)) {
+    if (isTimeout(failure)) {
       save(test.getUniqueId());
     }
     return failure;

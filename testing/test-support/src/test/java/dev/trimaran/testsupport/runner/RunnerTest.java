@@ -12,7 +12,6 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -23,21 +22,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunnerTest {
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-  private boolean retryForbidden;
 
   @ParameterizedTest
   @CsvSource({
     "--slow, readsASeed, 0, 1 passed",
-    "--slow, timesOut, 124, TIMED OUT Sample#timesOut",
+    "--slow, timesOut, 1, FAILED Sample#timesOut",
     "--slow, timesOut throwsAnException, 1, 2 failed",
-    "--slow, reportsATimeoutAsAVerdict, 1, 1 failed",
     "--slow, skips, 1, a test must not be skipped",
     "--seeded, readsASeed throwsAnException, 0, 1 passed",
     "--seeded, ignoresTheSeed, 1, takes no seed"
   })
-  void onlyTimeoutsAllowARetry(String suite, String methods, int status, String printed) {
+  void timeoutsSkipsAndIgnoredSeedsAreFailures(
+      String suite, String methods, int status, String printed) {
     assertThat(run(suite, methods.split(" "))).isEqualTo(status);
-    assertThat(retryForbidden).isEqualTo(status == 1);
     assertThat(output.toString(UTF_8)).contains(printed);
   }
 
@@ -53,13 +50,15 @@ class RunnerTest {
     "ATest, seeded, quick",
     "ATest, soak, quick",
     "BTest, slow, slow",
-    "CTest, long, slow",
+    "CTest, jdk, quick",
     "AnIT, seeded, slow",
     "UnknownToSurefire, seeded, slow",
+    "AnIT, older-releases, older-releases",
+    "ATest, variants, variants",
     "AnIT, mutants, mutants"
   })
   void aTestIsInOnePartOfOneSuite(String name, String tag, String expected) {
-    for (String suite : Set.of("quick", "slow", "mutants")) {
+    for (String suite : Set.of("quick", "slow", "older-releases", "variants", "mutants")) {
       assertThat(IntStream.rangeClosed(1, 3))
           .map(part -> Selection.parse("--" + suite + "=" + part + "/3"))
           .filteredOn(selection -> selection.selects(name, "method", Set.of(tag)))
@@ -71,8 +70,7 @@ class RunnerTest {
     return Main.run(
         Arrays.stream(methods).map(method -> selectMethod(Sample.class, method)).toList(),
         Selection.parse(selection),
-        new PrintStream(output, true, UTF_8),
-        () -> retryForbidden = true);
+        new PrintStream(output, true, UTF_8));
   }
 
   static class Sample {
@@ -101,11 +99,6 @@ class RunnerTest {
     @Test
     void throwsAnException() {
       throw new IllegalStateException("timed out");
-    }
-
-    @Test
-    void reportsATimeoutAsAVerdict() {
-      throw new AssertionError("liveness", new TimeoutException());
     }
   }
 }
