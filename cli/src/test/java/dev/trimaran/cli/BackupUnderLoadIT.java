@@ -35,7 +35,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** Backs up a loaded cluster, restores it on other ports, and lets two more nodes join. */
-@Tag("long")
+@Tag("slow")
 class BackupUnderLoadIT {
 
   private static final int WRITES_BEFORE_BACKUP = 100;

@@ -79,7 +79,7 @@ class CacheClusterIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aShardedClusterGrowsAndShrinks() {
     cluster.create("up --no-events --cache-shards 256");
     write(1);

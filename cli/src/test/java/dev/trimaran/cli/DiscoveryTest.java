@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One address and one credentials file reach all systems of a cluster. */
+@Tag("slow")
 class DiscoveryTest {
 
   @TempDir private Path directory = Path.of("");

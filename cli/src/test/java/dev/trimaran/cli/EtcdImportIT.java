@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from a real etcd into a local cluster, and back. */
-@Tag("long")
+@Tag("slow")
 class EtcdImportIT {
 
   @TempDir private Path directory = Path.of("");

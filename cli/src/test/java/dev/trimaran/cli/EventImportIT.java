@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports events between secure clusters, and then restarts, backs up and restores the target. */
-@Tag("long")
+@Tag("slow")
 class EventImportIT {
 
   private static final String EQUAL = "the source and the target are equal";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The leader of each system gets SIGKILL, and the other two nodes must serve every acknowledged
  * write and accept new ones.
  */
-@Tag("long")
+@Tag("slow")
 class KillLeadersTest {
 
   private enum Store {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes the members of a local cluster of real processes with the CLI. */
-@Tag("long")
+@Tag("slow")
 class MemberCommandsIT {
 
   @AutoClose private final ProcessCluster cluster;

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ class ProjectionSubcommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void anEventStoreThatIsAwayIsExitCode3() throws IOException {
     Path file = described("-- projection none\n-- on Opened\nSELECT 1;");
     String[] line = {

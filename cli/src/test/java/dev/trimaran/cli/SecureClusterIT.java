@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * cache-only node have every kind of port and connection. {@link SecureLifecycleIT} has the tests
  * that restart nodes.
  */
-@Tag("long")
+@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecureClusterIT {
 

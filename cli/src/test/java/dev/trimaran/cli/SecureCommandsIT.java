@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the client subcommands against a secure cluster, as its owner and as a remote user. */
-@Tag("long")
+@Tag("slow")
 class SecureCommandsIT {
 
   private final SoftAssertions softly = new SoftAssertions();

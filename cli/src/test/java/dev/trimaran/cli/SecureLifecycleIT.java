@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secure local cluster stays secure and usable while its nodes are restarted and replaced. */
-@Tag("long")
+@Tag("slow")
 @Timeout(600)
 class SecureLifecycleIT {
 

@@ -36,10 +36,12 @@ import java.util.List;
 import java.util.Locale;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verbs that speak to an event store whose certificate no public authority has signed. */
+@Tag("slow")
 class TlsOptionsTest {
 
   @TempDir private static Path directory = Path.of("");

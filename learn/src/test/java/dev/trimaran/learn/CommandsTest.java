@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verbs, as a learner uses them. */
+@Tag("slow")
 class CommandsTest {
 
   private record Result(int code, String text) {}
@@ -43,7 +44,6 @@ class CommandsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 7, 8, 9, 10, 11, 12})
-  @Tag("slow")
   void aSkeletonCompilesAndFailsItsFirstStep(int week) {
     expect(0, "init", week, scratch);
     assertThat(expect(1, "check", "--dir", scratch))

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Grades a class in which most students' code misbehaves. */
-@Tag("long")
+@Tag("slow")
 class GradeIT {
 
   private static final String CONSTRUCTOR = "this.node = node;";

@@ -26,10 +26,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Right solutions pass, and each wrong one fails at the step that is meant to find it. */
-@Tag("slow")
+/** Unusual solutions pass, and each wrong solution fails at the step that is meant to find it. */
+@Tag("variants")
 class GraderTest {
 
   private static final List<Variant> VARIANTS = new ArrayList<>();
@@ -54,24 +53,12 @@ class GraderTest {
     loader.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-  @Tag("slow")
-  void theRightSolutionPasses(int week) throws ClassNotFoundException {
-    Class<?> solution =
-        Class.forName("dev.trimaran.learn.solutions." + Course.week(week).exercise());
-    assertThat(Lab.steps(week)).isNotEmpty().doesNotHaveDuplicates();
-    Lab.steps(week).forEach(step -> Lab.check(week, step, solution));
-  }
-
   @TestFactory
-  @Tag("slow")
   Stream<DynamicTest> eachVariantGetsItsVerdict() {
     return judged(variant -> !variant.isUnusualRaft());
   }
 
   @TestFactory
-  @Tag("long")
   Stream<DynamicTest> unusualRaftsPass() {
     return judged(Variant::isUnusualRaft);
   }

@@ -45,14 +45,14 @@ class OptionalExercisesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {13, 14, 15, 16})
-  @Tag("long")
+  @Tag("slow")
   void theReferencePassesTheSeeds(int week) throws ClassNotFoundException {
     checkReference(week, true);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {13, 14, 15, 16})
-  @Tag("long")
+  @Tag("slow")
   void theSkeletonCompilesAndFailsTheFirstStep(int week) throws Exception {
     Project.init(directory, Course.week(4));
     Project project = Project.init(directory, Course.week(week));
@@ -64,7 +64,7 @@ class OptionalExercisesTest {
   /** The adapter's own parts are correct solutions with a different design. */
   @ParameterizedTest
   @CsvSource({"13, BatchedReads", "15, SnapshotRules"})
-  @Tag("long")
+  @Tag("variants")
   void theBuiltInPartPasses(int week, String name) throws Exception {
     String source =
         Files.readString(Path.of("src/main/java/dev/trimaran/learn/adapter", name + ".java"))
@@ -92,7 +92,7 @@ class OptionalExercisesTest {
     "switches the voters in one step, split, Overlapping Quorums",
     "ignores the outgoing voters, split, Overlapping Quorums"
   })
-  @Tag("long")
+  @Tag("variants")
   void theClustersAloneFind(String title, String step, String rule) throws Exception {
     Variant variant =
         Variant.all().stream().filter(each -> each.title().equals(title)).findFirst().orElseThrow();

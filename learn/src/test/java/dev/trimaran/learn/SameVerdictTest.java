@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The grader never flakes. */
-@Tag("long")
+@Tag("slow")
 @Tag("soak")
 class SameVerdictTest {
 

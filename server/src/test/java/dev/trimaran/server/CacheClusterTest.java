@@ -66,7 +66,7 @@ class CacheClusterTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void storesThatNeverHadTheTableBeginItAndTheCacheOfOneGetsCopies() throws Exception {
     cluster.start(1, "--roles=kv,cache");
     cluster.start(2, "--roles=kv");
@@ -88,7 +88,7 @@ class CacheClusterTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aNodeIsNotReadyBeforeItsCacheIs() throws Exception {
     cluster.start(1, "--roles=kv,events,cache", WHOLE);
     cluster.start(2, "--roles=kv,events");
@@ -103,7 +103,7 @@ class CacheClusterTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void votersOfTheCacheAloneComeBackAndOthersJoinOrAreRefused() throws Exception {
     cluster.startAll("--roles=cache", WHOLE);
     try (Jedis client = client(1)) {

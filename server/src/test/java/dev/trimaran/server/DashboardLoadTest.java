@@ -26,7 +26,7 @@ import redis.clients.jedis.Jedis;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-@Tag("long")
+@Tag("slow")
 class DashboardLoadTest {
 
   @Test

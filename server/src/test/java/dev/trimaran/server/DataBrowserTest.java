@@ -43,6 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The routes of the dashboard's data browser, on one node that runs all three systems. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class DataBrowserTest {
 
   private static final List<String> ROUTES =
@@ -207,7 +208,6 @@ class DataBrowserTest {
   }
 
   @Test
-  @Tag("slow")
   void deletedKeysCountTowardTheWorkOfARequest() throws IOException {
     putAll(numbered("many/%05d", 20_010));
     etcd(
@@ -272,7 +272,6 @@ class DataBrowserTest {
   }
 
   @Test
-  @Tag("slow")
   void cacheKeysArePagedAndASearchDoesBoundedWork() throws IOException {
     try (Jedis redis = redis(1)) {
       redis.mset(numbered("k%d", 400).toArray(String[]::new));
@@ -292,7 +291,6 @@ class DataBrowserTest {
   }
 
   @Test
-  @Tag("slow")
   void everyCollectionIsPagedCompletely() throws IOException {
     List<String> values = numbered("v%03d", 600);
     try (Jedis redis = redis(0);
@@ -404,7 +402,6 @@ class DataBrowserTest {
   }
 
   @Test
-  @Tag("slow")
   void eventsArePagedSearchedAndSoftDeleted() throws IOException {
     List<String> data = numbered("{\"n\":90071992547409%02d}", 52);
     for (String each : data) {
@@ -473,7 +470,6 @@ class DataBrowserTest {
   }
 
   @Test
-  @Tag("slow")
   void eventsCanBeReadWhileOthersAreAppended(@TempDir Path directory) throws IOException {
     int other = FreePorts.pick();
     try (RunningRoles busy = start(directory, other, Map.of(), "--roles=events")) {
@@ -509,7 +505,6 @@ class DataBrowserTest {
   }
 
   @Test
-  @Tag("slow")
   void storesThatRequireAuthenticationNeedTheDashboardPassword(@TempDir Path directory)
       throws IOException {
     int other = FreePorts.pick();

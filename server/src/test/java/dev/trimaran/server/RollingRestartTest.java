@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Graceful restarts of followers fail no request of a client that connects to another node. */
-@Tag("long")
+@Tag("slow")
 class RollingRestartTest {
 
   private static final int WRITERS = 4;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three instances with the same configuration, from their first start to a restart of all. */
-@Tag("long")
+@Tag("slow")
 @Timeout(600)
 class EmbeddedClusterTest {
 

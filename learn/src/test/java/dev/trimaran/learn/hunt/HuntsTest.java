@@ -32,6 +32,7 @@ class HuntsTest {
 
   @Test
   @Tag("seeded")
+  @Tag("slow")
   void eachBugBreaksItsRuleInAShortStory() {
     assertThat(Hunts.ALL)
         .extracting(Hunt::bug)

@@ -34,7 +34,7 @@ import redis.clients.jedis.params.SetParams;
 /**
  * Routine operations on unsharded and sharded clusters of real processes, under a recording load.
  */
-@Tag("long")
+@Tag("slow")
 @Timeout(900)
 class CacheOperationsIT {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * group: every acknowledged event is on every node once and in order, and every subscriber is told
  * of it. What a failed run leaves is kept.
  */
-@Tag("long")
+@Tag("slow")
 @Tag("soak")
 class EventFaultsIT {
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * KurrentDB's own Java client on three real nodes, which it finds by gossip: the leader is killed
  * while events are appended, followed, and consumed by a group.
  */
-@Tag("long")
+@Tag("slow")
 class KurrentKillLeaderIT {
 
   private static final String STREAM = "life";

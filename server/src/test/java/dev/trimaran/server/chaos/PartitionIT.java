@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A chaos test would also pass if its partitions had no effect, so this test checks that they
  * isolate a node from both Raft and the cache's cluster bus.
  */
-@Tag("long")
+@Tag("slow")
 class PartitionIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Under a recording load on all three systems, a clear-text cluster switches to TLS, rotates all
  * certificates and both CAs without a restart, and gains a member.
  */
-@Tag("long")
+@Tag("slow")
 @Timeout(900)
 class TlsRotationIT {
 

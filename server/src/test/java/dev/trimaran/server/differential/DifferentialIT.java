@@ -39,7 +39,7 @@ class DifferentialIT {
 
   /** The test itself is deterministic: no difference where there can be none. */
   @Test
-  @Tag("long")
+  @Tag("slow")
   void etcdDoesNotDifferFromItself() throws Exception {
     compare(Program.etcd(), 1, Seeds.first(), OPERATIONS);
   }
@@ -51,7 +51,7 @@ class DifferentialIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void threeNodesAnswerAsEtcdDoesWhicheverIsAsked() throws Exception {
     compare(ours(), 3, Seeds.first(), OPERATIONS);
   }

@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * same requests at any time; the last test stops ours.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("slow")
 @Tag("soak")
 class GatewayIT {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What random operations do not reach: large messages, large watches, leases that expire. */
-@Tag("long")
+@Tag("slow")
 class LimitsIT {
 
   @TempDir static Path directory;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node says that has lost the two others, and after how long; first of all, etcd itself. */
-@Tag("long")
+@Tag("slow")
 class LostQuorumIT {
 
   @TempDir static Path directory;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A transaction that one node refuses for the revision of a range is refused by all. */
-@Tag("long")
+@Tag("slow")
 class RefusedTransactionIT {
 
   @TempDir static Path directory;

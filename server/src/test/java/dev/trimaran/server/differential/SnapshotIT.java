@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves snapshots between Trimaran and the etcd on the {@code PATH}, with etcd's own tools. */
-@Tag("long")
+@Tag("slow")
 class SnapshotIT {
 
   private static final String IDENTITY = " --name n1 --initial-cluster-token test";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The administrator's first password in a cluster whose nodes all have it in a file. */
-@Tag("long")
+@Tag("slow")
 final class AdminPasswordTest {
 
   @TempDir Path directory;

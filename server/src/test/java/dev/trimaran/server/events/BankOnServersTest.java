@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots and processes on a cluster, two of whose nodes stop one after the other. */
-@Tag("long")
+@Tag("slow")
 class BankOnServersTest {
 
   private static final int TRANSFERS = 18;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Readers get message by message what the server sends many at a time. */
-@Tag("long")
+@Tag("slow")
 @Tag("seeded")
 @Tag("soak")
 class EventReadsTest {

@@ -183,6 +183,7 @@ class EventServerTest {
   }
 
   @Test
+  @Tag("slow")
   void withoutALeaderItLivesButIsNotReady() throws Exception {
     ServerConfig config = new InProcessCluster(directory, 3, "--roles=events").config(1);
     try (RunningRoles alone = launch(config)) {

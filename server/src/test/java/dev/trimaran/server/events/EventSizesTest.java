@@ -132,7 +132,7 @@ class EventSizesTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void anEventOf16MebibytesIsKeptOneOf17IsRefusedByName() {
     assertThat(append(16 * MIB).getSuccess().getCurrentRevision()).isZero();
     assertThat(read("large").next().getEvent().getEvent().getData().size()).isEqualTo(16 * MIB);
@@ -167,7 +167,7 @@ class EventSizesTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aHundredThousandTinyEventsAreOneAppend() {
     int many = 100_000;
 

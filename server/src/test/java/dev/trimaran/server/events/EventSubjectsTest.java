@@ -110,7 +110,7 @@ class EventSubjectsTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void theFirstMasterKeyWorksAlsoWhereTheFlagToRejoinWasLeft() throws Exception {
     InProcessCluster before = new InProcessCluster(directory.resolve("flag"), 3, "--roles=events");
     try (before) {
@@ -124,7 +124,7 @@ class EventSubjectsTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void whoIsForgottenIsForgottenEverywhere() throws Exception {
     Path backup = directory.resolve("backup");
     List<SubjectKey> keys = new ArrayList<>();
@@ -218,7 +218,7 @@ class EventSubjectsTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void withoutAMasterKeyAnEventOfASubjectIsRefusedAndNotWrittenInClear() throws Exception {
     try (InProcessCluster store =
         new InProcessCluster(directory.resolve("clear"), 3, "--roles=events").startAll()) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server exits if it cannot write an index file, as it does if it cannot write its log. */
-@Tag("long")
+@Tag("slow")
 class FailedIndexIT {
 
   private static final int SEGMENT_EVENTS = 65_536;

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Bits are flipped in every kind of file of real servers that run all three systems. */
-@Tag("long")
+@Tag("slow")
 class HealingIT {
 
   /** Enough events to fill one index file and the first segment of the log. */

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** etcdctl and jetcd each add a learner, promote it and remove the leader while writes continue. */
-@Tag("long")
+@Tag("slow")
 class MemberChangesIT {
 
   @TempDir static Path directory;

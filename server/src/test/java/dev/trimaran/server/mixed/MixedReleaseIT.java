@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A rolling upgrade that stops before the last node and is rolled back. The upgrade is then
  * completed, and a member is replaced.
  */
-@Tag("long")
+@Tag("slow")
 @Timeout(600)
 class MixedReleaseIT {
 

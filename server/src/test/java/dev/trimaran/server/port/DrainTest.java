@@ -102,7 +102,6 @@ class DrainTest {
   }
 
   @Test
-  @Tag("long")
   @SuppressWarnings("unchecked")
   void aCallThatNeverEndsDoesNotPreventTheStop() throws IOException {
     var put = (MethodDescriptor<Message, Message>) (MethodDescriptor<?, ?>) KVGrpc.getPutMethod();

@@ -70,6 +70,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** What {@link ReleasedData} has is served by this build as it was by the one that wrote it. */
+@Tag("slow")
 class ReleasedDataTest {
 
   /** The position that followed the released events. */
@@ -142,7 +143,6 @@ class ReleasedDataTest {
 
   /** The second node begins empty, and in the end it alone has the data. */
   @Test
-  @Tag("slow")
   void theCacheBecomesAWholeClusterAndGetsCopies(@TempDir Path own) throws Exception {
     ReleasedData copy = ReleasedData.unpack(own);
     List<String> ports = FreePorts.pick(6).stream().map(port -> "127.0.0.1:" + port).toList();
@@ -217,7 +217,6 @@ class ReleasedDataTest {
 
   /** With what the keys of subjects open. */
   @Test
-  @Tag("slow")
   void eventsAndTheirPositions() throws Exception {
     assertThat(events(requireNonNull(node.events()), NEXT_POSITION))
         .isEqualTo(ReleasedData.expected("events.txt"));
@@ -281,7 +280,6 @@ class ReleasedDataTest {
 
   /** With the exported keys it gives what the data gives. */
   @Test
-  @Tag("slow")
   void backupAndExportedKeys() throws Exception {
     ServerConfig config = released.config(directory.resolve("restored"));
     long next = EventRestore.run(config, released.path("backup"));

@@ -21,6 +21,7 @@ import dev.trimaran.server.events.EventServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class ReleasedRulesTest {
   }
 
   @Test
+  @Tag("slow")
   void oldAppendsAreJudgedAsTheyWereAndNewOnesByTheNewRule() throws Exception {
     Path data = ReleasedData.unpack("repetitions.zip", directory).path("data");
     ServerConfig config = single(data, "--roles=events", "--initial-cluster=n1=127.0.0.1:2380");

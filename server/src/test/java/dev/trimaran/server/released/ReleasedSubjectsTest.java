@@ -14,6 +14,7 @@ import dev.trimaran.server.events.EventServer;
 import dev.trimaran.server.restore.EventRestore;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the layout of {@link ReleasedData}. It had seven accounts, and the subjects ann and bob; bob's
  * key was then erased.
  */
+@Tag("slow")
 class ReleasedSubjectsTest {
 
   private static final String ARCHIVE = "6d71989-subjects.zip";

@@ -80,7 +80,7 @@ class EventRestoreTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aBackupUnderLoadThatLosesTheLeaderMakesANewClusterThatGoesOn() throws Exception {
     Path backup = directory.resolve("backup");
     List<ReadResp.ReadEvent> expected;

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.condition.OS;
  */
 final class QuickTestCode extends TreeScanner<Void, SourceFile> {
   private static final Pattern SLOW =
-      Pattern.compile("@([\\w.]+\\.)?Tag\\((value = )?\"(slow|long|mutants)\"\\)");
+      Pattern.compile(
+          "@([\\w.]+\\.)?Tag\\((value = )?\"(slow|older-releases|variants|mutants)\"\\)");
   private static final Pattern TEST =
       Pattern.compile("@([\\w.]+\\.)?(\\w*Test|TestFactory|TestTemplate)\\b");
 

@@ -25,7 +25,8 @@ final class TestConventions implements SourceRule {
           Pattern.compile(
               "new (Splittable)?Random\\(\\)|(Long.getLong|Integer.getInteger)\\(\"[\\w.]*[sS]eed"),
           "take the seed from Seeds",
-          Pattern.compile("@Tag\\((?!(value = )?\"(slow|long|seeded|soak|mutants)\")"),
+          Pattern.compile(
+              "@Tag\\((?!(value = )?\"(slow|older-releases|variants|mutants|jdk|seeded|soak)\")"),
           "use one of the tags that CONTRIBUTING lists",
           Pattern.compile("@(Disabled\\b|EnabledIf(SystemProperty|EnvironmentVariable))"),
           "every test must run in CI");

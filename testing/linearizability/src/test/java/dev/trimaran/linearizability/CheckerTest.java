@@ -168,6 +168,7 @@ class CheckerTest {
 
   @Test
   @Tag("seeded")
+  @Tag("slow")
   void verdictsAndCounterexamplesAgreeWithAnExhaustiveSearch() {
     Seeds.forEach(1, seed -> checkRandomHistories(new Random(seed)));
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 
 /** Closed clusters release their resources. */
-@Tag("long")
+@Tag("slow")
 @Tag("soak")
 @Timeout(900)
 class LeakTest {

@@ -32,9 +32,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests retries against a server that replies as scripted. */
+@Tag("jdk")
 class CachesTest {
   private static final String HANG_UP = "hang up";
 
@@ -96,6 +98,7 @@ class CachesTest {
   }
 
   @Test
+  @Tag("slow")
   void skipsNodesThatRefuseOrNeverReply() throws IOException {
     try (var silent = new ServerSocket(FreePorts.pick(), 50, InetAddress.getLoopbackAddress())) {
       var all =

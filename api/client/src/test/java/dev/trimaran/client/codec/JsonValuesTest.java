@@ -37,6 +37,7 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 
 /** A value is read back equal or is rejected, and a key never shares its bytes with another. */
 @SuppressWarnings("NullAway")
+@Tag("jdk")
 class JsonValuesTest {
   public static class Fee {
     public String code = "base";

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A script that does not end: others get answers, it can be killed, and no log has half of it. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
+@Tag("jdk")
 final class BusyScriptTest {
 
   private static final String ENDLESS = "while true do end";

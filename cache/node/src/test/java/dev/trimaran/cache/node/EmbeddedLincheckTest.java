@@ -33,7 +33,7 @@ import redis.clients.jedis.params.SetParams;
  * Checks with Lincheck's stress mode that a complete embedded cache is linearizable while a Redis
  * client writes to it through its port.
  */
-@Tag("long")
+@Tag("slow")
 @Tag("soak")
 final class EmbeddedLincheckTest {
 

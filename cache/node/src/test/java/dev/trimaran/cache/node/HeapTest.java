@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cache takes no more of the heap than is its own, whatever its limit and its clients say. */
-@Tag("long")
+@Tag("slow")
 final class HeapTest {
 
   private static final long HEAP = 64 << 20;

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A thousand connections miss one key: one of them loads it, over real sockets. */
@@ -26,6 +27,7 @@ final class LeaseSocketsTest {
   private final CountDownLatch asked = new CountDownLatch(CLIENTS);
 
   @Test
+  @Tag("slow")
   void oneOfAThousandLoads() throws Exception {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withPort(0));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

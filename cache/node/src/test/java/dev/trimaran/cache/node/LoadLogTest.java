@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,7 @@ final class LoadLogTest {
   }
 
   @Test
+  @Tag("slow")
   void aDamagedLogChangesNothing() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache node = start(disk, true);

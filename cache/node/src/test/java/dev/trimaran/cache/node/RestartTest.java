@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -143,6 +144,7 @@ final class RestartTest {
   }
 
   @Test
+  @Tag("slow")
   void theNameOfTheBackupIsThatOfTheLastSnapshot() throws IOException {
     start(
         false,
@@ -200,6 +202,7 @@ final class RestartTest {
 
   @ParameterizedTest
   @CsvSource({"true, false", "true, true", "false, true"})
+  @Tag("slow")
   void aStreamIsThereAgainWithItsGroups(boolean log, boolean snapshot) throws IOException {
     List<List<String>> states = new ArrayList<>();
     start(

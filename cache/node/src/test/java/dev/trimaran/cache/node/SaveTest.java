@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code SAVE}, {@code BGSAVE}, {@code BGREWRITEAOF} and {@code LASTSAVE} over sockets. */
-@Tag("long")
+@Tag("slow")
 final class SaveTest {
 
   private static final String BUSY = "-ERR Background save already in progress";

@@ -25,6 +25,7 @@ import redis.clients.jedis.args.FunctionRestorePolicy;
 
 /** What a script leaves behind: in the log, in snapshots, and with other clients. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
+@Tag("jdk")
 final class ScriptEffectsTest {
 
   private static final String LIBRARY =

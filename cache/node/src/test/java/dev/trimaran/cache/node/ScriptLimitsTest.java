@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,8 @@ import redis.clients.jedis.args.ClientPauseMode;
  * What counts against the memory limit of scripts, and which scripts run under which conditions.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
+@Tag("slow")
+@Tag("jdk")
 final class ScriptLimitsTest {
 
   /** Holds 2.5 MB of the limit of 4 MiB, partly in many small objects, which slow the collector. */

@@ -24,6 +24,7 @@ import redis.clients.jedis.Pipeline;
 
 /** What a script cannot reach, and what it cannot use up. After each, the cache serves on. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
+@Tag("jdk")
 final class ScriptSandboxTest {
 
   private static RunningCache cache;
@@ -193,6 +194,7 @@ final class ScriptSandboxTest {
   }
 
   @Test
+  @Tag("slow")
   void theTotalSizeOfEvaluatedScriptsIsLimited() {
     String comment = " --" + "x".repeat(ScriptCache.MAX_EVALUATED_BYTES / 2);
     client.eval("return 'small'");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that do not read what they are sent: their limits, over sockets. */
+@Tag("slow")
 final class SlowClientTest {
 
   private static final int VALUE = 16 << 20;
@@ -80,7 +81,6 @@ final class SlowClientTest {
   }
 
   @Test
-  @Tag("slow")
   void whoTakesLargeRepliesInTimeIsNotSlow() throws IOException {
     limit("normal 0 256kb 5"); // less than all of them take, and far more than one
     for (int i = 0; i < 14; i++) {

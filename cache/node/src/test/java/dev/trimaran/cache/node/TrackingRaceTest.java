@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -125,11 +126,13 @@ final class TrackingRaceTest {
   }
 
   @Test
+  @Tag("slow")
   void noOldValueFollowsTheMessageOfItsChange() throws Exception {
     race("TRACKING ON", true);
   }
 
   @Test
+  @Tag("slow")
   void broadcastsComeBeforeTheEnd() throws Exception {
     race("TRACKING ON BCAST", false);
   }

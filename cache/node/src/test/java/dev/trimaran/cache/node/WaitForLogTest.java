@@ -57,6 +57,7 @@ final class WaitForLogTest {
   }
 
   @Test
+  @Tag("slow")
   void theReplyWaitsForASyncThatBeganAfterTheWrite() throws Exception {
     try (FileDisk disk = FileDisk.open(directory, "test");
         RunningCache cache = RunningCache.start(intercepted(Disk.class, disk), UNSYNCED_LOG);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from a second Trimaran into three nodes, under writes and with failures. */
-@Tag("long")
+@Tag("slow")
 @Tag("soak")
 class EventImportFailuresTest {
 

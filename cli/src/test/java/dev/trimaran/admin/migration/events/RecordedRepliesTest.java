@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class RecordedRepliesTest {
   }
 
   @Test
+  @Tag("slow")
   void theEventIsImportedAndItsCheckpointsAreTranslated(@TempDir Path directory)
       throws IOException {
     try (var target = InProcessCluster.eventStore(directory, 1)) {

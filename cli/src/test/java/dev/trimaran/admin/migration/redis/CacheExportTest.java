@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Checks the header and the checksum of an export. {@link RedisImportIT} loads such files. */
+@Tag("slow")
 class CacheExportTest {
 
   @TempDir private Path directory = Path.of("");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class EmbeddedLifeTest {
   }
 
   @Test
+  @Tag("slow")
   void nothingRunsOnceItIsClosed() throws Exception {
     Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
     var log = EmbeddedEvents.start(directory);
@@ -73,6 +75,7 @@ class EmbeddedLifeTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailedStartLeavesNoThreadAndNoLock() throws Exception {
     Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
     try (var log = EmbeddedEvents.start(directory)) {

@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -17,6 +18,7 @@ import tools.jackson.databind.module.SimpleModule;
 /** Golden files that a release wrote keep passing, and keep noticing real changes. */
 @ParameterizedClass
 @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+@Tag("slow")
 class ReleasedGoldenFilesTest {
 
   private static final class Changed {

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ThreadLoopStopTest {
@@ -20,6 +21,7 @@ class ThreadLoopStopTest {
 
   /** The race lasts a few instructions, so the test needs many rounds and two cores to hit it. */
   @Test
+  @Tag("slow")
   void aStopThatRacesWithTheStartOfAPollReturns() throws Exception {
     var rounds =
         new FutureTask<Void>(

@@ -320,6 +320,7 @@ class TcpNetworkTest {
   }
 
   @Test
+  @Tag("slow")
   void aSilentStrangerIsSentAway() throws IOException {
     refusesBytes(new byte[] {0, 0});
   }

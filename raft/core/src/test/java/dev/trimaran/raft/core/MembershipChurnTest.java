@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random runs in which the members change and disks are lost, in addition to all other faults. */
+@Tag("slow")
 class MembershipChurnTest {
 
   private static final int EVENTS = 4000;

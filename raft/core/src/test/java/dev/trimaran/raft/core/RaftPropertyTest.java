@@ -38,6 +38,7 @@ class RaftPropertyTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
+  @Tag("slow")
   void guaranteesHoldWhateverHappens(int size) {
     runUntilCovered(
         size,
@@ -51,6 +52,7 @@ class RaftPropertyTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
+  @Tag("slow")
   void aLogThatIsKeptReachesEveryNodeWhole(int size) {
     runUntilCovered(
         size,

@@ -81,6 +81,7 @@ class ClusterSimulationTest {
 
   @Test
   @Tag("seeded")
+  @Tag("slow")
   void installsASnapshotOnAFollowerThatLagsAndKeepsItOverRestarts() {
     Seeds.forEach(
         10,

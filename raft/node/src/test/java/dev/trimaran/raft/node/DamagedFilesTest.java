@@ -144,6 +144,7 @@ class DamagedFilesTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void aNodeAloneKeepsItsDataOrSaysWhatToKeep(Retention retention) {
     Map<String, String> refusals = refusals(1, retention, Damage.values());
     assertThat(refusals.values())
@@ -157,6 +158,7 @@ class DamagedFilesTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void oneOfThreeHealsItself(Retention retention) {
     assertThat(refusals(3, retention, Damage.TAIL, Damage.EMPTY, Damage.MISSING)).isEmpty();
   }

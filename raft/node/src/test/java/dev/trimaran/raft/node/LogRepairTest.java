@@ -99,7 +99,7 @@ class LogRepairTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   @Tag("seeded")
   @Tag("soak")
   void damagedEntriesAreFetchedFromPeers() {
@@ -122,6 +122,7 @@ class LogRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void aSectorThatCannotBeReadIsMendedToo() throws IOException {
     SimulatedCluster cluster = cluster(4);
     NodeId victim = cluster.ids.getFirst();

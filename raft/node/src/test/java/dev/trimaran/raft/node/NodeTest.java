@@ -88,6 +88,7 @@ class NodeTest {
 
   @Test
   @Tag("seeded")
+  @Tag("slow")
   void row12PartialSnapshotIsNeverAccepted() {
     Seeds.forEach(
         30,

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,6 +41,7 @@ class OnWindowsTest {
   /** Small segments and frequent snapshots, so that files are renamed, recycled and deleted. */
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void dataSurvivesSnapshotsRewritesAndRestarts(Retention retention) throws IOException {
     Duration minute = Duration.ofMinutes(1);
     RaftNodeConfig config =

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -165,6 +166,7 @@ class RecoveryTest {
   /** The power fails after each event of the recovery in turn. */
   @ParameterizedTest
   @EnumSource(Retention.class)
+  @Tag("slow")
   void aCrashLeavesTheOldStateTheNewStateOrARefusalToStart(Retention retention) throws IOException {
     SimulatedCluster group = founded(3, retention);
     group.crash(1, 2, 3);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * it had acknowledged. It is refused; and when the operator lets it rejoin, it has no say until it
  * holds all that it may have promised.
  */
-@Tag("long")
+@Tag("slow")
 @Tag("seeded")
 @Tag("soak")
 class WipedVoterTest {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Short runs with real processes. Restarts and planted bugs are left to {@code .ci/long}. */
-@Tag("long")
+@Tag("slow")
 class ApiRunIT {
 
   @ParameterizedTest(name = "embedded: {0}")

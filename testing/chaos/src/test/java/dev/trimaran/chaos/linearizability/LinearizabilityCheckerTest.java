@@ -65,7 +65,7 @@ class LinearizabilityCheckerTest {
 
   /** The number of search states is cubic in the number of lost writes, not exponential. */
   @Test
-  @Tag("long")
+  @Tag("slow")
   void manyLostWritesAreCheap() {
     long pairs = 80;
     StringBuilder script = new StringBuilder("a:put 0 | a:ok @2");

@@ -74,6 +74,7 @@ class KeyScannerTest {
   }
 
   @Test
+  @Tag("slow")
   void doesNotMakeTheServerVisitTheRemainingKeysForEachPage() {
     for (int i = 100_000; i < 250_000; i++) {
       keys.put(ByteString.copyFromUtf8("/registry/pods/" + i), ByteString.EMPTY);

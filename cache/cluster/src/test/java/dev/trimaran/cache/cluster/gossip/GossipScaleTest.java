@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +37,7 @@ class GossipScaleTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 5, 30})
+  @Tag("slow")
   void aCrashIsDetectedAndPacketLossCausesNoFalseDeaths(int lossPercent) {
     cluster.loss = lossPercent / 100.0;
     runSeconds(30);

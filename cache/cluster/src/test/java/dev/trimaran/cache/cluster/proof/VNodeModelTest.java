@@ -109,6 +109,7 @@ class VNodeModelTest {
 
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("slow")
   void theSearchFindsEachBugWhereTheSoundRulesHold(ModelBug bug) {
     Hunt hunt = hunt(bug);
     Outcome found = hunt.search(bug);

@@ -67,6 +67,7 @@ class StreamReplayTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
+  @Tag("slow")
   void sameStreams(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     copy.nowMs = List.of(1_000_000L, 5L, 900_000_000_000L).get(Math.floorMod(seed, 3));

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code HOTKEYS}, {@code BIGKEYS} and {@code INFO hotkeys}. */
@@ -73,6 +74,7 @@ class TopKeysTest {
 
   /** After any writes, growth, cuts and removals the list has the biggest keys of all. */
   @Test
+  @Tag("slow")
   void theBiggestAreFoundAmongMany() {
     Random random = new Random(99);
     TreeMap<String, Integer> sizes = new TreeMap<>();

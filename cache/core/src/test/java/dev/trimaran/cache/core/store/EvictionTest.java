@@ -20,6 +20,7 @@ class EvictionTest {
 
   @ParameterizedTest
   @EnumSource(value = Policy.class, names = "NOEVICTION", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("slow")
   void theLimitIsNeverExceededOnceRoomWasMade(Policy policy) {
     SeededRandomness dice = new SeededRandomness(7);
     Stores stores = stores(policy, 2 * MEGABYTE);
@@ -96,6 +97,7 @@ class EvictionTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsUsedOftenOutlivesWhatIsReadOnce() {
     for (Policy policy : new Policy[] {Policy.ALLKEYS_S3FIFO, Policy.ALLKEYS_LFU}) {
       Stores stores = stores(policy, 2 * MEGABYTE);

@@ -28,7 +28,7 @@ class ExpiryTest {
 
   /** A tick each 10 ms; a million other volatile keys, which Redis needs minutes for. */
   @Test
-  @Tag("long")
+  @Tag("slow")
   void nobodyIsLateAmongAMillion() {
     SeededRandomness dice = new SeededRandomness(1);
     Stores stores = new Stores(StoreConfig.defaults());

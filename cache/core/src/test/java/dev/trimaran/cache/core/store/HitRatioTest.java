@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * many entries as the store held in the mean, and beside the simulator's S3-FIFO and W-TinyLFU. The
  * least hit percentages that are asked for are a point or so below what is measured.
  */
-@Tag("long")
+@Tag("slow")
 class HitRatioTest {
 
   private static final String ROOT = "/com/github/benmanes/caffeine/cache/simulator/parser/";

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an entry costs, by the ledger, which the property test holds against a recount. */
+@Tag("slow")
 class MemoryTest {
 
   private static final int COUNT = 1_000_000;
@@ -40,7 +41,6 @@ class MemoryTest {
 
   /** Values of all lengths up to 63 replace one another, so that slabs become half dead. */
   @Test
-  @Tag("slow")
   void theSlackOfASteadyStateIsIncluded() {
     SeededRandomness dice = new SeededRandomness(2);
     Stores stores = new Stores(StoreConfig.defaults());

@@ -54,7 +54,7 @@ class StorePropertyTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aStoreIsAMap() {
     live(RandomStoreRun.config(), 2_000, SEEDS);
   }
@@ -74,7 +74,7 @@ class StorePropertyTest {
 
   @ParameterizedTest
   @EnumSource(Policy.class)
-  @Tag("long")
+  @Tag("slow")
   void aStoreWithALimitIsAMapThatForgets(Policy policy) {
     live(RandomStoreRun.config().withMaxBytes(1 << 20).withPolicy(policy), 2_000, 1);
   }

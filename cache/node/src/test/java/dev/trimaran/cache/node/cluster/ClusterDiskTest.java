@@ -82,7 +82,7 @@ final class ClusterDiskTest {
 
   @ParameterizedTest
   @CsvSource({"1, true", "256, false"})
-  @Tag("long")
+  @Tag("slow")
   void aNodeAloneBecomesAClusterThatStopsAndStartsAgain(int vnodes, boolean log)
       throws IOException {
     alone("n1", log, ClusterDiskTest::fill);
@@ -121,7 +121,7 @@ final class ClusterDiskTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void snapshotsBesideWritesAndTheirLogsGiveWhatWasThere() throws IOException {
     try (RunningCluster cluster =
         new RunningCluster(256, directory, durability(true)).start(1, 2, 3)) {
@@ -150,7 +150,7 @@ final class ClusterDiskTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aNodeWithOtherDataOrAnotherSecretDoesNotJoin() throws IOException {
     alone("n4", false, ClusterDiskTest::fill);
     try (RunningCluster cluster =

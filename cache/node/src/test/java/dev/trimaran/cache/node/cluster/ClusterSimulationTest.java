@@ -59,6 +59,7 @@ final class ClusterSimulationTest {
 
   @Test
   @Tag("seeded")
+  @Tag("slow")
   void aRunDependsOnlyOnItsSeed() {
     SeedRunner.twice(Seeds.first(), simulation -> SeededRun.run(simulation, Set.of()));
   }
@@ -72,6 +73,7 @@ final class ClusterSimulationTest {
 
   /** The only replica of a key crashes, restarts, and is removed while it still reads its files. */
   @Test
+  @Tag("slow")
   void aNodeIsNotForgottenWhileItsDiskMayHaveTheOnlyCopy() {
     SeedRunner.run(
         1,
@@ -104,7 +106,7 @@ final class ClusterSimulationTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void theLevelOneLosesWrites() {
     long acknowledged = 0;
     long lost = 0;
@@ -127,7 +129,7 @@ final class ClusterSimulationTest {
   /** Each of the other bugs has a {@link Scenario} of its own. */
   @ParameterizedTest
   @EnumSource(names = {"EFFECT_WITHOUT_ITS_ENTRY", "REPLICA_REMOVES"})
-  @Tag("long")
+  @Tag("slow")
   void aPlantedBugIsFound(ClusterBug bug) {
     for (long seed = 1; seed <= MAX_SEEDS_PER_BUG; seed++) {
       try {

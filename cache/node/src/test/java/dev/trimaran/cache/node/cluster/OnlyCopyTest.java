@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster never gives up or erases the only copy of a key without an operator's command. */
-@Tag("long")
+@Tag("slow")
 final class OnlyCopyTest {
 
   private static final List<String> NODES = List.of("n1", "n2", "n3");

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stories in which the sound rules keep a promise, and a planted bug breaks it. */
@@ -76,6 +77,7 @@ final class PlantedBugsTest {
   }
 
   @Test
+  @Tag("slow")
   void aSilentNodeThatHasEverythingIsWaitedFor() {
     check(
         ClusterBug.OPENED_WHILE_SILENT,

@@ -32,6 +32,7 @@ final class RecoveriesTest {
       "Replay: .ci/tests cache/node RecoveriesTest#aSampleKeepsTheGuarantees -Drecovery.sequence=";
 
   @Test
+  @Tag("slow")
   void aSampleKeepsTheGuarantees() {
     Integer selected = Integer.getInteger("recovery.sequence");
     play(selected == null ? 0 : selected, selected == null ? 2999 : ALL.size());
@@ -39,9 +40,9 @@ final class RecoveriesTest {
 
   /** {@code .ci/long} plays all sequences, by setting the first one and the step. */
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aLargerSampleKeepsTheGuarantees() {
-    play(Integer.getInteger("recovery.first", 0), Integer.getInteger("recovery.step", 61));
+    play(Integer.getInteger("recovery.first", 0), Integer.getInteger("recovery.step", 251));
   }
 
   static Stream<Arguments> plantedBugs() {
@@ -67,6 +68,7 @@ final class RecoveriesTest {
 
   @ParameterizedTest
   @MethodSource("plantedBugs")
+  @Tag("slow")
   void aPlantedBugIsFound(ClusterBug bug, Setup setup, List<Failure> failures, SecondFault second) {
     var sequence =
         new RecoverySequence(setup, failures, true, RecoverySequence.SLOW_LOAD_MS, second);

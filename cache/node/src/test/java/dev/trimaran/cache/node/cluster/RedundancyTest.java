@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restoring redundancy never evicts a key and never causes an OOM error. */
-@Tag("long")
+@Tag("slow")
 final class RedundancyTest {
 
   private static final int VNODES = 16;

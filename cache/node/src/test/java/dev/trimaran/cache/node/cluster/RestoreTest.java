@@ -131,6 +131,7 @@ final class RestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void theNewestReplicasWinEvenIfTheirNodeStartsLate() {
     assertThat(restoreWithOldSnapshotFirst(SHARDED).warnings())
         .anyMatch(line -> line.contains("only 2 of the 3 nodes"));
@@ -160,6 +161,7 @@ final class RestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void aRestoreSurvivesRestartsAndWaitsForANodeThatIsNoVoter() {
     SimulatedCluster cluster = newCluster(SHARDED.with(Shape.FSYNC_ALWAYS));
     List<String> voters = List.of("n1", "n2", "n3");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands in a sharded cluster. */
+@Tag("slow")
 final class ShardedClusterTest {
 
   private final Scenario story = new Scenario(Slots.SHARDED);
@@ -99,7 +100,6 @@ final class ShardedClusterTest {
   }
 
   @Test
-  @Tag("long")
   void nodesComeAndGoWithoutAnErrorOrAGap() {
     fill(2000);
     SimulatedClient smart = new SimulatedClient(story.cluster.cache("n2"), Session.Port.CLUSTER);
@@ -121,7 +121,6 @@ final class ShardedClusterTest {
   }
 
   @Test
-  @Tag("long")
   void copiesThatNobodyNeedsAreDropped() {
     fill(2000);
     story.cluster.start("n4", 0);
@@ -148,7 +147,6 @@ final class ShardedClusterTest {
   }
 
   @Test
-  @Tag("long")
   void aNodeThatWasRemovedWhileItWasCutOffEndsAsAnyOther() {
     story.cluster.start("n4", 0);
     story.run(2000);
@@ -164,7 +162,6 @@ final class ShardedClusterTest {
   }
 
   @Test
-  @Tag("long")
   void primariesEvictForTheirReplicasAndNoNodePassesItsReserve() {
     long limit = 8 << 20;
     Scenario small =

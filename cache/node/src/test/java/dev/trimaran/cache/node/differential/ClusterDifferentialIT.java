@@ -74,7 +74,7 @@ final class ClusterDifferentialIT {
 
   /** Reads with QUORUM let the copy compare the versions of their keys. */
   @Test
-  @Tag("long")
+  @Tag("slow")
   void everyCommandLeavesTheReplicaAsItLeavesThePrimary() throws IOException {
     Sequences sequences =
         new Sequences(

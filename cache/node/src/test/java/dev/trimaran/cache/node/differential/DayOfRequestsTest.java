@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * A day in virtual time: clients come, send all there is to send, rightly and wrongly, break off
  * and go. Memory stays below its limit, and nothing of them is left behind.
  */
-@Tag("long")
+@Tag("slow")
 final class DayOfRequestsTest implements Journal {
 
   private static final int HOUR_MS = 3_600_000;

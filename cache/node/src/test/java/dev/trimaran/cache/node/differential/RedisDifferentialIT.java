@@ -118,7 +118,7 @@ final class RedisDifferentialIT {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  @Tag("long")
+  @Tag("slow")
   @Tag("soak")
   void recentCommandsAreAnsweredAsRedis8Does(int resp) throws IOException {
     RedisProcess.assumeInstalled(RedisProcess.Program.REDIS_8);
@@ -140,7 +140,7 @@ final class RedisDifferentialIT {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  @Tag("long")
+  @Tag("slow")
   @Tag("soak")
   void twoRedisServersDoNotDiffer(int resp) throws IOException {
     try (RedisProcess redis = RedisProcess.start(directory);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Imports files that real servers have written, and compares the result with those servers. */
-@Tag("long")
+@Tag("slow")
 final class RedisFilesIT {
 
   private static final String LIBRARY =

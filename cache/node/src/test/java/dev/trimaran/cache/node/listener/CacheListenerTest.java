@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -198,6 +199,7 @@ final class CacheListenerTest {
   }
 
   @Test
+  @Tag("slow")
   void aRequestThatNeverEndsIsGivenUp() throws IOException {
     limits(10, 1 << 30, 1);
     try (ByteClient wire = connect()) {
@@ -229,6 +231,7 @@ final class CacheListenerTest {
   }
 
   @Test
+  @Tag("slow")
   void whoNeverReadsWhileTooMuchWaitsIsClosed() throws Exception {
     limits(10, 1 << 30, 0, 1 << 20, 1);
     String request = "*2\r\n$4\r\nECHO\r\n$100000\r\n" + "x".repeat(100_000) + "\r\n";

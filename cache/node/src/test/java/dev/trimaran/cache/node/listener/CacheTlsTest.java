@@ -63,7 +63,6 @@ class CacheTlsTest {
   }
 
   @Test
-  @Tag("long")
   void replacingTheCaClosesItsClientsWithoutARestart() throws IOException {
     try (Socket socket = connect()) {
       assertThat(ask(socket, "PING")).isEqualTo("+PONG");

@@ -166,6 +166,7 @@ final class AppendLogSimulationTest {
 
   @Test
   @Tag("seeded")
+  @Tag("slow")
   void aDiskThatIsFullForAWhileLosesNothing() {
     SeedRunner.run(
         Seeds.first(),

@@ -193,7 +193,7 @@ final class PersistenceSimulationTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   @Tag("seeded")
   @Tag("soak")
   void whatWasAcknowledgedIsThereAndNothingIsHalfThere() {
@@ -205,7 +205,7 @@ final class PersistenceSimulationTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   @Tag("seeded")
   @Tag("soak")
   void nothingThatWasAcknowledgedIsLostWhileTheLogIsTurnedOnAndOff() {
@@ -238,6 +238,7 @@ final class PersistenceSimulationTest {
   @Test
   @Tag("seeded")
   @Tag("soak")
+  @Tag("slow")
   void snapshotsAloneHoldOneMoment() {
     AtomicLong restored = new AtomicLong();
     Durability none = new Durability(false, SyncPolicy.NO, List.of());

@@ -149,6 +149,7 @@ final class CommandCodecTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
+  @Tag("slow")
   void corruptBytesCauseOnlyDecodeExceptions(long seed) {
     byte[] good = CommandCodec.encode(append());
     for (int length = 0; length < good.length; length++) {

@@ -55,6 +55,7 @@ final class GroupPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
+  @Tag("slow")
   void nothingIsLostAndNobodyHasTooMany(long seed) {
     play(seed);
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Open and sealed segments beside a list that is searched from end to end. */
-@Tag("long")
+@Tag("slow")
 final class SegmentPropertyTest {
 
   private static final long IDENTITY = 77;

@@ -78,6 +78,7 @@ final class EventStatePropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
+  @Tag("slow")
   void decidesAsTheModel(long seed) {
     play(seed, new StateHarness());
   }

@@ -43,10 +43,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a log that is scavenged meanwhile, and what a new node makes of them. */
+@Tag("slow")
 class BackupServiceTest {
 
   private static final ExpectedRevision ANY = new ExpectedRevision.Any();

@@ -10,9 +10,11 @@ import dev.trimaran.raft.node.RaftException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What one life of a group leaves to the next, and what becomes of a change that was cut off. */
+@Tag("slow")
 final class GroupRestartTest extends GroupsCase {
 
   @Test

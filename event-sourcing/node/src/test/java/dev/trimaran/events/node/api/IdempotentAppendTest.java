@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ final class IdempotentAppendTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsNotTheSameIsRefused() {
     append(write("a", ExpectedRevision.NO_STREAM, 1, 2));
     append(write("b", ExpectedRevision.NO_STREAM, 3));

@@ -77,7 +77,7 @@ final class KurrentScavengeTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void spaceComesBackWhileClientsGoOn() throws IOException {
     try (var fixture = new KurrentFixture(directory)) {
       append(fixture, "sensor-1", 0, EVENTS);

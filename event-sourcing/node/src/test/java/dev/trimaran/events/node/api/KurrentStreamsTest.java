@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Appends, reads and deletes of KurrentDB's Java client. */
@@ -308,6 +309,7 @@ final class KurrentStreamsTest extends KurrentCase {
   // ---- leaders
 
   @Test
+  @Tag("slow")
   void anotherLeaderIsToldToWhoWantsIt() {
     get(fixture.append("a", StreamState.any(), 0, 1));
     fixture.node.leads = false;

@@ -121,6 +121,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   }
 
   @Test
+  @Tag("slow")
   void aFollowerRefusesASubscriptionSoThatTheClientSeesIt() {
     append("a", 0, 1);
     fixture.node.leads = false;

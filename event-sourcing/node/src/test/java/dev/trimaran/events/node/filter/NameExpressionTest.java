@@ -121,6 +121,7 @@ final class NameExpressionTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
+  @Tag("slow")
   void whatIsTakenIsRight(long seed) {
     List<String> pieces =
         List.of(

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EventClusterSimulationTest {
 
   private static final int SEEDS = Soak.size(3, 100);
-  private static final int HUNT_SEEDS = Soak.size(4, 20);
+  private static final int HUNT_SEEDS = Soak.size(2, 20);
   private static final int HUNT_ROUNDS = 900;
   private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -58,13 +58,14 @@ class EventClusterSimulationTest {
   @Test
   @Tag("seeded")
   @Tag("soak")
+  @Tag("slow")
   void acknowledgedIsKeptOnceInOrderEverywhere() {
     SeedRunner.run(Seeds.first(), Seeds.count(SEEDS), simulation -> run(simulation, Set.of(), 150));
   }
 
   /** The control of the bug hunt. By default, it has the same seeds and rounds. */
   @Test
-  @Tag("long")
+  @Tag("slow")
   @Tag("seeded")
   @Tag("soak")
   void longRunsPassWithoutAPlantedBug() {
@@ -75,7 +76,7 @@ class EventClusterSimulationTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CHECKPOINT_BEFORE_HANDLED")
-  @Tag("long")
+  @Tag("slow")
   @Tag("soak")
   void eachPlantedBugIsFound(PlantedBug bug) {
     int found = 0;

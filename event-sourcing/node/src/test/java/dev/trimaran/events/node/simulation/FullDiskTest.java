@@ -8,6 +8,7 @@ import dev.trimaran.simulation.DiskSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +30,7 @@ class FullDiskTest {
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 2_000, 4_000, 6_000, 8_000, 66_000, 70_000, 140_000, 200_000, 270_000})
+  @Tag("slow")
   void theNodeReadsOnAndStartsAndHasTheRestLater(int room) {
     cluster.write(STREAM, 0, 100);
     cluster.write(EventCluster.metadata(STREAM, 0, "{\"$maxCount\":90}"));

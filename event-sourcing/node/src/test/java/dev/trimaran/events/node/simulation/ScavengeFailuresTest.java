@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Row 24 of the failure catalogue, and what rows 7, 9 and 19 say of scavenges. */
+@Tag("slow")
 class ScavengeFailuresTest {
 
   private static final int SEEDS = 4;

@@ -10,10 +10,12 @@ import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Projections into H2, in a file that stays open between connections. */
+@Tag("slow")
 final class H2ProjectionTest extends FaultContract {
 
   @TempDir private Path directory = Path.of("");

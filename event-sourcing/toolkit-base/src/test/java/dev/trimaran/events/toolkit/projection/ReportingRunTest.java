@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class ReportingRunTest {
   }
 
   @Test
+  @Tag("slow")
   void theOwnerReportsPositionAndQuarantineAndItsEnd() throws Exception {
     Projection broken =
         Bank.BALANCES.on(

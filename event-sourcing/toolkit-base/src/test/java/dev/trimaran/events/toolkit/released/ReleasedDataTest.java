@@ -24,6 +24,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -118,6 +119,7 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @FieldSource("RELEASES")
+  @Tag("slow")
   void aReadModelGoesOn(String release) throws Exception {
     MemoryEventLog log = ReleasedData.log(release);
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("readmodel.db"));

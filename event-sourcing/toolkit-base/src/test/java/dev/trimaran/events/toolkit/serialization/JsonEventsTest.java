@@ -13,9 +13,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records become JSON and are themselves again, whenever they were written. */
+@Tag("jdk")
 class JsonEventsTest {
 
   sealed interface Order {

@@ -29,6 +29,7 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KvServiceTest {
@@ -241,6 +242,7 @@ class KvServiceTest {
 
   /** Nobody may write, and what was compacted is freed none the less. */
   @Test
+  @Tag("slow")
   void compactionMakesRoomInAFullStore() throws IOException {
     try (ApiFixture small = new ApiFixture(new KvLimits(50_000, 100, 10))) {
       var store = KVGrpc.newBlockingStub(small.channel);

@@ -29,6 +29,7 @@ import dev.trimaran.raft.kv.mvcc.MvccStore;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AuthLimitsTest {
@@ -105,6 +106,7 @@ class AuthLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void theSizeOfAllPermissionsIsLimited() {
     int mebibytes = (int) (AuthLimits.MAX_PERMISSION_BYTES >> 20);
     Permission large = permission(READ, "k".repeat(1 << 20), "l");

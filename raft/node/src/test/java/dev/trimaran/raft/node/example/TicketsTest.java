@@ -111,6 +111,7 @@ class TicketsTest {
   }
 
   @Test
+  @Tag("slow")
   void aSnapshotThatIsNotReadBackIsFound() {
     assertThatThrownBy(
             () -> {
@@ -123,7 +124,7 @@ class TicketsTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void theFailureIsReportedWithItsFaults() {
     assertThatThrownBy(
             () -> SeedRunner.run(1, 20, simulation -> play(simulation, ForgetfulTickets::new)))

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * about the sound code on the very same seeds. A soak run hunts from more starts.
  */
 @Tag("soak")
-@Tag("long")
+@Tag("slow")
 class BugHuntTest {
 
   private static final int STARTS = Soak.size(1, 3);

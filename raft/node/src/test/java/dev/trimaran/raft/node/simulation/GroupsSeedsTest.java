@@ -55,6 +55,7 @@ class GroupsSeedsTest {
           4096, 1000, 1000, 5000, 1000, 4096, Duration.ofSeconds(5), Duration.ofSeconds(2));
 
   @Test
+  @Tag("slow")
   void eachGroupIsSafeAndLive() {
     SeedRunner.run(Seeds.first(), Seeds.count(SEEDS), simulation -> new Run(simulation).play());
   }

@@ -45,6 +45,7 @@ class KeptLogSeedsTest {
   }
 
   @Test
+  @Tag("slow")
   void theRecordedSeedsReachCheckpointsTruncationsAndRestarts() {
     SeedSweep.Report report = SeedSweep.run(RECORDED, this::run);
     assertThat(report.seen().count(CoveragePoint.SNAPSHOT_TAKEN)).as("checkpoints").isPositive();

@@ -81,6 +81,7 @@ class KeptLogTest {
 
   @Test
   @Tag("seeded")
+  @Tag("slow")
   void everyEntryIsFoundAlsoAfterCutsAndRestarts() {
     Seeds.forEach(
         SEEDS,

@@ -81,6 +81,7 @@ class WalTest {
   }
 
   @Test
+  @Tag("slow")
   void aTornTailIsCutAtEveryByte() throws IOException {
     MemoryDisk whole = threeBatches();
     int end = LogFixture.end(whole, 1);
@@ -123,6 +124,7 @@ class WalTest {
   }
 
   @Test
+  @Tag("slow")
   void aFlippedBitInTheLastBatchIsNotTakenForATornWrite() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     log.batch(null, entry(1, 1, 100));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The canary: a cluster that loses everything turns a run red, one that keeps it does not. */
-@Tag("long")
+@Tag("slow")
 class EtcdFaultRunIT {
 
   @TempDir Path directory;

@@ -29,6 +29,7 @@ class ListValuePropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
+  @Tag("slow")
   void sameElements(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     int longest = seed % 5 == 1 ? 20 : 3000;

@@ -23,7 +23,7 @@ class SetValuePropertyTest {
 
   @ParameterizedTest
   @CsvSource({"50, true", "5000, true", "50, false", "5000, false", "300, true", "120, false"})
-  @Tag("long")
+  @Tag("slow")
   @Tag("seeded")
   void behavesAsASet(int names, boolean integers) {
     Seeds.forEach(1, seed -> compare(seed, names, integers));

@@ -85,6 +85,7 @@ class SpaceSavingTest {
   }
 
   @Test
+  @Tag("slow")
   void theTopOfAZipfLoadIsFound() {
     Zipf zipf = new Zipf(100_000, 0.99, 3);
     SpaceSaving sketch = new SpaceSaving(HotKeys.CAPACITY);

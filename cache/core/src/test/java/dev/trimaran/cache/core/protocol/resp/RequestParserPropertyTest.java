@@ -21,6 +21,7 @@ final class RequestParserPropertyTest {
   private static final String NASTY = "*$\r\n\"'\\ x0123456789-abc\0\t\u00ff";
 
   @Test
+  @Tag("slow")
   void findsWhatTheSlowParserFinds() {
     Seeds.forEach(
         STREAMS,

@@ -64,6 +64,7 @@ class TimerWheelTest {
   }
 
   @Test
+  @Tag("slow")
   void aMillionTimersComeInOrder() {
     SeededRandomness dice = new SeededRandomness(3);
     TimerWheel wheel = new TimerWheel(0);
@@ -84,6 +85,7 @@ class TimerWheelTest {
   /** Arms, moves and disarms at random; the time goes on, leaps by months, and goes back. */
   @Test
   @Tag("seeded")
+  @Tag("slow")
   void aWheelIsAMap() {
     Seeds.forEach(
         20,

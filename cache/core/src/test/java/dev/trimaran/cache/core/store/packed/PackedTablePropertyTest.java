@@ -30,7 +30,7 @@ class PackedTablePropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  @Tag("long")
+  @Tag("slow")
   void behavesAsAMap(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     PackedTable table = new PackedTable(seed);
@@ -87,7 +87,7 @@ class PackedTablePropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("scanSeeds")
   @Tag("seeded")
-  @Tag("long")
+  @Tag("slow")
   void scanMeetsWhatIsThereThroughout(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     PackedTable table = new PackedTable(seed);

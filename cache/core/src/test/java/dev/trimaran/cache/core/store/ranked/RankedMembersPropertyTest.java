@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ranked members behave as a sorted set beside a map do. */
-@Tag("long")
+@Tag("slow")
 @Tag("soak")
 class RankedMembersPropertyTest {
 

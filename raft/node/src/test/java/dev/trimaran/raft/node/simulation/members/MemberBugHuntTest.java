@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Random seeds must find the planted bugs of membership changes, and pass on the correct code. Each
  * search starts at a seed that found the bug, and goes on from there if that seed no longer does.
  */
-@Tag("long")
+@Tag("slow")
 class MemberBugHuntTest {
 
   private static final int BUDGET = 150;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole changes of a cluster under load. {@code -Dsim.seeds=N} runs each with more seeds. */
-@Tag("long")
+@Tag("slow")
 @Tag("seeded")
 class MemberScenariosTest {
 

@@ -6,6 +6,7 @@ import dev.trimaran.raft.node.simulation.cluster.CoveragePoint;
 import dev.trimaran.raft.node.simulation.cluster.Options;
 import dev.trimaran.simulation.LinkSettings;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class LateAppendCutsCommittedTest {
 
   @Test
+  @Tag("slow")
   void lateAppendsCutNothing() {
     Options options =
         Options.calm(3)

@@ -6,6 +6,7 @@ import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.simulation.cluster.Member;
 import dev.trimaran.raft.node.simulation.cluster.Options;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class PreVoteDeadlockTest {
 
   @Test
+  @Tag("slow")
   void afterAllWereAloneALeaderIsFound() {
     Scenario.play(
         Options.calm(3),
