@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- An application with a module-info.java and its own version of Netty. .ci/check-bundle adds the manual's Raft
+<!-- An application with a module-info.java and its own version of Netty. .ci/modular.sh adds the manual's Raft
      example to its sources. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
