@@ -71,6 +71,7 @@
     <!-- A regular expression for the sources below dev/trimaran that are public API and appear in the Javadoc.
          The plugin would replace any slash or backslash in it. -->
     <javadoc.sources>none</javadoc.sources>
+    <javadoc.fonts/>
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -702,7 +703,7 @@
                 <option>-J-XX:+UseSerialGC</option>
               </additionalJOptions>
               <additionalOptions>
-                <option>--no-fonts</option>
+                <option>-quiet ${javadoc.fonts}</option>
                 <!-- The documented classes refer to the others. Javadoc runs in target/reports/apidocs. -->
                 <option>-sourcepath ../../../src/main/java${path.separator}../../generated-sources/protobuf</option>
               </additionalOptions>
@@ -721,6 +722,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Since JDK 23, Javadoc adds several megabytes of fonts to each jar. Older JDKs reject this option. -->
+    <profile>
+      <id>javadoc-without-fonts</id>
+      <activation>
+        <jdk>[23,)</jdk>
+      </activation>
+      <properties>
+        <javadoc.fonts>--no-fonts</javadoc.fonts>
+      </properties>
     </profile>
     <!-- Writes each module's test class path to a file, from which .ci/tests runs tests without Maven. -->
     <profile>
