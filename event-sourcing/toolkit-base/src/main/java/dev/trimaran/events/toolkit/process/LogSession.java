@@ -155,6 +155,15 @@ abstract class LogSession implements Adapter.CallingSession {
     }
   }
 
+  /**
+   * Ends the tenure after a conflict. The cause may be a failover, and the next tenure would not
+   * know which events this one has read, so the history is verified first.
+   */
+  Result rejected() {
+    verify();
+    return Result.REJECTED;
+  }
+
   private WorkerException stopped(LostHistoryException cause) {
     return new WorkerException(
         streams.label()
@@ -173,8 +182,7 @@ abstract class LogSession implements Adapter.CallingSession {
   @Override
   public Result poll(boolean readsRequests) {
     if (!holdsLease()) {
-      verify();
-      return Result.REJECTED;
+      return rejected();
     }
     List<WorkerInput.Retry> requests = new ArrayList<>();
     if (readsRequests) {
@@ -198,7 +206,7 @@ abstract class LogSession implements Adapter.CallingSession {
     History history = reader.history();
     verify();
     if (!holdsLease() || !writes.areStored(written)) {
-      return Result.REJECTED;
+      return rejected();
     }
     undoneFrom = Math.max(undoneFrom, checkpoint.settledBefore());
     List<Stuck> resuming =
@@ -219,12 +227,11 @@ abstract class LogSession implements Adapter.CallingSession {
     savedState = null;
     // The conflict may be with an earlier write of this instance that has arrived late.
     if (!lease.write(progress, changed) && !(holdsLease() && lease.write(progress, changed))) {
-      verify();
-      return Result.REJECTED;
+      return rejected();
     }
     // A later checkpoint would hide a loss during this write, so reload this one and fall back.
     if (!written.isEmpty() && writes.isReplaced(written.getLast())) {
-      return Result.REJECTED;
+      return rejected();
     }
     savedState = state;
     writes.saved(written, lease.lastWrite());

@@ -259,8 +259,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
             instance.deadlines().all().stream().map(ProcessAdapter.this::timer).toList(),
             instance.end());
       } catch (ProcessRunner.LostSteps e) {
-        verify();
-        return Result.REJECTED;
+        return rejected();
       } catch (MonitoredDecider.Failure e) {
         return monitor.threw(e.thrown());
       } catch (ConflictException e) {
