@@ -6,18 +6,19 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** On Windows, a file operation can fail while a virus scanner or a reader has the file open. */
-final class WindowsRetries {
+public final class WindowsRetries {
   /** The pause starts at 1 ms and doubles with each retry, for a total of about 2 s. */
   private static final int MAX_RETRIES = 11;
 
-  interface Operation {
+  /** A file operation that is safe to repeat after a failure. */
+  public interface Operation {
     void run() throws IOException;
   }
 
   private WindowsRetries() {}
 
   /** Runs an operation on a file. On other systems, the first failure is final. */
-  static void run(Path file, Operation operation) throws IOException {
+  public static void run(Path file, Operation operation) throws IOException {
     for (int retries = 0; ; retries++) {
       try {
         operation.run();

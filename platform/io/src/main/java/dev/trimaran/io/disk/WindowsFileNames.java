@@ -2,6 +2,7 @@ package dev.trimaran.io.disk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.file.WindowsRetries;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -13,8 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,12 +45,6 @@ final class WindowsFileNames implements FileNames {
   static final String REPLACED_PREFIX = "replaced-";
 
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
-
-  /**
-   * The maximum number of retries of a rename. The pause starts at 1 ms and doubles each time, for
-   * a total of about 2 s.
-   */
-  private static final int MAX_RETRIES = 11;
 
   private final Path root;
   private final Path trash;
@@ -152,17 +145,7 @@ final class WindowsFileNames implements FileNames {
   }
 
   private static void move(Path source, Path target) throws IOException {
-    for (int retries = 0; ; retries++) {
-      try {
-        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
-        return;
-      } catch (FileSystemException e) {
-        if (e instanceof NoSuchFileException || retries == MAX_RETRIES) {
-          throw e;
-        }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1L << retries));
-      }
-    }
+    WindowsRetries.run(target, () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
   }
 
   @Override
