@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the JSON fields that release 0.2.0 printed. A time limit of 0 skips all measurements. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class ReleasedJsonTest {
 
   private static final String CACHE_PLAN =
