@@ -1,5 +1,6 @@
 package dev.trimaran.server;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.server.cache.CacheServer;
 import dev.trimaran.server.cache.MemberPort;
 import dev.trimaran.server.config.HostPort;
@@ -8,10 +9,12 @@ import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.dashboard.Dashboard;
 import dev.trimaran.server.events.EventServer;
 import dev.trimaran.server.host.Instruments;
+import dev.trimaran.server.host.NodeMemory;
 import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.server.host.Scrubs;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.kv.KvServer;
+import dev.trimaran.server.metrics.MemoryMetrics;
 import dev.trimaran.server.tls.ServerTls;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
@@ -108,6 +111,8 @@ public final class RunningRoles implements AutoCloseable {
     // must happen before the cache creates files there.
     RaftHost opened = config.runsRaftGroup() ? RaftHost.open(config, tls, instruments) : null;
     host = opened;
+    MemoryAccount memory = opened == null ? NodeMemory.account(config) : opened.memory();
+    metrics.add(new MemoryMetrics(memory));
     if (opened != null) {
       membershipEnded = opened.ended();
       opened.awaitAgreement();
@@ -118,7 +123,7 @@ public final class RunningRoles implements AutoCloseable {
       metrics.add(Scrubs.metrics(opened));
     }
     if (config.roles().contains(Role.CACHE)) {
-      CacheServer started = CacheServer.start(config, tls, opened, instruments);
+      CacheServer started = CacheServer.start(config, tls, opened, instruments, memory);
       cache = started;
       metrics.add(started.metrics());
       checks = started.checks();

@@ -1,6 +1,7 @@
 package dev.trimaran.server.cache;
 
 import dev.trimaran.base.hosting.Hosting;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.tls.ClientAuth;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.TlsMode;
@@ -131,7 +132,11 @@ public final class CacheServer implements AutoCloseable {
    *     suggests a remedy
    */
   public static CacheServer start(
-      ServerConfig config, ServerTls tls, @Nullable RaftHost host, Instruments instruments)
+      ServerConfig config,
+      ServerTls tls,
+      @Nullable RaftHost host,
+      Instruments instruments,
+      MemoryAccount memory)
       throws IOException {
     boolean isOnlyRole = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
 

@@ -1,6 +1,7 @@
 package dev.trimaran.server.host;
 
 import dev.trimaran.base.hosting.Hosting;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
@@ -100,6 +101,7 @@ public final class RaftHost implements AutoCloseable {
   private final PeerUrls peerUrls;
   private final MemberAccess memberAccess;
   private final Instruments instruments;
+  private final MemoryAccount memory;
   private @Nullable MemberService memberService;
 
   private RaftHost(
@@ -112,6 +114,7 @@ public final class RaftHost implements AutoCloseable {
     this.world = world;
     this.tls = tls;
     this.instruments = instruments;
+    this.memory = NodeMemory.account(config);
     this.raft = config.raft();
     this.roles = config.roles();
     this.peerUrls =
@@ -418,6 +421,10 @@ public final class RaftHost implements AutoCloseable {
 
   public World world() {
     return world.world();
+  }
+
+  public MemoryAccount memory() {
+    return memory;
   }
 
   public PeerMetrics peers() {

@@ -21,6 +21,7 @@ import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.events.EventServer;
 import dev.trimaran.server.host.Instruments;
 import dev.trimaran.server.host.MovedMembers;
+import dev.trimaran.server.host.NodeMemory;
 import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.server.kv.KvServer;
 import dev.trimaran.server.tls.ServerTls;
@@ -91,7 +92,12 @@ class ReleasedClusterTest {
       TableFollower.followTable(host, ReleasedClusterTest::applied);
       nodes.add(
           new AllRoles(
-              CacheServer.start(config, ServerTls.load(config), null, Instruments.NONE),
+              CacheServer.start(
+                  config,
+                  ServerTls.load(config),
+                  null,
+                  Instruments.NONE,
+                  NodeMemory.account(config)),
               host,
               EventServer.start(host, config, List.of(), Map.of()),
               new KvServer(host, config)));

@@ -35,6 +35,7 @@ import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.events.EventServer;
 import dev.trimaran.server.host.Instruments;
+import dev.trimaran.server.host.NodeMemory;
 import dev.trimaran.server.restore.EventRestore;
 import dev.trimaran.server.tls.ServerTls;
 import dev.trimaran.testsupport.Await;
@@ -164,7 +165,13 @@ class ReleasedDataTest {
             "--cache-cluster-listen=" + ports.get(3));
     var joining = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, second, Map.of()));
     try (var n1 = launch(copy.config(copy.path("data"), first));
-        var n2 = CacheServer.start(joining, ServerTls.load(joining), null, Instruments.NONE)) {
+        var n2 =
+            CacheServer.start(
+                joining,
+                ServerTls.load(joining),
+                null,
+                Instruments.NONE,
+                NodeMemory.account(joining))) {
       CompletableFuture.allOf(requireNonNull(n1.cache()).ready(), n2.ready())
           .get(60, TimeUnit.SECONDS);
       assertThat(cached(n2)).isEqualTo(ReleasedData.expected("cache.txt"));

@@ -193,7 +193,7 @@ final class Purity {
         .that()
         .resideInAPackage(base + "..")
         .and()
-        .resideOutsideOfPackages(base + ".tls", base + ".hosting")
+        .resideOutsideOfPackages(base + ".tls", base + ".hosting", base + ".memory")
         .and()
         .doNotHaveFullyQualifiedName(base + ".reflect.Comparison")
         .should()
