@@ -8,6 +8,8 @@ import java.util.Optional;
 /** Command lines for the JVMs that tests start. A heap size has the form {@code 512m}. */
 public final class ChildJvm {
 
+  private static final String SERIAL_GC = "-XX:+UseSerialGC";
+
   private ChildJvm() {}
 
   /**
@@ -26,6 +28,19 @@ public final class ChildJvm {
   public static Optional<List<String>> shippedServer() {
     return Optional.ofNullable(System.getProperty("test.launcher"))
         .map(path -> List.of("env", "TRIMARAN_NO_BUILD=1", "TRIMARAN_JAVA_OPTS=", path));
+  }
+
+  /** Like {@link #server}, but with the launcher's collector, for tests that fill the heap. */
+  public static List<String> serverWithG1(String heap) {
+    String launcher = System.getProperty("test.launcher", "");
+    List<String> command = new ArrayList<>(server(heap));
+    if (launcher.isEmpty()) {
+      command.set(command.indexOf(SERIAL_GC), "-XX:+UseG1GC");
+      command.addAll(1, List.of("-XX:+UseCompactObjectHeaders", "-XX:+ExitOnOutOfMemoryError"));
+    } else {
+      command.replaceAll(word -> word.replace(SERIAL_GC + " ", ""));
+    }
+    return List.copyOf(command);
   }
 
   /** Returns the command that runs a built launcher. {@code env} keeps the process ID. */
@@ -53,7 +68,7 @@ public final class ChildJvm {
   private static List<String> flags(String heap) {
     return List.of(
         "-Xmx" + heap,
-        "-XX:+UseSerialGC",
+        SERIAL_GC,
         "-XX:TieredStopAtLevel=1",
         "-XX:-UsePerfData",
         "-XX:+IgnoreUnrecognizedVMOptions", // Only Linux has the next option.

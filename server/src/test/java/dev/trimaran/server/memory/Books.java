@@ -1,0 +1,31 @@
+package dev.trimaran.server.memory;
+
+import dev.trimaran.server.memory.model.RecipeBook;
+import dev.trimaran.server.memory.model.Target;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The recipe books of all protocols. */
+final class Books {
+
+  private Books() {}
+
+  static Map<String, RecipeBook> open(Target target) {
+    Map<String, RecipeBook> books = new LinkedHashMap<>();
+    // redis
+
+    // redis-clients
+
+    // etcd
+
+    // ports
+
+    // gateway, dashboard
+
+    // events
+
+    // event-data
+
+    return books;
+  }
+}
