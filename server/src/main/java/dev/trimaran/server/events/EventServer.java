@@ -135,7 +135,8 @@ public final class EventServer implements AutoCloseable {
             host.groups(),
             host.world(),
             EventNodeConfig.of(host.nodeConfig(HostedGroups.EVENTS), config.events().limits())
-                .withScavenge(ScavengeConfig.DEFAULT.withEndpoint(advertised.toString())));
+                .withScavenge(ScavengeConfig.DEFAULT.withEndpoint(advertised.toString())),
+            host.memory());
     this.vault = vault(host, config.events());
     this.decrypting =
         vault == null

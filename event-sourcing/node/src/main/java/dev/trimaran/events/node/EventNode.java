@@ -1,5 +1,7 @@
 package dev.trimaran.events.node;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.World;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.state.EventState;
@@ -46,6 +48,7 @@ public final class EventNode implements AutoCloseable {
   private final EventWriter writer;
   private final LogEventReader reader;
   private final ScavengeRuns scavenging;
+  private final MemoryAccount memory;
 
   private EventNode(
       RaftNode raft, EventMachine machine, EventIndex index, EventNodeContext context) {
@@ -53,6 +56,7 @@ public final class EventNode implements AutoCloseable {
     this.machine = machine;
     this.index = index;
     this.writer = context.writer;
+    this.memory = context.memory;
     this.reader =
         new LogEventReader(index, machine, raft.log(), context.world.clock()::currentTimeMillis);
     this.scavenging =
@@ -60,21 +64,33 @@ public final class EventNode implements AutoCloseable {
             context.scavenger, machine::scavenge, machine, context.writer, context.world);
   }
 
-  private record EventNodeContext(World world, EventWriter writer, Scavenger scavenger) {}
+  private record EventNodeContext(
+      World world, EventWriter writer, Scavenger scavenger, MemoryAccount memory) {}
 
   /**
-   * Starts the node from its state on disk.
+   * Starts the node from its state on disk, with a memory account of its own.
    *
    * @throws IOException under the same conditions as {@link RaftNode#start}
    */
   public static EventNode start(RaftGroups groups, World world, EventNodeConfig config)
       throws IOException {
-    return start(groups, world, config, Set.of());
+    return start(groups, world, config, MemoryAccount.forRoles(Purpose.EVENT_DATA));
+  }
+
+  /** Starts the node with a memory account that it shares with the other roles of a server. */
+  public static EventNode start(
+      RaftGroups groups, World world, EventNodeConfig config, MemoryAccount memory)
+      throws IOException {
+    return start(groups, world, config, memory, Set.of());
   }
 
   /** Starts the node with deliberate bugs, which the tests must detect. */
   static EventNode start(
-      RaftGroups groups, World world, EventNodeConfig config, Set<PlantedBug> bugs)
+      RaftGroups groups,
+      World world,
+      EventNodeConfig config,
+      MemoryAccount memory,
+      Set<PlantedBug> bugs)
       throws IOException {
     CompletableFuture<IOException> storageFailure = new CompletableFuture<>();
     SipHash hash =
@@ -130,7 +146,8 @@ public final class EventNode implements AutoCloseable {
           machine.onStopped(); // unblocks the scavenger if it is waiting for the state machine
           scavenger.stop();
         });
-    return new EventNode(raft, machine, index, new EventNodeContext(world, writer, scavenger));
+    return new EventNode(
+        raft, machine, index, new EventNodeContext(world, writer, scavenger, memory));
   }
 
   /**
@@ -224,6 +241,11 @@ public final class EventNode implements AutoCloseable {
   /** Returns the index, which is thread-safe. */
   public EventIndex index() {
     return index;
+  }
+
+  /** Returns the memory account of the node. */
+  public MemoryAccount memory() {
+    return memory;
   }
 
   /** Returns the Raft node. */

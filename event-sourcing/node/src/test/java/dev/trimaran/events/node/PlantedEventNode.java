@@ -1,5 +1,7 @@
 package dev.trimaran.events.node;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.World;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.raft.node.RaftGroups;
@@ -15,6 +17,6 @@ public final class PlantedEventNode {
   public static EventNode start(
       RaftGroups groups, World world, EventNodeConfig config, Set<PlantedBug> bugs)
       throws IOException {
-    return EventNode.start(groups, world, config, bugs);
+    return EventNode.start(groups, world, config, MemoryAccount.forRoles(Purpose.EVENT_DATA), bugs);
   }
 }
