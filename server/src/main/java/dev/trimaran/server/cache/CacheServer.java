@@ -56,12 +56,6 @@ public final class CacheServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CacheServer.class);
 
-  /**
-   * The number of equal parts into which the heap is divided if the process has other roles. The
-   * cache may use two of these parts.
-   */
-  private static final int HEAP_PARTS = 3;
-
   /** The polling interval while the node joins or leaves its cluster. */
   private static final long POLL_MS = 20;
 
@@ -140,8 +134,6 @@ public final class CacheServer implements AutoCloseable {
       throws IOException {
     boolean isOnlyRole = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
 
-    long heap = Hosting.heapBytes();
-    long share = isOnlyRole ? heap : heap / HEAP_PARTS * 2;
     ServerConfig.Ring ring = config.cache().ring().orElse(null);
     var encryption = new CacheNode.Encryption(tls.cache().orElse(null), busTls(tls));
     UnreadCacheFiles.warnings(config.member().dataDir(), config.cache().directory())
@@ -152,7 +144,8 @@ public final class CacheServer implements AutoCloseable {
           new CacheNode.Outside(
               new SystemClock(), new SystemRandomness(), instruments.disks().apply(disk));
       if (ring == null) {
-        CacheNode node = CacheNode.start(config.cache().config(), outside, share, null, encryption);
+        CacheNode node =
+            CacheNode.start(config.cache().config(), outside, memory, null, encryption);
         if (host != null) {
           host.memberService().access().useCache(node::restrictsAccess);
         }
@@ -180,7 +173,7 @@ public final class CacheServer implements AutoCloseable {
           new CacheServer(
               disk,
               tls,
-              CacheNode.start(config.cache().config(), outside, share, setup, encryption),
+              CacheNode.start(config.cache().config(), outside, memory, setup, encryption),
               table,
               isOnlyRole);
       started.set(server);

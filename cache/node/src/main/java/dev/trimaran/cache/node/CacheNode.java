@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
@@ -197,6 +198,21 @@ public final class CacheNode implements AutoCloseable {
       Encryption encryption)
       throws IOException {
     return new CacheNode(config, outside, new HeapShare(heapBytes), false, cluster, encryption);
+  }
+
+  /**
+   * Starts a node that shares a memory account with the other roles of its server.
+   *
+   * @hidden for Trimaran's own modules
+   */
+  public static CacheNode start(
+      CacheConfig config,
+      Outside outside,
+      MemoryAccount memory,
+      @Nullable ClusterSetup cluster,
+      Encryption encryption)
+      throws IOException {
+    return new CacheNode(config, outside, new HeapShare(memory), false, cluster, encryption);
   }
 
   /** Starts an embedded node on a daemon thread, so that it does not keep the JVM running. */

@@ -1,34 +1,42 @@
 package dev.trimaran.cache.node.listener;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPlan;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * The share of the JVM's heap that the cache may use. Exhausting the heap would crash the process,
- * including everything else that runs in it. The share is therefore divided into two budgets:
- *
- * <ul>
- *   <li>The cache's entries may use up to three quarters, even if {@code maxmemory} is higher.
- *   <li>The remaining quarter is for request buffers, replies and temporary copies. No client can
- *       make the process allocate more than this quarter.
- * </ul>
+ * The cache's view of its node's {@link MemoryAccount}. The event loop counts the memory of clients
+ * in a plain field, and publishes it in steps, so that small requests do not touch the account.
+ * Only the limits and {@link #account} may be read on other threads.
  */
 public final class HeapShare {
 
-  /** The bytes reserved for the JVM and libraries. */
-  private static final long RESERVED_BYTES = 24L << 20;
+  /** The maximum difference between the clients' memory and its size in the account. */
+  private static final long MAX_UNPUBLISHED_BYTES = 256 << 10;
 
-  private final long bytes;
+  private final MemoryAccount account;
+  private final MemoryPool clients;
+  private final Reservation entries;
+  private final Reservation held;
   private LongSupplier stored = () -> 0;
-  private long received;
+  private long heldBytes;
+  private long publishedBytes;
   private long queued;
 
-  /**
-   * Creates a share.
-   *
-   * @param heapBytes the number of heap bytes available to the cache
-   */
+  public HeapShare(MemoryAccount account) {
+    this.account = account;
+    clients = account.pool(Purpose.CACHE_CLIENTS);
+    entries = account.pool(Purpose.CACHE_DATA).newReservation();
+    held = clients.newReservation();
+  }
+
+  /** Creates a share with an account of its own, for the given number of heap bytes. */
   public HeapShare(long heapBytes) {
-    bytes = Math.max(heapBytes - RESERVED_BYTES, heapBytes / 2);
+    this(new MemoryAccount(MemoryPlan.of(heapBytes, Set.of(Purpose.CACHE_DATA))));
   }
 
   /** Returns a share that covers the whole heap. */
@@ -36,37 +44,58 @@ public final class HeapShare {
     return new HeapShare(Runtime.getRuntime().maxMemory());
   }
 
+  public MemoryAccount account() {
+    return account;
+  }
+
   /** Sets the supplier of the entries' current size in bytes. */
   public void entries(LongSupplier now) {
     stored = now;
   }
 
-  /** Returns the maximum total size of the entries in bytes. */
+  /**
+   * Returns the maximum total size of the entries in bytes, even if {@code maxmemory} is higher.
+   */
   public long forEntries() {
-    return bytes / 4 * 3;
+    return account.plan().cacheBytes();
   }
 
   /**
    * Returns the maximum number of bytes that one client can make the process allocate for its
-   * queued requests, for one reply, or for one string value. The same limit applies to the unsent
-   * replies of all clients combined.
+   * queued requests, for one reply, or for one string value.
    */
   public long forClient() {
-    return bytes / 4;
+    return forEntries() / 3;
   }
 
-  /** Returns whether the heap has room for an array of the given size in bytes. */
+  /** Returns whether clients may use this many more bytes now. Reserves nothing. */
   public boolean hasRoom(long additionalBytes) {
-    return additionalBytes <= bytes / 16 * 15 - stored.getAsLong() - received - queued;
+    publish();
+    if (additionalBytes <= clients.availableBytes()) {
+      return true;
+    }
+    clients.countDenial();
+    return false;
+  }
+
+  /** Counts more memory of clients, even beyond the limit. The argument may be negative. */
+  public void add(long bytes) {
+    heldBytes += bytes;
+    if (Math.abs(heldBytes - publishedBytes) > MAX_UNPUBLISHED_BYTES) {
+      publish();
+    }
   }
 
   /** Sets the total size of all queued requests in bytes. */
   public void queued(long now) {
+    add(now - queued);
     queued = now;
   }
 
-  /** Adjusts the count of bytes received but not yet executed. The argument may be negative. */
-  void received(long additionalBytes) {
-    received += additionalBytes;
+  /** Updates the account with the current sizes of the entries and of the clients' memory. */
+  public void publish() {
+    entries.set(stored.getAsLong());
+    held.set(heldBytes);
+    publishedBytes = heldBytes;
   }
 }

@@ -27,7 +27,7 @@ final class InputPool {
     Input pooled = spare.pollLast();
     minSpare = Math.min(minSpare, spare.size());
     Input buffer = pooled == null ? new Input() : pooled;
-    heap.received(buffer.capacity());
+    heap.add(buffer.capacity());
     return buffer;
   }
 
@@ -44,12 +44,12 @@ final class InputPool {
       return false;
     }
     input.reserve(bytes, expected);
-    heap.received(after - before);
+    heap.add(after - before);
     return true;
   }
 
   void release(Input input) {
-    heap.received(-input.capacity());
+    heap.add(-input.capacity());
     if (spare.size() < MAX_SPARE) {
       input.reset();
       spare.addLast(input);

@@ -51,6 +51,7 @@ final class ClientMemory {
       }
     }
     heap.queued(queued);
+    heap.publish();
     if (usedBytes <= limit) {
       return;
     }
