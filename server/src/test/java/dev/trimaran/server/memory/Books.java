@@ -2,6 +2,7 @@ package dev.trimaran.server.memory;
 
 import dev.trimaran.server.memory.model.RecipeBook;
 import dev.trimaran.server.memory.model.Target;
+import dev.trimaran.server.memory.redis.RedisBook;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -12,7 +13,7 @@ final class Books {
 
   static Map<String, RecipeBook> open(Target target) {
     Map<String, RecipeBook> books = new LinkedHashMap<>();
-    // redis
+    books.put("redis", new RedisBook(target));
 
     // redis-clients
 
