@@ -1,5 +1,6 @@
 package dev.trimaran.server.memory;
 
+import dev.trimaran.server.memory.eventdata.EventDataBook;
 import dev.trimaran.server.memory.model.RecipeBook;
 import dev.trimaran.server.memory.model.Target;
 import dev.trimaran.server.memory.redis.RedisBook;
@@ -25,7 +26,7 @@ final class Books {
 
     // events
 
-    // event-data
+    books.put("event-data", new EventDataBook(target));
 
     return books;
   }
