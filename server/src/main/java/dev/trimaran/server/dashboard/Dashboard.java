@@ -155,7 +155,7 @@ public final class Dashboard implements AutoCloseable {
     if (store != null) {
       var keys = new KeyRoutes(store.gateway(), hasPassword);
       boolean isOpen = hasPassword || !bypassesCertificates(config.security().clients());
-      add(routes, isOpen, Map.of("GET /api/keys", keys::list, "POST /api/keys", keys::put));
+      add(routes, isOpen, Map.of("POST /api/keys", keys::put));
       add(routes, isOpen, new KeyBrowser(keys, store.reader()).routes());
     }
   }

@@ -7,11 +7,10 @@ import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
 import io.grpc.Attributes;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -24,31 +23,9 @@ import tools.jackson.databind.JsonNode;
  */
 record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
 
-  private static final int MAX_DISPLAYED_KEYS = 50;
   private static final String NEEDS_PASSWORD =
       "these keys require authentication; protect the dashboard with --dashboard-password-file to"
           + " view them here";
-
-  /** Returns up to {@link #MAX_DISPLAYED_KEYS} keys that start with the requested prefix. */
-  Object list(Request request) throws RejectedRequestException, InterruptedException {
-    byte[] prefix = request.text("prefix").getBytes(UTF_8);
-    byte[] first = prefix.length == 0 ? new byte[1] : prefix;
-    byte[] end = first.clone(); // A range end of a single zero byte selects all keys.
-    if (prefix.length > 0) {
-      end[end.length - 1]++; // UTF-8 has no byte 0xff, so this cannot overflow.
-    }
-    JsonNode found =
-        call("kv/range", Map.of("key", first, "range_end", end, "limit", MAX_DISPLAYED_KEYS));
-    List<Object> keys = new ArrayList<>();
-    for (JsonNode each : found.path("kvs")) {
-      keys.add(
-          Map.of(
-              "key", text(each.path("key")),
-              "value", text(each.path("value")),
-              "revision", each.path("mod_revision").asString("")));
-    }
-    return Map.of("keys", keys, "count", found.path("count").asLong(0));
-  }
 
   Object put(Request request) throws RejectedRequestException, InterruptedException {
     byte[] key = request.text("key").getBytes(UTF_8);
@@ -56,10 +33,6 @@ record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
         call("kv/put", Map.of("key", key, "value", request.text("value").getBytes(UTF_8)));
     return Map.of(
         "said", "written at revision " + result.path("header").path("revision").asLong(0));
-  }
-
-  private static String text(JsonNode base64) {
-    return Request.toDisplayText(Base64.getDecoder().decode(base64.asString("")));
   }
 
   /** Calls a unary method of the gateway, such as {@code kv/range}, and waits for its response. */
@@ -101,20 +74,22 @@ record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
     }
 
     @Override
-    public void sendChunk(byte[] part) {
-      throw new IllegalStateException("the dashboard makes no streaming calls");
+    public CompletionStage<Void> sendChunk(byte[] part) {
+      throw new IllegalStateException("the dashboard requests only small responses");
     }
 
     @Override
     public void end() {}
 
     @Override
-    public boolean isReady() {
-      return true;
+    public void abort() {
+      reply.complete(HttpReply.json(500, "{}"));
     }
 
     @Override
-    public void onReady(Runnable ready) {}
+    public Executor executor() {
+      return Runnable::run;
+    }
 
     @Override
     public void onDone(Runnable callback) {

@@ -1,9 +1,6 @@
 package dev.trimaran.server.gateway;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
-import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -12,7 +9,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,18 +23,18 @@ import tools.jackson.databind.ObjectMapper;
  */
 final class GatewayCall<Q, R> extends ServerCall<Q, R> {
 
-  private static final JsonFormat.Printer PRINTER =
-      JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
+  /** An error may quote the request, and is sent in one piece. */
+  private static final int MAX_ERROR_CHARS = 1_000;
 
   private static final ObjectMapper ERROR_MAPPER = new ObjectMapper();
 
   private final MethodDescriptor<Q, R> method;
-  private final HttpPostHandler.ResponseStream response;
+  private final JsonResponse response;
   private final Attributes connection;
   private final ServerStreamTracer tracer;
   private final Status finalStatus;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private @Nullable String unaryResponse;
+  private @Nullable Message unaryResponse;
   private boolean isStreaming;
   private boolean closed;
 
@@ -56,7 +52,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
    */
   GatewayCall(
       MethodDescriptor<Q, R> method,
-      HttpPostHandler.ResponseStream response,
+      JsonResponse response,
       Attributes connection,
       ServerStreamTracer tracer,
       Status finalStatus) {
@@ -120,20 +116,11 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     }
     tracer.outboundMessage(0);
     tracer.outboundWireSize(((Message) message).getSerializedSize());
-    String json = json((Message) message);
     if (method.getType().serverSendsOneMessage()) {
-      unaryResponse = json;
+      unaryResponse = (Message) message;
     } else {
       isStreaming = true;
-      response.sendChunk(("{\"result\":" + json + "}\n").getBytes(StandardCharsets.UTF_8));
-    }
-  }
-
-  private static String json(Message message) {
-    try {
-      return PRINTER.print(message);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("cannot convert the response to JSON", e);
+      response.sendLine((Message) message);
     }
   }
 
@@ -146,15 +133,15 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     Status status = serviceStatus.isOk() ? finalStatus : serviceStatus;
     tracer.streamClosed(status);
     if (!status.isOk() && !isStreaming) {
-      response.sendWhole(errorReply(status));
+      response.sendError(errorReply(status));
     } else if (!status.isOk()) {
-      response.sendChunk(streamError(status).getBytes(StandardCharsets.UTF_8));
-      response.end();
+      response.end(streamError(status));
     } else if (unaryResponse != null) {
-      response.sendWhole(HttpReply.json(200, unaryResponse));
+      response.sendUnary(unaryResponse);
     } else {
-      response.end();
+      response.end("");
     }
+    unaryResponse = null;
   }
 
   static HttpReply errorReply(Status status) {
@@ -176,7 +163,9 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   }
 
   private static Map<String, Object> error(Status status) {
-    String text = String.valueOf(status.getDescription());
+    String whole = String.valueOf(status.getDescription());
+    String text =
+        whole.length() > MAX_ERROR_CHARS ? whole.substring(0, MAX_ERROR_CHARS) + "..." : whole;
     Map<String, Object> error = new LinkedHashMap<>();
     error.put("error", text);
     error.put("message", text);

@@ -1,6 +1,10 @@
 package dev.trimaran.server.gateway;
 
 import com.google.protobuf.Message;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.port.OpenStreams;
@@ -22,6 +26,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -65,10 +72,27 @@ public final class JsonGateway implements HttpPostHandler {
           "u", ChronoUnit.MICROS,
           "n", ChronoUnit.NANOS);
 
+  /** The heap of an open call, including its smallest piece of text. */
+  private static final int CALL_BYTES = 4 << 10;
+
+  /** The methods that may use the reserve, because they keep leases alive or free memory. */
+  private static final Set<String> ESSENTIAL_METHODS =
+      Set.of(
+          "LeaseKeepAlive",
+          "LeaseRevoke",
+          "DeleteRange",
+          "Compact",
+          "Alarm",
+          "Status",
+          "Unlock",
+          "Resign");
+
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
   private final OpenStreams streams = new OpenStreams();
   private final ServerStreamTracer.Factory tracers;
   private final int maxMessageBytes;
+  private final MemoryPool pool;
+  private final Backlog backlog;
 
   /**
    * Creates the gateway.
@@ -79,7 +103,14 @@ public final class JsonGateway implements HttpPostHandler {
   public JsonGateway(
       List<ServerServiceDefinition> services,
       ServerStreamTracer.Factory tracers,
-      int maxMessageBytes) {
+      int maxMessageBytes,
+      MemoryAccount memory) {
+    this.pool = memory.pool(Purpose.HTTP);
+    this.backlog =
+        new Backlog(
+            memory,
+            CompletableFuture.delayedExecutor(
+                Backlog.TICK.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
     this.tracers = tracers;
     this.maxMessageBytes = maxMessageBytes;
     Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
@@ -131,13 +162,26 @@ public final class JsonGateway implements HttpPostHandler {
       throws StatusException {
     MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
     Duration timeout = timeout(headers);
-    Requests requests = read(descriptor, body);
+    var cost = JsonRequests.Cost.of(body);
+    Reservation memory =
+        reserve(descriptor, CALL_BYTES + cost.parsingBytes() + cost.messageBytes());
+    response.onDone(memory::close);
+    Requests requests;
+    try {
+      requests = read(descriptor, body);
+    } finally {
+      memory.set(CALL_BYTES);
+    }
+    boolean isWatch = descriptor.equals(WatchGrpc.getWatchMethod());
+    if (!isWatch) {
+      memory.add(cost.messageBytes()); // The store counts its watches itself.
+    }
+    var json = new JsonResponse(response, backlog);
     Metadata metadata = metadata(headers);
     var tracer = tracers.newServerStreamTracer(descriptor.getFullMethodName(), metadata);
-    var call =
-        new GatewayCall<>(descriptor, response, connection, tracer, requests.trailingStatus());
+    var call = new GatewayCall<>(descriptor, json, connection, tracer, requests.trailingStatus());
     ServerCall.Listener<Q> listener = method.getServerCallHandler().startCall(call, metadata);
-    response.onReady(listener::onReady);
+    json.onReady(listener::onReady);
     for (Message request : requests.valid()) {
       tracer.inboundMessage(0);
       tracer.inboundWireSize(request.getSerializedSize());
@@ -145,12 +189,25 @@ public final class JsonGateway implements HttpPostHandler {
     }
     listener.onHalfClose();
     response.onDone(() -> call.notifyFinished(listener));
-    if (!requests.trailingStatus().isOk() && descriptor.equals(WatchGrpc.getWatchMethod())) {
+    if (!requests.trailingStatus().isOk() && isWatch) {
       call.abort(requests.trailingStatus()); // A watch stream would otherwise stay open.
     }
     if (timeout != null) {
       call.abortAfter(timeout);
     }
+  }
+
+  private Reservation reserve(MethodDescriptor<?, ?> method, long bytes) throws StatusException {
+    Reservation memory = pool.newReservation();
+    boolean isEssential =
+        bytes <= MemoryPool.SMALL_BYTES && ESSENTIAL_METHODS.contains(method.getBareMethodName());
+    boolean fits = isEssential ? memory.tryReserveEssential(bytes) : memory.tryReserve(bytes);
+    if (!fits) {
+      throw Status.RESOURCE_EXHAUSTED
+          .withDescription("trimaran: the request was not executed: " + pool.describeLimit())
+          .asException();
+    }
+    return memory;
   }
 
   /**

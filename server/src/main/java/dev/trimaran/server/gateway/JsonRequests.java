@@ -6,8 +6,11 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import java.io.ByteArrayInputStream;
+import java.io.InputStreamReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +19,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,8 +43,15 @@ final class JsonRequests implements AutoCloseable {
    */
   static final int MAX_DEPTH = 100;
 
+  /** The heap of one parsed message without its values, and of a small reply to it. */
+  private static final int MESSAGE_BYTES = 256;
+
+  /** By default, Jackson retains thousands of field names from earlier requests, however long. */
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+                  .build())
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
@@ -52,8 +63,36 @@ final class JsonRequests implements AutoCloseable {
   private final Message prototype;
 
   JsonRequests(byte[] body, Message prototype) {
-    this.parser = JSON.createParser(new String(body, StandardCharsets.UTF_8));
+    this.parser =
+        JSON.createParser(
+            new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8));
     this.prototype = prototype;
+  }
+
+  /**
+   * Upper estimates of the heap that a body needs.
+   *
+   * @param parsingBytes the parser's buffers and the JSON tree, which can have 100 times the size
+   *     of the body
+   * @param messageBytes the resulting requests
+   */
+  record Cost(long parsingBytes, long messageBytes) {
+
+    static Cost of(byte[] body) {
+      long parsing = 0;
+      long messages = 0;
+      for (byte character : body) {
+        // Each node of the tree follows a punctuation mark. Text is copied, partly as UTF-16.
+        parsing +=
+            switch (character) {
+              case '{', '[', ':' -> 160;
+              case ',', '"', '.' -> 48;
+              default -> 4;
+            };
+        messages += character == '{' ? MESSAGE_BYTES : 1;
+      }
+      return new Cost(parsing, messages);
+    }
   }
 
   /**
@@ -180,7 +219,7 @@ final class JsonRequests implements AutoCloseable {
     }
     String text = json.stringValue().replace("\n", "").replace("\r", "");
     try {
-      return ByteString.copyFrom(
+      return UnsafeByteOperations.unsafeWrap(
           Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/')));
     } catch (IllegalArgumentException e) {
       throw invalid(

@@ -4,16 +4,20 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,17 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Http2Post implements HttpPostHandler.ResponseStream {
 
-  /** The handler is asked to pause while this many bytes of the response are unsent. */
-  private static final int MAX_UNSENT_BYTES = 64 << 10;
-
   private final ChannelHandlerContext ctx;
   private final Http2ConnectionHandler connection;
   private final int stream;
   private final String path;
   private final Map<String, String> headers = new HashMap<>();
-  private final AtomicLong unsentBytes = new AtomicLong();
   private final CompletableFuture<Void> done = new CompletableFuture<>();
-  private volatile Runnable ready = () -> {};
 
   /** The part of the body that has arrived, or null once the request was handled or rejected. */
   private @Nullable ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -89,17 +88,18 @@ final class Http2Post implements HttpPostHandler.ResponseStream {
   }
 
   @Override
-  public void sendChunk(byte[] part) {
-    unsentBytes.addAndGet(part.length);
-    ctx.executor().execute(() -> write(part, false));
+  public CompletionStage<Void> sendChunk(byte[] part) {
+    var sent = new CompletableFuture<Void>();
+    ctx.executor().execute(() -> write(part, false, HttpResponseStream.completing(ctx, sent)));
+    return sent;
   }
 
   @Override
   public void end() {
-    ctx.executor().execute(() -> write(new byte[0], true));
+    ctx.executor().execute(() -> write(new byte[0], true, ctx.newPromise()));
   }
 
-  private void write(byte[] part, boolean isLast) {
+  private void write(byte[] part, boolean isLast, ChannelPromise promise) {
     if (done.isDone()) {
       return;
     }
@@ -111,28 +111,27 @@ final class Http2Post implements HttpPostHandler.ResponseStream {
               .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON);
       connection.encoder().writeHeaders(ctx, stream, head, 0, false, ctx.newPromise());
     }
-    connection
-        .encoder()
-        .writeData(ctx, stream, Unpooled.wrappedBuffer(part), 0, isLast, ctx.newPromise())
-        .addListener(unused -> sent(part.length));
+    connection.encoder().writeData(ctx, stream, Unpooled.wrappedBuffer(part), 0, isLast, promise);
     connection.flush(ctx);
   }
 
-  private void sent(int bytes) {
-    long unsent = unsentBytes.addAndGet(-bytes);
-    if (unsent < MAX_UNSENT_BYTES && unsent + bytes >= MAX_UNSENT_BYTES && !done.isDone()) {
-      ready.run();
-    }
+  @Override
+  public void abort() {
+    ctx.executor()
+        .execute(() -> {
+          Http2Stream open = connection.connection().stream(stream);
+          if (open != null) {
+            connection.resetStream(
+                ctx, stream, Http2Error.ENHANCE_YOUR_CALM.code(), ctx.newPromise());
+            connection.flush(ctx);
+            open.close(); // Netty would keep the data until the client has read the reset.
+          }
+        });
   }
 
   @Override
-  public boolean isReady() {
-    return !done.isDone() && unsentBytes.get() < MAX_UNSENT_BYTES;
-  }
-
-  @Override
-  public void onReady(Runnable next) {
-    ready = next;
+  public Executor executor() {
+    return ctx.executor();
   }
 
   @Override

@@ -2,6 +2,8 @@ package dev.trimaran.server.http;
 
 import io.grpc.Attributes;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * Handles POST requests. A request is answered either with a single response or with a stream of
@@ -51,17 +53,27 @@ public interface HttpPostHandler {
     /** Sends a complete response. */
     void sendWhole(HttpReply reply);
 
-    /** Sends one chunk of a streamed JSON response, without buffering. */
-    void sendChunk(byte[] part);
+    /**
+     * Keeps the connection open after a streamed response, which suits a response that ends soon.
+     * Call this method before the first chunk.
+     */
+    default void keepConnection() {}
+
+    /**
+     * Sends one chunk of a streamed JSON response, without buffering.
+     *
+     * @return a stage that completes if and when the operating system has accepted the chunk
+     */
+    CompletionStage<Void> sendChunk(byte[] part);
 
     /** Ends a streamed response. */
     void end();
 
-    /** Returns whether the client is keeping up with the data sent so far. */
-    boolean isReady();
+    /** Discards unsent data, and closes the connection or resets the HTTP/2 stream. */
+    void abort();
 
-    /** Registers a callback for when the client can accept more data. */
-    void onReady(Runnable ready);
+    /** Returns the connection's thread. */
+    Executor executor();
 
     /**
      * Registers a callback that runs once, when the response is fully written or the connection is

@@ -4,6 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -15,10 +16,12 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * The response to one POST request. If the response is streamed in chunks, the connection is closed
- * when the stream ends.
+ * when the stream ends, unless {@link #keepConnection} was called.
  */
 final class HttpResponseStream implements HttpPostHandler.ResponseStream {
 
@@ -33,7 +36,7 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   private final boolean chunked;
 
   private final CompletableFuture<Void> done = new CompletableFuture<>();
-  private volatile Runnable ready = () -> {};
+  private volatile boolean keepsConnection;
   private boolean started;
   private volatile boolean complete;
 
@@ -60,48 +63,70 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
     return done;
   }
 
-  /** Called when the connection becomes writable again. */
-  void onWritable() {
-    ready.run();
-  }
-
   @Override
   public void sendWhole(HttpReply reply) {
     finish(HttpHandler.write(ctx, reply, false, keepAlive));
   }
 
   @Override
-  public void sendChunk(byte[] part) {
-    beginOnce();
+  public void keepConnection() {
+    keepsConnection = keepAlive && chunked;
+  }
+
+  @Override
+  public CompletionStage<Void> sendChunk(byte[] part) {
+    var sent = new CompletableFuture<Void>();
+    ChannelPromise promise =
+        completing(ctx, sent)
+            .addListener(written -> {
+              if (!written.isSuccess()) {
+                abort();
+              }
+            });
     ctx.executor()
-        .execute(() -> ctx.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(part))));
+        .execute(() -> {
+          beginOnce();
+          ctx.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(part)), promise);
+        });
+    return sent;
+  }
+
+  /** Returns a promise for a write, which completes {@code sent} if the write succeeds. */
+  static ChannelPromise completing(ChannelHandlerContext ctx, CompletableFuture<Void> sent) {
+    return ctx.newPromise()
+        .addListener(written -> {
+          if (written.isSuccess()) {
+            sent.complete(null);
+          }
+        });
   }
 
   private void beginOnce() {
-    if (!started) {
-      started = true;
-      ctx.executor().execute(this::begin);
+    if (started) {
+      return;
     }
-  }
-
-  private void begin() {
-    backpressure.discardInput(ctx);
+    started = true;
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     head.headers()
         .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
-        .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        .set(
+            HttpHeaderNames.CONNECTION,
+            keepsConnection ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
     HttpUtil.setTransferEncodingChunked(head, chunked);
     ctx.write(head);
+    if (!keepsConnection) {
+      backpressure.discardInput(ctx);
+    }
   }
 
   @Override
   public void end() {
-    beginOnce();
     ctx.executor()
-        .execute(() ->
-            finish(
-                ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
-                    .addListener(unused -> ctx.close())));
+        .execute(() -> {
+          beginOnce();
+          ChannelFuture written = ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
+          finish(keepsConnection ? written : written.addListener(unused -> ctx.close()));
+        });
   }
 
   private void finish(ChannelFuture written) {
@@ -110,13 +135,13 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   }
 
   @Override
-  public boolean isReady() {
-    return ctx.channel().isWritable();
+  public void abort() {
+    ctx.close();
   }
 
   @Override
-  public void onReady(Runnable next) {
-    ready = next;
+  public Executor executor() {
+    return ctx.executor();
   }
 
   @Override

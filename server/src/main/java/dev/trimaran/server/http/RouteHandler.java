@@ -93,15 +93,6 @@ final class RouteHandler extends HttpHandler {
     return answer != null && !answer.isComplete();
   }
 
-  @Override
-  public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
-    HttpResponseStream current = answer;
-    if (current != null && ctx.channel().isWritable()) {
-      current.onWritable();
-    }
-    super.channelWritabilityChanged(ctx);
-  }
-
   /** Routes a request, and converts a failure into an error response. */
   static CompletionStage<HttpReply> answer(
       HttpRoutes routes, String method, String uri, String authorization) {

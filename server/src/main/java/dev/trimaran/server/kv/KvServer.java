@@ -163,7 +163,7 @@ public final class KvServer implements AutoCloseable {
         new Health(node, reader, checks, api.auth()::pendingReason, api.auth()::catchUpReason);
     checks.values().forEach(api::addStatusCheck);
     var exposition = new Exposition(metrics, others);
-    var gateway = new JsonGateway(services, calls, limits.maxMessageBytes());
+    var gateway = new JsonGateway(services, calls, limits.maxMessageBytes(), host.memory());
     Supplier<HttpReply> onClientPort =
         hidesEventNames(config) ? exposition::scrapeWithoutEventNames : exposition::scrape;
     Ports ports =

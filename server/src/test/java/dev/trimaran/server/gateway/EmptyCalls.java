@@ -1,5 +1,6 @@
 package dev.trimaran.server.gateway;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;
 import io.grpc.Attributes;
@@ -8,6 +9,8 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Calls a gRPC method without a network. */
 public final class EmptyCalls {
@@ -21,7 +24,7 @@ public final class EmptyCalls {
     var call =
         new GatewayCall<>(
             method.getMethodDescriptor(),
-            response,
+            new JsonResponse(response, new Backlog(MemoryAccount.forRoles(), tick -> {})),
             connection,
             new ServerStreamTracer() {},
             Status.OK);
@@ -39,18 +42,20 @@ public final class EmptyCalls {
     }
 
     @Override
-    public void sendChunk(byte[] part) {}
+    public CompletionStage<Void> sendChunk(byte[] part) {
+      return new CompletableFuture<>();
+    }
 
     @Override
     public void end() {}
 
     @Override
-    public boolean isReady() {
-      return true;
-    }
+    public void abort() {}
 
     @Override
-    public void onReady(Runnable ready) {}
+    public Executor executor() {
+      return Runnable::run;
+    }
 
     @Override
     public void onDone(Runnable callback) {}

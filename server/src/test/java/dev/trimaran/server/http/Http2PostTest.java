@@ -32,6 +32,7 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -167,8 +168,7 @@ class Http2PostTest {
   void aStreamPausesUntilTheClientHasReadItsChunks() throws InterruptedException {
     var call = new Call(post("/stream"), 1);
     HttpPostHandler.ResponseStream response = STREAMS.take();
-    response.onReady(response::end);
-    response.sendChunk(new byte[300_000]);
+    response.sendChunk(new byte[300_000]).thenRun(response::end);
     assertThat(call.response.join()).hasSize("200 ".length() + 300_000);
   }
 
@@ -180,6 +180,20 @@ class Http2PostTest {
     response.onDone(() -> done.complete(null));
     call.stream.close();
     done.join();
-    assertThat(response.isReady()).isFalse();
+  }
+
+  @Test
+  void anAbortedStreamEndsAndLeavesItsConnectionOpen() throws InterruptedException {
+    var call = new Call(post("/stream"), 1);
+    call.stream.config().setAutoRead(false);
+    HttpPostHandler.ResponseStream response = STREAMS.take();
+    var done = new CompletableFuture<Void>();
+    response.onDone(() -> done.complete(null));
+    CompletionStage<Void> sent = response.sendChunk(new byte[300_000]);
+    response.abort();
+    done.join();
+    call.stream.close();
+    assertThat(sent).isNotCompleted();
+    assertThat(new Call(post("/echo"), 1).response.join()).startsWith("200 1");
   }
 }
