@@ -72,10 +72,13 @@ final class OpenFile implements DiskFile {
     FileChannel channel = reader();
     int total = 0;
     while (into.hasRemaining()) {
-      int count = channel.read(into, position + total);
+      // The JDK reads through a direct buffer of the same size, which each thread keeps.
+      int length = Math.min(into.remaining(), CHUNK_BYTES);
+      int count = channel.read(into.slice(into.position(), length), position + total);
       if (count < 0) {
         break;
       }
+      into.position(into.position() + count);
       total += count;
     }
     return total;

@@ -11,14 +11,19 @@ final class FrameWriter {
 
   /** Appends the concatenation of {@code parts} as one frame, without changing their positions. */
   void write(ByteBuf into, int length, ByteBuffer... parts) {
+    writeHeader(into, length, parts);
+    for (ByteBuffer part : parts) {
+      into.writeBytes(part.duplicate());
+    }
+  }
+
+  /** Appends only the header of the frame. */
+  void writeHeader(ByteBuf into, int length, ByteBuffer... parts) {
     crc.reset();
     for (ByteBuffer part : parts) {
       crc.update(part.duplicate());
     }
     into.writeInt(length);
     into.writeInt((int) crc.getValue());
-    for (ByteBuffer part : parts) {
-      into.writeBytes(part.duplicate());
-    }
   }
 }
