@@ -1,6 +1,6 @@
 package dev.trimaran.server.host;
 
-import dev.trimaran.base.hosting.Hosting;
+import dev.trimaran.base.memory.AccountedLoops;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Network;
@@ -20,6 +20,7 @@ import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.trace.Trace;
+import dev.trimaran.raft.node.wal.WalConfig;
 import dev.trimaran.server.agreement.Agreement;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.ClusterFile;
@@ -80,6 +81,10 @@ public final class RaftHost implements AutoCloseable {
    * they reach the heap size divided by this number.
    */
   private static final int LOG_HEAP_DIVISOR = 16;
+
+  // The parts of the memory for work that a follower's window and a batch of log writes may have.
+  private static final int INFLIGHT_WORK_DIVISOR = 16;
+  private static final int BATCH_WORK_DIVISOR = 80;
 
   private final Topology topology;
   private final RealWorld world;
@@ -143,7 +148,7 @@ public final class RaftHost implements AutoCloseable {
             real.randomness(),
             instruments.disks().apply(real.disk()),
             network,
-            real.loops());
+            new AccountedLoops(real.loops(), memory));
     this.groups = RaftGroups.open(counted, shortestHeartbeat(config));
     groups.scrub(config.raft().scrub());
     groups.decorate((group, builtIn) -> {
@@ -461,6 +466,7 @@ public final class RaftHost implements AutoCloseable {
 
   private RaftNodeConfig nodeConfig(long group, Duration heartbeat, Duration election) {
     RaftLimits defaults = RaftLimits.DEFAULT;
+    long workBytes = memory.plan().workBytes();
     Duration tick = heartbeat.dividedBy(defaults.heartbeatTicks());
     RaftLimits limits =
         new RaftLimits(
@@ -469,14 +475,20 @@ public final class RaftHost implements AutoCloseable {
             defaults.maxBatchBytes(),
             defaults.maxBatchEntries(),
             defaults.maxInflightMessages(),
-            defaults.maxInflightBytes(),
+            Math.clamp(
+                workBytes / INFLIGHT_WORK_DIVISOR,
+                defaults.maxBatchBytes(),
+                defaults.maxInflightBytes()),
             defaults.maxUncommittedBytes(),
             defaults.snapshotChunkBytes());
     SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
-    long logBytes = Hosting.heapBytes() / LOG_HEAP_DIVISOR;
-    return configured
-        .getOrDefault(group, hosted.founded(group))
-        .withRaft(tick, limits)
+    long logBytes = memory.plan().heapBytes() / LOG_HEAP_DIVISOR;
+    RaftNodeConfig base = configured.getOrDefault(group, hosted.founded(group));
+    WalConfig wal = base.wal();
+    int batchBytes = (int) Math.min(workBytes / BATCH_WORK_DIVISOR, wal.maxBatchBytes());
+    return base.withRaft(tick, limits)
+        .withWal(
+            new WalConfig(wal.segmentBytes(), batchBytes, wal.spareSegments(), wal.lowWaterBytes()))
         .withSnapshots(
             new SnapshotPolicy(
                 raft.snapshotCount(),

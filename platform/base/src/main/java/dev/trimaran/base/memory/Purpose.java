@@ -11,8 +11,10 @@ public enum Purpose {
   /** The event store's tables of streams, tags, encryption keys and groups. */
   EVENT_DATA(Kind.DATA),
 
-  /** Raft's proposals, received frames and log entries. */
+  /** Raft's recent log entries and received frames. */
   RAFT(Kind.WORK),
+  /** Writes that wait for Raft to commit them. */
+  PROPOSALS(Kind.WORK),
   /** The cache's replication backlog, messages between nodes and persistence buffers. */
   CACHE_REPLICATION(Kind.WORK),
   /** The state of open HTTP, gRPC and plain connections. */

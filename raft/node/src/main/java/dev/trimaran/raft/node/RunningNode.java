@@ -78,16 +78,10 @@ sealed class RunningNode implements RaftNode permits KeptNode {
     if (runtime.isStopped()) {
       return failed(Reason.STOPPED, "the node has stopped");
     }
-    if (!context.proposals().tryReserve()) {
-      return failed(
-          Reason.OVERLOADED,
-          String.format(
-              Locale.ROOT,
-              "%d proposals are in flight at this node; try again later",
-              limits.maxInFlight()));
-    }
     Pending pending = new Pending(command);
-    context.inbox().add(new Event.Propose(pending));
+    if (context.proposals().tryReserve(pending)) {
+      context.inbox().add(new Event.Propose(pending));
+    }
     return failIfStopped(
         (CompletableFuture<StateMachine.Result>) (CompletableFuture<?>) pending.future);
   }

@@ -10,10 +10,11 @@ public final class LogCompaction {
 
   private LogCompaction() {}
 
+  /** Reporting the latest snapshot again can reduce the number of retained entries. */
   public static void taken(CoreState state, Input.SnapshotTaken taken) {
     RaftLog log = state.log();
-    if (taken.meta().index() <= log.snapshotIndex()) {
-      return; // the node already has a snapshot that is at least as new
+    if (taken.meta().index() < log.snapshotIndex()) {
+      return; // the node already has a newer snapshot
     }
     long first = log.firstIndex();
     log.compact(taken.meta(), taken.retainFrom(), taken.retainedBytes());

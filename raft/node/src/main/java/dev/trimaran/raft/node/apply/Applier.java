@@ -94,7 +94,7 @@ public final class Applier implements Poller {
   private final List<Long> sequences = new ArrayList<>();
   private long entriesSinceSnapshot;
   private long bytesSinceSnapshot;
-  private boolean writingSnapshot;
+  private volatile boolean writingSnapshot;
 
   /**
    * The pending requests to take a snapshot, oldest first. The snapshot that is currently being
@@ -171,6 +171,11 @@ public final class Applier implements Poller {
         restore(retry);
       }
     });
+  }
+
+  /** Returns whether a snapshot has been captured and is not yet durable. Thread-safe. */
+  public boolean isWritingSnapshot() {
+    return writingSnapshot;
   }
 
   /** Requests a new snapshot and completes the future with its index. Thread-safe. */

@@ -11,6 +11,7 @@ import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Proposal;
+import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.model.View;
@@ -64,7 +65,9 @@ public final class Driver implements Poller {
       EntryFeed feed,
       @Nullable LogRepair repair,
       PeerRequests peerRequests,
-      Admission admission) {}
+      Admission admission,
+      LogMemory logMemory,
+      FrameMemory frameMemory) {}
 
   private static final int SPACE_CHECK_TICKS = 50;
 
@@ -90,6 +93,10 @@ public final class Driver implements Poller {
   private boolean roleChanged;
   private @Nullable NodeId knownLeader;
   private long knownTerm;
+
+  /** The last snapshot that was requested in order to free memory. */
+  private CompletableFuture<Long> earlySnapshot = CompletableFuture.completedFuture(0L);
+
   private volatile boolean lowOnSpace;
   private volatile View view;
 
@@ -232,7 +239,9 @@ public final class Driver implements Poller {
   void onSnapshotTaken(SnapshotMeta meta, long from, long retainedBytes) {
     reportApplied();
     if (meta.index() <= reportedApplied) {
-      step(new Input.SnapshotTaken(meta, from, retainedBytes));
+      long first = Math.max(from, components.logMemory().retainFrom(meta.index()));
+      step(new Input.SnapshotTaken(meta, first, retainedBytes));
+      components.logMemory().update(core.view(), components.wal().bufferBytes());
     }
   }
 
@@ -257,6 +266,7 @@ public final class Driver implements Poller {
   }
 
   private void onReceived(Event.Received onReceived) {
+    components.frameMemory().release(onReceived.bytes());
     NodeId from = onReceived.from();
     Admission admission = components.admission();
     if (!admission.shouldAccept(from, onReceived.storage(), onReceived.frame())) {
@@ -268,7 +278,7 @@ public final class Driver implements Poller {
           // A node that is low on disk space declines a leadership transfer.
           boolean declined = lowOnSpace && message instanceof Message.TimeoutNow;
           if (admission.shouldDeliver(from, message) && !declined) {
-            step(new Input.Received(from, message));
+            deliver(from, message);
           }
         }
       }
@@ -283,6 +293,37 @@ public final class Driver implements Poller {
       case Frame.EntriesWanted ignored -> repair(from, onReceived.frame());
       case Frame.EntriesFound ignored -> repair(from, onReceived.frame());
     }
+  }
+
+  /** Passes a message to the core, except for the entries and proposals that do not fit. */
+  private void deliver(NodeId from, Message message) {
+    if (message instanceof Message.ForwardedProposals forwarded) {
+      List<Proposal> accepted = admit(from, forwarded.proposals());
+      if (!accepted.isEmpty()) {
+        step(new Input.Received(from, new Message.ForwardedProposals(message.term(), accepted)));
+      }
+    } else if (!(message instanceof Message.AppendRequest request)
+        || request.entries().isEmpty()
+        || components.logMemory().acceptsEntries(view)) {
+      step(new Input.Received(from, message));
+    }
+  }
+
+  /** Rejects the proposals for which a leader's log has no room, and returns the others. */
+  private List<Proposal> admit(NodeId origin, List<Proposal> proposals) {
+    NodeId self = view.self();
+    if (!self.equals(knownLeader)) {
+      return proposals;
+    }
+    LogMemory.Admitted admitted = components.logMemory().admit(view, proposals);
+    List<Long> ids = admitted.refusedIds();
+    if (origin.equals(self)) {
+      context.proposals().onRejected(ids, Refusal.OVERLOADED);
+    } else if (!ids.isEmpty()) {
+      var refusal = new Message.ProposalsRefused(knownTerm, ids, Refusal.OVERLOADED, self);
+      components.outbound().add(origin, refusal);
+    }
+    return admitted.accepted();
   }
 
   private void repair(NodeId from, Frame frame) {
@@ -341,6 +382,7 @@ public final class Driver implements Poller {
     }
     context.proposals().tick(knownLeader != null);
     context.reads().tick();
+    freeMemory();
     memberChanges.expire(context.world().clock().nanoTime());
     components.peerRequests().tick();
     if (components.repair() != null) {
@@ -368,10 +410,29 @@ public final class Driver implements Poller {
     }
   }
 
+  private void freeMemory() {
+    components.frameMemory().tick();
+    components.logMemory().updateTarget();
+    // A snapshot fails if the disk is full, so the next attempt waits for the check of the space.
+    boolean mayStart =
+        earlySnapshot.isCompletedExceptionally()
+            ? ticks % SPACE_CHECK_TICKS == 1
+            : earlySnapshot.isDone();
+    if (mayStart
+        && !components.applier().isWritingSnapshot()
+        && components.logMemory().needsSnapshot(view)) {
+      earlySnapshot = new CompletableFuture<>();
+      components.applier().takeSnapshot(earlySnapshot);
+    }
+  }
+
   private void propose() {
     List<Proposal> proposals = context.proposals().takeNext();
     while (!proposals.isEmpty()) {
-      step(new Input.Proposed(proposals));
+      List<Proposal> accepted = admit(view.self(), proposals);
+      if (!accepted.isEmpty()) {
+        step(new Input.Proposed(accepted));
+      }
       proposals = context.proposals().takeNext();
     }
     long read = context.reads().takeNext();
@@ -394,6 +455,7 @@ public final class Driver implements Poller {
     // Publish the view first, so that any entry visible in the state machine can also be read from
     // the log.
     view = core.view();
+    components.logMemory().update(view, components.wal().bufferBytes());
     boolean alone =
         view.role() == Role.LEADER && view.followers().isEmpty() && view.configuration().single();
     if (alone != (aloneSince != Long.MAX_VALUE)) {
@@ -428,7 +490,10 @@ public final class Driver implements Poller {
 
   private void execute(Effect effect) {
     switch (effect) {
-      case Effect.Persist e -> components.wal().append(e.sequence(), e.hardState(), e.entries());
+      case Effect.Persist e -> {
+        components.logMemory().appended(e.entries());
+        components.wal().append(e.sequence(), e.hardState(), e.entries());
+      }
       case Effect.Send e -> components.outbound().add(e.to(), e.message());
       case Effect.Apply e -> toApply.addAll(e.entries());
       case Effect.ReadReady e -> readReady(e.id(), e.index());

@@ -3,6 +3,9 @@ package dev.trimaran.raft.node.driver;
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.memory.AccountedLoops;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
@@ -80,11 +83,14 @@ public final class NodeRuntime {
   private final GracefulShutdown shutdown;
   private final Driver driver;
   private final Healer healer;
+  private final LogMemory logMemory;
+  private final FrameMemory frameMemory;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final AtomicLong framesDropped = new AtomicLong();
   private final List<Loops.Loop> loops = new ArrayList<>();
 
-  private NodeRuntime(NodeContext context, Application application) throws IOException {
+  private NodeRuntime(NodeContext context, Application application, MemoryAccount memory)
+      throws IOException {
     this.context = context;
     NodeSettings config = context.config();
     World world = context.world();
@@ -128,13 +134,24 @@ public final class NodeRuntime {
             new MemberFile(
                 world.disk(), config.identity(), member.stored(), context.inbox(), this::stop),
             admissionContext(world, config));
+    this.logMemory = new LogMemory(memory, stored.restored().entries());
+    this.frameMemory = new FrameMemory(memory, config.raft().electionTicks());
     Outbound outbound = new Outbound(world.network(), codec);
     this.driver =
         new Driver(
             context,
             core,
             new Driver.Components(
-                wal, outbound, applier, snapshots, feed, repair, peerRequests, admission),
+                wal,
+                outbound,
+                applier,
+                snapshots,
+                feed,
+                repair,
+                peerRequests,
+                admission,
+                logMemory,
+                frameMemory),
             shutdown,
             new StartupSync(
                 world.disk(), stored.log().tail().end(), context.inbox()::wake, this::stop));
@@ -204,18 +221,19 @@ public final class NodeRuntime {
   /** Starts a node from the state on its disk. */
   public static NodeRuntime start(World world, NodeSettings config, Application application)
       throws IOException {
+    MemoryAccount memory = AccountedLoops.accountOf(world);
     Proposals proposals =
         new Proposals(
             world.randomness().nextLong(),
-            config.limits(),
+            config,
             world.clock(),
-            config.raft().electionTicks(),
+            memory.pool(Purpose.PROPOSALS),
             application.failures());
     Inbox<Event> inbox = new Inbox<>(config.limits().inboxCapacity());
     Reads reads = new Reads(config.limits(), world.clock(), application.failures());
     NodeContext context =
         new NodeContext(world, config, inbox, proposals, reads, application.failures());
-    NodeRuntime runtime = new NodeRuntime(context, application);
+    NodeRuntime runtime = new NodeRuntime(context, application, memory);
     View found = runtime.driver.view();
     config
         .logger()
@@ -339,6 +357,8 @@ public final class NodeRuntime {
     wal.close();
     snapshots.close();
     feed.close();
+    logMemory.close();
+    frameMemory.close();
     if (cause == null) {
       stopped.complete(null);
     } else {
@@ -363,14 +383,22 @@ public final class NodeRuntime {
 
     @Override
     public void received(NodeId from, ByteBuffer frame) {
+      int bytes = frame.remaining();
+      if (!frameMemory.admit(bytes)) {
+        framesDropped.incrementAndGet();
+      } else if (!enqueue(from, frame, bytes)) {
+        frameMemory.release(bytes);
+        framesDropped.incrementAndGet();
+      }
+    }
+
+    private boolean enqueue(NodeId from, ByteBuffer frame, int bytes) {
       try {
         Frame decoded = codec.decode(frame);
         long storage = FrameCodec.storageId(frame);
-        if (!context.inbox().offer(new Event.Received(from, storage, decoded))) {
-          framesDropped.incrementAndGet();
-        }
+        return context.inbox().offer(new Event.Received(from, storage, decoded, bytes));
       } catch (DecodeException e) {
-        framesDropped.incrementAndGet();
+        return false;
       }
     }
 

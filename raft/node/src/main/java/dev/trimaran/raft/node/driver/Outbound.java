@@ -49,11 +49,11 @@ final class Outbound {
       if (peer.messages.isEmpty()) {
         continue;
       }
-      for (ByteBuffer frame : codec.encode(peer.messages)) {
+      for (ByteBuffer[] frame : codec.encode(peer.messages)) {
         if (peer.urgent) {
           network.send(entry.getKey(), frame);
         } else {
-          network.sendLater(entry.getKey(), frame);
+          network.sendLater(entry.getKey(), frame[0]); // heartbeats have one part
         }
       }
       peer.messages.clear();

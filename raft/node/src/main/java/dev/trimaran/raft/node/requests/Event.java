@@ -7,7 +7,7 @@ import dev.trimaran.raft.node.wire.Frame;
 public sealed interface Event {
 
   /** A frame from a peer whose data directory has the storage ID {@code storage}. */
-  record Received(NodeId from, long storage, Frame frame) implements Event {}
+  record Received(NodeId from, long storage, Frame frame, int bytes) implements Event {}
 
   /** A hint that a peer is unreachable. */
   record Unreachable(NodeId peer) implements Event {}

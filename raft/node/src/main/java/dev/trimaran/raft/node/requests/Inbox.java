@@ -80,7 +80,8 @@ public final class Inbox<E> implements Executor {
       spare = null;
     }
     int count = batch.size();
-    for (Object item : batch) {
+    for (int i = 0; i < count; i++) {
+      Object item = batch.set(i, lock); // a handled item can be large, and must not stay reachable
       if (item instanceof Runnable task) {
         task.run();
       } else {

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node.requests;
 
+import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.raft.core.model.Proposal;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,15 @@ import org.jspecify.annotations.Nullable;
 /** A proposal that a client of this node has submitted and whose outcome is not yet known. */
 public final class Pending {
 
-  public final byte[] command;
+  /** The objects that track a proposal, and the header of its entry. */
+  private static final int OVERHEAD_BYTES = 256;
+
+  /** The heap that the proposal uses. */
+  final long bytes;
+
+  /** The command, which is replaced by an empty array once {@link #proposal} has a copy. */
+  byte[] command;
+
   public final CompletableFuture<Object> future = new CompletableFuture<>();
   public long sequence;
 
@@ -25,8 +34,12 @@ public final class Pending {
   long lastAttemptTick;
   boolean retryScheduled;
 
+  /** Whether the last rejection came from an overloaded leader. */
+  boolean overloaded;
+
   public Pending(byte[] command) {
     this.command = command;
+    this.bytes = HeapSizes.ofArray(command.length + OVERHEAD_BYTES);
   }
 
   /** Returns whether every attempt was rejected, so that no log can contain the command. */

@@ -1,11 +1,14 @@
 package dev.trimaran.raft.node.requests;
 
 import dev.trimaran.base.Durations;
+import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.node.model.Counter;
 import dev.trimaran.raft.node.model.NodeLimits;
+import dev.trimaran.raft.node.settings.NodeSettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +30,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Proposals {
 
+  /** The maximum size of a command that may use the memory reserve, such as a deletion. */
+  public static final int SMALL_COMMAND_BYTES = 1 << 10;
+
+  /** A proposal that an overloaded leader rejected waits one tick for each of these. */
+  private static final int BYTES_PER_RETRY_TICK = 256 << 10;
+
+  private static final byte[] NO_COMMAND = new byte[0];
   private static final int WINDOW = NodeLimits.MAX_WINDOW;
   private static final int MASK = WINDOW - 1;
   private static final int BATCH_BYTES = 1 << 20;
@@ -35,6 +45,7 @@ public final class Proposals {
   private final NodeLimits limits;
   private final Clock clock;
   private final Failures failures;
+  private final MemoryPool memory;
   private final long retryTicks;
 
   /**
@@ -55,12 +66,13 @@ public final class Proposals {
   private final AtomicLong failed = new AtomicLong();
 
   public Proposals(
-      long session, NodeLimits limits, Clock clock, int electionTicks, Failures failures) {
+      long session, NodeSettings config, Clock clock, MemoryPool memory, Failures failures) {
     this.failures = failures;
     this.session = session;
-    this.limits = limits;
+    this.limits = config.limits();
+    this.memory = memory;
     this.clock = clock;
-    this.retryTicks = 2L * electionTicks;
+    this.retryTicks = 2L * config.raft().electionTicks();
   }
 
   public long session() {
@@ -80,13 +92,26 @@ public final class Proposals {
     return failed.get();
   }
 
-  /** Reserves capacity for a proposal, or returns false if too many are in flight. */
-  public boolean tryReserve() {
-    if (inFlight.incrementAndGet() > limits.maxInFlight()) {
-      inFlight.decrementAndGet();
-      return false;
+  /** Reserves capacity for a proposal. If there is none, fails the proposal and returns false. */
+  public boolean tryReserve(Pending pending) {
+    int count = inFlight.incrementAndGet();
+    String obstacle;
+    if (count > limits.maxInFlight()) {
+      obstacle = limits.maxInFlight() + " proposals are in flight at this node; try again later";
+    } else if (pending.command.length <= SMALL_COMMAND_BYTES
+        ? memory.tryReserveEssential(pending.bytes)
+        : memory.tryReserve(pending.bytes)) {
+      return true;
+    } else {
+      obstacle =
+          "no room for a command of "
+              + pending.command.length
+              + " bytes: "
+              + memory.describeLimit();
     }
-    return true;
+    inFlight.decrementAndGet();
+    pending.future.completeExceptionally(failures.of(Failure.OVERLOADED, obstacle));
+    return false;
   }
 
   /** Adds a proposal for which {@link #tryReserve} has reserved capacity. */
@@ -99,6 +124,7 @@ public final class Proposals {
     pending.sequence = nextSequence++;
     pending.deadlineNanos = clock.nanoTime() + Durations.nanos(limits.proposalTimeout());
     byte[] data = CommandCodec.encode(session, pending.sequence, lowest, pending.command);
+    pending.command = NO_COMMAND;
     pending.proposal = new Proposal(pending.sequence, data);
     slots.set(slot(pending.sequence), pending);
     accepted.add(1);
@@ -125,12 +151,13 @@ public final class Proposals {
     return taken;
   }
 
-  /** Schedules rejected proposals for a retry at the next tick. */
+  /** Schedules rejected proposals for a retry. */
   public void onRejected(List<Long> ids, Refusal cause) {
     for (long id : ids) {
       Pending pending = slots.get(slot(id));
       if (pending != null && pending.sequence == id) {
         pending.rejections++;
+        pending.overloaded = cause == Refusal.OVERLOADED;
         retry(pending);
       }
     }
@@ -163,16 +190,26 @@ public final class Proposals {
         }
       }
     }
-    if (leaderKnown) {
-      for (Pending pending : retries) {
-        pending.retryScheduled = false;
-        if (slots.get(slot(pending.sequence)) == pending) {
-          reproposed.add(1);
-          attempt(pending);
-        }
+    int waiting = 0;
+    for (Pending pending : retries) {
+      if (slots.get(slot(pending.sequence)) != pending) {
+        continue;
       }
-      retries.clear();
+      if (leaderKnown && !isBackingOff(pending)) {
+        pending.retryScheduled = false;
+        reproposed.add(1);
+        attempt(pending);
+      } else {
+        retries.set(waiting++, pending);
+      }
     }
+    retries.subList(waiting, retries.size()).clear();
+  }
+
+  /** Forwarding a large command at every tick would add to the leader's overload. */
+  private boolean isBackingOff(Pending pending) {
+    long delay = Math.min(pending.bytes / BYTES_PER_RETRY_TICK, retryTicks / 4);
+    return pending.overloaded && ticks - pending.lastAttemptTick < delay;
   }
 
   /**
@@ -200,7 +237,7 @@ public final class Proposals {
    * proposal must not be in the {@code slots} array.
    */
   public void fail(Pending pending, Failure reason, String message) {
-    inFlight.decrementAndGet();
+    release(pending);
     fail(pending.future, reason, message);
   }
 
@@ -231,16 +268,25 @@ public final class Proposals {
         return; // later proposals have later deadlines
       }
       if (slots.compareAndSet(slot(sequence), pending, null)) {
-        boolean definite = pending.certainlyNotAppended();
-        fail(
-            pending,
-            definite ? Failure.NO_LEADER : Failure.TIMEOUT,
-            definite
-                ? "no leader accepted the command within " + limits.proposalTimeout()
-                : "the command did not complete within "
-                    + limits.proposalTimeout()
-                    + "; it may still be applied");
+        timeOut(pending);
       }
+    }
+  }
+
+  private void timeOut(Pending pending) {
+    Duration timeout = limits.proposalTimeout();
+    if (!pending.certainlyNotAppended()) {
+      fail(
+          pending,
+          Failure.TIMEOUT,
+          "the command did not complete within " + timeout + "; it may still be applied");
+    } else if (pending.overloaded) {
+      fail(
+          pending,
+          Failure.OVERLOADED,
+          "the leader's log had no room for the command within " + timeout + "; try again later");
+    } else {
+      fail(pending, Failure.NO_LEADER, "no leader accepted the command within " + timeout);
     }
   }
 
@@ -257,8 +303,13 @@ public final class Proposals {
         || !slots.compareAndSet(slot(sequence), pending, null)) {
       return null;
     }
-    inFlight.decrementAndGet();
+    release(pending);
     return pending;
+  }
+
+  private void release(Pending pending) {
+    inFlight.decrementAndGet();
+    memory.release(pending.bytes);
   }
 
   private static int slot(long sequence) {

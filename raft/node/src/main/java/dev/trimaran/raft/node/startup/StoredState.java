@@ -192,8 +192,8 @@ public record StoredState(
       World world, StorageIdentity identity, FoundSnapshot found, Set<PlantedBug> bugs)
       throws IOException {
     SnapshotStore.Stored snapshot = found.intact();
-    RecoveredLog log = Recovery.read(world.disk(), identity);
     SnapshotMeta meta = snapshot == null ? null : snapshot.meta();
+    RecoveredLog log = Recovery.read(world.disk(), identity, meta == null ? 0 : meta.index());
     List<Entry> entries = log.entries();
     requireNoGap(meta, log, found.damaged());
     boolean reset =

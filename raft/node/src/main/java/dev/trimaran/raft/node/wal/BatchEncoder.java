@@ -5,6 +5,7 @@ import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -24,6 +25,12 @@ final class BatchEncoder {
   private int batchStart;
   private int count;
 
+  /** The data of the batch's last entry if it is not in the buffer, otherwise empty. */
+  private byte[] external = EMPTY_PAYLOAD;
+
+  /** The position in the buffer at which {@link #external} belongs. */
+  private int externalAt;
+
   /** Discards the encoded bytes. */
   void clear() {
     if (bytes.length > MAX_RETAINED_BYTES) {
@@ -31,6 +38,7 @@ final class BatchEncoder {
       buffer = ByteBuffer.wrap(bytes);
     }
     buffer.clear();
+    external = EMPTY_PAYLOAD;
     batchStart = 0;
     count = 0;
   }
@@ -63,6 +71,13 @@ final class BatchEncoder {
     frame(Layout.ENTRY, entry.kind().ordinal(), entry.index(), entry.term(), entry.data());
   }
 
+  /** Adds the last entry of a batch without copying its data. See {@link #takeParts}. */
+  void externalEntry(Entry entry) {
+    frameHeader(Layout.ENTRY, entry.kind().ordinal(), entry.index(), entry.term(), entry.data());
+    external = entry.data();
+    externalAt = buffer.position();
+  }
+
   void reset(SnapshotMeta meta) {
     frame(Layout.RESET, 0, meta.index(), meta.term(), EMPTY_PAYLOAD);
   }
@@ -73,12 +88,16 @@ final class BatchEncoder {
 
   /** Returns the size of the current batch so far. */
   int batchBytes() {
-    return buffer.position() - batchStart;
+    return encodedBytes() - batchStart;
   }
 
   /** Returns the number of bytes encoded since {@link #clear}. */
   int encodedBytes() {
-    return buffer.position();
+    return buffer.position() + external.length;
+  }
+
+  int capacity() {
+    return bytes.length;
   }
 
   /** Returns a copy of the encoded bytes. */
@@ -88,20 +107,21 @@ final class BatchEncoder {
 
   /** Finishes the batch and returns its CRC. */
   int finish() {
-    int end = batchStart + Layout.aligned(batchBytes());
+    int end = batchStart + Layout.aligned(batchBytes()) - external.length;
     ensureCapacity(end - buffer.position());
     while (buffer.position() < end) {
       buffer.put((byte) 0);
     }
     buffer.putInt(
-        batchStart + Layout.BATCH_LENGTH_OFFSET, end - batchStart - Layout.BATCH_HEADER_BYTES);
+        batchStart + Layout.BATCH_LENGTH_OFFSET, batchBytes() - Layout.BATCH_HEADER_BYTES);
     buffer.putInt(batchStart + Layout.BATCH_COUNT_OFFSET, count);
     crc.reset();
     crc.update(bytes, batchStart, Layout.BATCH_CRC_OFFSET);
-    crc.update(
-        bytes,
-        batchStart + Layout.BATCH_HEADER_BYTES,
-        end - batchStart - Layout.BATCH_HEADER_BYTES);
+    int frames = batchStart + Layout.BATCH_HEADER_BYTES;
+    int split = external.length == 0 ? end : externalAt;
+    crc.update(bytes, frames, split - frames);
+    crc.update(external);
+    crc.update(bytes, split, end - split);
     int value = (int) crc.getValue();
     buffer.putInt(batchStart + Layout.BATCH_CRC_OFFSET, value);
     return value;
@@ -112,12 +132,28 @@ final class BatchEncoder {
     return buffer.duplicate().flip();
   }
 
+  /** Returns views of the encoded bytes including any external data, and releases that data. */
+  List<ByteBuffer> takeParts() {
+    if (external.length == 0) {
+      return List.of(encoded());
+    }
+    ByteBuffer data = ByteBuffer.wrap(external);
+    external = EMPTY_PAYLOAD;
+    return List.of(encoded().limit(externalAt), data, encoded().position(externalAt));
+  }
+
   static int frameBytes(Entry entry) {
     return Layout.FRAME_HEADER_BYTES + entry.data().length;
   }
 
   private void frame(byte kind, int entryKind, long index, long term, byte[] payload) {
     ensureCapacity(Layout.FRAME_HEADER_BYTES + payload.length + Layout.ALIGNMENT);
+    frameHeader(kind, entryKind, index, term, payload);
+    buffer.put(payload);
+  }
+
+  private void frameHeader(byte kind, int entryKind, long index, long term, byte[] payload) {
+    ensureCapacity(Layout.FRAME_HEADER_BYTES);
     int start = buffer.position();
     buffer
         .put(kind)
@@ -126,14 +162,14 @@ final class BatchEncoder {
         .putInt(payload.length)
         .putInt(0)
         .putLong(index)
-        .putLong(term)
-        .put(payload);
+        .putLong(term);
     crc.reset();
     crc.update(bytes, start, Layout.FRAME_CRC_OFFSET);
     crc.update(
         bytes,
         start + Layout.FRAME_INDEX_OFFSET,
         buffer.position() - start - Layout.FRAME_INDEX_OFFSET);
+    crc.update(payload);
     buffer.putInt(start + Layout.FRAME_CRC_OFFSET, (int) crc.getValue());
     count++;
   }

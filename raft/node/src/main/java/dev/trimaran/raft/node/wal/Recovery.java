@@ -39,7 +39,7 @@ public final class Recovery {
   private final Disk disk;
   private final StorageIdentity identity;
   private final @Nullable KeptLog kept;
-  private final Replay replay = new Replay();
+  private final Replay replay;
   private final List<Segment> sealed = new ArrayList<>();
   private long sequence = 1;
   private long sealPosition;
@@ -54,7 +54,8 @@ public final class Recovery {
 
   private @Nullable DamagedFileException corruptTail;
 
-  private Recovery(Disk disk, StorageIdentity identity, @Nullable KeptLog kept) {
+  private Recovery(Disk disk, StorageIdentity identity, @Nullable KeptLog kept, long from) {
+    this.replay = new Replay(from);
     this.disk = disk;
     this.identity = identity;
     this.kept = kept;
@@ -68,7 +69,13 @@ public final class Recovery {
    * @throws IOException if the disk fails
    */
   public static RecoveredLog read(Disk disk, StorageIdentity identity) throws IOException {
-    return new Recovery(disk, identity, null).run(0);
+    return read(disk, identity, 0);
+  }
+
+  /** Like {@link #read(Disk, StorageIdentity)}, but may omit the entries before {@code from}. */
+  public static RecoveredLog read(Disk disk, StorageIdentity identity, long from)
+      throws IOException {
+    return new Recovery(disk, identity, null, from).run(from);
   }
 
   /**
@@ -83,14 +90,14 @@ public final class Recovery {
    */
   public static RecoveredLog readKept(Disk disk, StorageIdentity identity, long from)
       throws IOException {
-    return new Recovery(disk, identity, new KeptLog()).run(from);
+    return new Recovery(disk, identity, new KeptLog(), from).run(from);
   }
 
   /** Reads a full segment and returns its seal and sparse index. This method blocks. */
   static Reindexed reindex(Disk disk, StorageIdentity identity, SegmentHeader header, DiskFile file)
       throws IOException {
     KeptLog standaloneLog = new KeptLog();
-    Recovery reading = new Recovery(disk, identity, standaloneLog);
+    Recovery reading = new Recovery(disk, identity, standaloneLog, Long.MAX_VALUE);
     UsedSegment segment = new UsedSegment(header, Layout.path(header.number()));
     reading.checkContinuity(segment, true);
     return reading.sealOf(standaloneLog, reading.segment(segment, file, false));

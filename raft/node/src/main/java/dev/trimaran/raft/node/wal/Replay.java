@@ -19,6 +19,16 @@ final class Replay {
 
   private static final EntryKind[] KINDS = EntryKind.values();
 
+  /** A segment can be much larger than the log that a running node keeps in memory. */
+  private static final long MAX_COVERED_BYTES = 4 << 20;
+
+  private static final int ENTRY_OVERHEAD_BYTES = 64;
+
+  private final long firstNeeded;
+
+  /** The size of the unneeded entries that have been read since entries were last discarded. */
+  private long coveredBytes;
+
   private final CRC32C crc = new CRC32C();
   private final ArrayList<Entry> entries = new ArrayList<>();
   private HardState hardState = HardState.INITIAL;
@@ -33,6 +43,11 @@ final class Replay {
   private long segmentMaxIndex;
   private boolean sealed;
   private boolean fromNewerRelease;
+
+  /** Of the entries before {@code firstNeeded}, which a snapshot covers, only the last are kept. */
+  Replay(long firstNeeded) {
+    this.firstNeeded = firstNeeded;
+  }
 
   /** Sets the term and vote after recovery has skipped a segment instead of replaying it. */
   void resume(HardState state) {
@@ -155,6 +170,27 @@ final class Replay {
       entries.subList((int) keep, entries.size()).clear();
     }
     entries.add(entry);
+    if (entry.index() <= firstNeeded) {
+      coveredBytes += heapBytes(entry);
+      if (coveredBytes > MAX_COVERED_BYTES / 2) {
+        discardCovered();
+      }
+    }
     return null;
+  }
+
+  private void discardCovered() {
+    int first = entries.size() - 1;
+    long bytes = heapBytes(entries.getLast());
+    while (first > 0 && bytes + heapBytes(entries.get(first - 1)) <= MAX_COVERED_BYTES / 2) {
+      first--;
+      bytes += heapBytes(entries.get(first));
+    }
+    entries.subList(0, first).clear();
+    coveredBytes = 0;
+  }
+
+  private static long heapBytes(Entry entry) {
+    return (long) entry.data().length + ENTRY_OVERHEAD_BYTES;
   }
 }

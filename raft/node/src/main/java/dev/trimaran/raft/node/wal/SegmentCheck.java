@@ -50,7 +50,7 @@ final class SegmentCheck implements FileCheck {
     long start = position;
     SegmentHeader verified = header == null ? readHeader() : header;
     while (!sealed && position < limit && position - start < STEP_BYTES) {
-      SegmentReader.Batch batch = reader.batch(position, verified.salt());
+      SegmentReader.Batch batch = reader.verify(position, verified.salt());
       if (batch == null || batch.sequence() != sequence) {
         throw new DamagedFileException(file.path(), position, "a batch is unreadable");
       }

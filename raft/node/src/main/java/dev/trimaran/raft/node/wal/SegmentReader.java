@@ -61,6 +61,15 @@ final class SegmentReader {
    * @return the batch, or null if there is no valid batch at that position
    */
   @Nullable Batch batch(long position, long salt) throws IOException {
+    return batch(position, salt, Integer.MAX_VALUE);
+  }
+
+  /** Like {@link #batch}, but reads a large batch in pieces, and returns only its first piece. */
+  @Nullable Batch verify(long position, long salt) throws IOException {
+    return batch(position, salt, readAheadBytes);
+  }
+
+  private @Nullable Batch batch(long position, long salt, int pieceBytes) throws IOException {
     if (position + Layout.BATCH_HEADER_BYTES > size) {
       return null;
     }
@@ -71,12 +80,19 @@ final class SegmentReader {
     if (header.getLong(start) != salt || end > size || length % Layout.ALIGNMENT != 0) {
       return null;
     }
-    ByteBuffer batchBytes = view(position, (int) (end - position));
+    ByteBuffer batchBytes = view(position, (int) Math.min(end - position, pieceBytes));
     start = batchBytes.position();
     int stored = batchBytes.getInt(start + Layout.BATCH_CRC_OFFSET);
     crc.reset();
     crc.update(batchBytes.duplicate().limit(start + Layout.BATCH_CRC_OFFSET));
     crc.update(batchBytes.duplicate().position(start + Layout.BATCH_HEADER_BYTES));
+    if (end - position > pieceBytes) {
+      for (long at = position + pieceBytes; at < end; at += pieceBytes) {
+        crc.update(view(at, (int) Math.min(end - at, pieceBytes)));
+      }
+      batchBytes = view(position, pieceBytes);
+      start = batchBytes.position();
+    }
     if ((int) crc.getValue() != stored) {
       return null;
     }

@@ -10,6 +10,7 @@ import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.model.SyncTimes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -47,6 +48,9 @@ public final class Wal {
 
   /** A write that only repeats the term and vote. */
   private record Touch(Runnable onDurable) implements Item {}
+
+  /** An entry that is larger than this and than a batch is written without a copy. */
+  private static final int MAX_COPIED_BYTES = 256 << 10;
 
   private final Executor loop;
   private final Clock clock;
@@ -208,6 +212,11 @@ public final class Wal {
     return preallocated.blocked() || segments.lowOnSpace();
   }
 
+  /** Returns the size of the buffer in which batches are encoded. */
+  public int bufferBytes() {
+    return encoder.capacity();
+  }
+
   public SyncTimes syncTimes() {
     return syncTimes;
   }
@@ -325,7 +334,11 @@ public final class Wal {
         return false;
       }
       segments.recordEntry(entry.index(), encoder.encodedBytes());
-      encoder.entry(entry);
+      if (entry.data().length > Math.max(config.maxBatchBytes(), MAX_COPIED_BYTES)) {
+        encoder.externalEntry(entry); // the batch is full now
+      } else {
+        encoder.entry(entry);
+      }
       batchHasEntry = true;
       encodedEntries++;
     }
@@ -350,7 +363,13 @@ public final class Wal {
     long number = segments.nextNumber() - 1;
     Segments.IndexUpdate positions = segments.advance(encoder.encodedBytes());
     long started = clock.nanoTime();
-    file.write(position, encoder.encoded(), this::checkFailure);
+    for (ByteBuffer part : encoder.takeParts()) {
+      int length = part.remaining();
+      if (length > 0) {
+        file.write(position, part, this::checkFailure);
+      }
+      position += length;
+    }
     file.sync(failure ->
         loop.execute(() -> {
           if (failure != null) {

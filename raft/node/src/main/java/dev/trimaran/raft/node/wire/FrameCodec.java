@@ -70,25 +70,24 @@ public final class FrameCodec {
     storageId = newStorage;
   }
 
-  /** Encodes messages in order, starting a new frame after about 1 MiB. */
-  public List<ByteBuffer> encode(List<Message> messages) {
-    List<ByteBuffer> frames = new ArrayList<>(1);
-    Encoder out = null;
-    int count = 0;
-    for (Message message : messages) {
-      if (out == null) {
-        out = header(MESSAGES, BASE_CAPACITY_BYTES + size(message));
-        count = 0;
+  /**
+   * Encodes messages in order, starting a new frame after about 1 MiB. Returns the parts of each
+   * frame, which share large arrays with the messages.
+   */
+  public List<ByteBuffer[]> encode(List<Message> messages) {
+    List<ByteBuffer[]> frames = new ArrayList<>(1);
+    for (int next = 0; next < messages.size(); ) {
+      var out = new GatheringEncoder(BASE_CAPACITY_BYTES + copiedBytes(messages.get(next)));
+      header(MESSAGES, out);
+      int first = next;
+      while (next < messages.size()
+          && next - first < MAX_MESSAGES
+          && out.frameBytes() < TARGET_FRAME_BYTES) {
+        MessageEncoder.encode(messages.get(next++), out);
       }
-      MessageEncoder.encode(message, out);
-      count++;
-      if (out.size() >= TARGET_FRAME_BYTES || count == MAX_MESSAGES) {
-        frames.add(out.toBuffer().putShort(COUNT_OFFSET, (short) count));
-        out = null;
-      }
-    }
-    if (out != null) {
-      frames.add(out.toBuffer().putShort(COUNT_OFFSET, (short) count));
+      ByteBuffer[] parts = out.parts();
+      parts[0].putShort(COUNT_OFFSET, (short) (next - first));
+      frames.add(parts);
     }
     return frames;
   }
@@ -235,17 +234,23 @@ public final class FrameCodec {
     return new Frame.Messages(messages);
   }
 
-  private static int size(Message message) {
+  private static int copiedBytes(Message message) {
     return switch (message) {
-      case Message.AppendRequest append -> size(append.entries());
-      case Message.ForwardedProposals forwarded -> {
+      case Message.AppendRequest append -> {
         int bytes = 0;
-        for (var proposal : forwarded.proposals()) {
-          bytes += Long.BYTES + Integer.BYTES + proposal.data().length;
+        for (Entry entry : append.entries()) {
+          bytes += MessageEncoder.ENTRY_HEADER_BYTES + GatheringEncoder.copiedBytes(entry.data());
         }
         yield bytes;
       }
-      case Message.SnapshotChunk chunk -> chunk.data().length;
+      case Message.ForwardedProposals forwarded -> {
+        int bytes = 0;
+        for (var proposal : forwarded.proposals()) {
+          bytes += Long.BYTES + Integer.BYTES + GatheringEncoder.copiedBytes(proposal.data());
+        }
+        yield bytes;
+      }
+      case Message.SnapshotChunk chunk -> GatheringEncoder.copiedBytes(chunk.data());
       default -> BASE_CAPACITY_BYTES;
     };
   }
@@ -260,6 +265,10 @@ public final class FrameCodec {
 
   /** Starts a frame whose two bytes of message count are zero. */
   private Encoder header(int kind, int capacity) {
-    return new Encoder(capacity).u8(VERSION).u8(kind).u8(0).u8(0).i64(group).i64(storageId);
+    return header(kind, new Encoder(capacity));
+  }
+
+  private Encoder header(int kind, Encoder out) {
+    return out.u8(VERSION).u8(kind).u8(0).u8(0).i64(group).i64(storageId);
   }
 }

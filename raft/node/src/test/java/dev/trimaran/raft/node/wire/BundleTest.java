@@ -21,7 +21,8 @@ class BundleTest {
   private static ByteBuffer bundle(int groups) {
     List<ByteBuffer> frames = new ArrayList<>();
     for (int group = 1; group <= groups; group++) {
-      frames.addAll(new FrameCodec(group, 5).encode(List.of(new Message.TimeoutNow(group))));
+      frames.add(
+          new FrameCodec(group, 5).encode(List.of(new Message.TimeoutNow(group))).getFirst()[0]);
     }
     ByteBuffer whole = ByteBuffer.allocate(10_000);
     for (ByteBuffer part : Bundle.of(frames)) {

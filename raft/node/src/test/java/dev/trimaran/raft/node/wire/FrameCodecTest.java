@@ -16,6 +16,7 @@ import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -70,7 +71,8 @@ class FrameCodecTest {
 
   @Test
   void everyMessageComesBack() throws DecodeException {
-    List<ByteBuffer> frames = codec.encode(everyMessage());
+    List<ByteBuffer> frames =
+        codec.encode(everyMessage()).stream().map(FrameCodecTest::join).toList();
     assertThat(frames).hasSize(1);
     assertThat(decoded(frames))
         .usingRecursiveFieldByFieldElementComparator()
@@ -87,7 +89,7 @@ class FrameCodecTest {
         new Message.AppendRequest(
             1, 0, 0, List.of(new Entry(1, 1, EntryKind.COMMAND, new byte[3 << 20])), 0, 0));
     messages.add(new Message.TimeoutNow(1));
-    List<ByteBuffer> frames = codec.encode(messages);
+    List<ByteBuffer> frames = codec.encode(messages).stream().map(FrameCodecTest::join).toList();
     assertThat(frames).hasSizeBetween(2, 6);
     assertThat(decoded(frames)).hasSize(70_002);
   }
@@ -126,7 +128,7 @@ class FrameCodecTest {
 
   @Test
   void anotherGroupOrVersionIsRefused() {
-    ByteBuffer frame = codec.encode(List.of(new Message.TimeoutNow(1))).getFirst();
+    ByteBuffer frame = codec.encode(List.of(new Message.TimeoutNow(1))).getFirst()[0];
     assertThatThrownBy(() -> new FrameCodec(2, 5).decode(frame.duplicate()))
         .hasMessageContaining("group 1");
     frame.put(0, (byte) 9);
@@ -135,7 +137,7 @@ class FrameCodecTest {
 
   @Test
   void everyCutIsRefused() {
-    ByteBuffer frame = codec.encode(everyMessage()).getFirst();
+    ByteBuffer frame = join(codec.encode(everyMessage()).getFirst());
     for (int length = 0; length < frame.limit(); length++) {
       ByteBuffer cut = frame.duplicate().limit(length);
       assertThatThrownBy(() -> codec.decode(cut)).isInstanceOf(DecodeException.class);
@@ -152,7 +154,7 @@ class FrameCodecTest {
   @Tag("slow")
   void corruptInputIsDecodedOrRejectedAsMalformed(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
-    ByteBuffer sound = codec.encode(everyMessage()).getFirst();
+    ByteBuffer sound = join(codec.encode(everyMessage()).getFirst());
     int refused = 0;
     for (int round = 0; round < 200_000; round++) {
       ByteBuffer noise = ByteBuffer.allocate(sound.limit()).put(sound.duplicate()).flip();
@@ -166,5 +168,31 @@ class FrameCodecTest {
       }
     }
     assertThat(refused).isGreaterThan(10_000);
+  }
+
+  @Test
+  void aFrameSharesLargeEntriesInsteadOfCopyingThem() throws DecodeException {
+    byte[] large = new byte[100_000];
+    Arrays.fill(large, (byte) 7);
+    List<Entry> entries =
+        List.of(
+            new Entry(1, 1, EntryKind.COMMAND, large),
+            new Entry(2, 1, EntryKind.COMMAND, new byte[] {9}));
+
+    ByteBuffer[] parts =
+        codec.encode(List.of(new Message.AppendRequest(1, 0, 0, entries, 0, 0))).getFirst();
+
+    assertThat(parts[1].array()).isSameAs(large);
+    assertThat(parts[0].capacity()).isLessThan(1000);
+    var frame = (Frame.Messages) codec.decode(join(parts));
+    assertThat(((Message.AppendRequest) frame.messages().getFirst()).entries())
+        .extracting(Entry::data)
+        .containsExactly(large, new byte[] {9});
+  }
+
+  private static ByteBuffer join(ByteBuffer[] parts) {
+    var frame = ByteBuffer.allocate(Arrays.stream(parts).mapToInt(ByteBuffer::remaining).sum());
+    Arrays.stream(parts).map(ByteBuffer::duplicate).forEach(frame::put);
+    return frame.flip();
   }
 }
