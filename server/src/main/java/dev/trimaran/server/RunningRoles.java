@@ -27,9 +27,13 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The running roles of one server: key-value store, cache and event store. */
 public final class RunningRoles implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
   private @Nullable CacheServer cache;
   private @Nullable RaftHost host;
@@ -112,6 +116,7 @@ public final class RunningRoles implements AutoCloseable {
     RaftHost opened = config.runsRaftGroup() ? RaftHost.open(config, tls, instruments) : null;
     host = opened;
     MemoryAccount memory = opened == null ? NodeMemory.account(config) : opened.memory();
+    NodeMemory.warning(config.roles(), memory.plan().heapBytes()).ifPresent(LOG::warn);
     metrics.add(new MemoryMetrics(memory));
     if (opened != null) {
       membershipEnded = opened.ended();
