@@ -1,6 +1,7 @@
 package dev.trimaran.server.memory;
 
 import dev.trimaran.server.memory.eventdata.EventDataBook;
+import dev.trimaran.server.memory.events.EventsBook;
 import dev.trimaran.server.memory.model.RecipeBook;
 import dev.trimaran.server.memory.model.Target;
 import dev.trimaran.server.memory.redis.RedisBook;
@@ -24,7 +25,7 @@ final class Books {
 
     // gateway, dashboard
 
-    // events
+    books.put("events", new EventsBook(target));
 
     books.put("event-data", new EventDataBook(target));
 
