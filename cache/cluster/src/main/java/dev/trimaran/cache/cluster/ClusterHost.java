@@ -7,7 +7,11 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
  * The buffers that the shell lends to a cluster node. Log records and replies are written to them
  * directly, because an effect object for each command would be too slow.
  */
-public interface ClusterHost extends Storage, DataFiles {
+public interface ClusterHost {
+
+  Storage storage();
+
+  DataFiles files();
 
   /** Returns whether anyone can derive the configured hash seed, for lack of a cluster secret. */
   boolean isHashSeedPublic();

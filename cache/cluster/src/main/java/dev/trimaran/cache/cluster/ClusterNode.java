@@ -74,7 +74,8 @@ public final class ClusterNode {
     Store store = parts.store();
     peers = new Peers(effects, settings.facts().bus(), settings.rules());
     RoutedEngine routed = engine.routed();
-    replicaStore = new ReplicaStore(store.vnodes(), routed, host, settings.rules().backlogBytes());
+    replicaStore =
+        new ReplicaStore(store.vnodes(), routed, host.storage(), settings.rules().backlogBytes());
 
     lifecycle = new NodeLifecycle(this, effects, peers, host, randomness.nextLong());
     primaries =
@@ -151,6 +152,10 @@ public final class ClusterNode {
 
   NodeSettings settings() {
     return settings;
+  }
+
+  boolean hasUnsavedReplicas() {
+    return receiver.saves().hasUnsaved();
   }
 
   boolean isController() {
@@ -383,6 +388,9 @@ public final class ClusterNode {
     boolean hasMore = true;
     for (int pass = 0; pass < MAX_PASSES && hasMore; pass++) {
       receiver.flush();
+      if (receiver.saves().pollNewUnsaved()) {
+        lifecycle.step(true); // Proposes the mark before a primary can propose a new set.
+      }
       primaries.flush();
       hasMore = router.flush();
       primaries.flush();

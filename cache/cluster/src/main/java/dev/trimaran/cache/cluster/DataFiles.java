@@ -22,6 +22,9 @@ public interface DataFiles {
   /** Returns whether the loaded files contained every write that the node had acknowledged. */
   boolean wereCurrentAtStart();
 
+  /** Records that no shard depends on writes that the loaded files may have lacked. */
+  void markCurrent();
+
   /**
    * Continues in new files, and moves the existing files to a directory of their own instead of
    * deleting them. This is not an effect, because it must precede the next log record.

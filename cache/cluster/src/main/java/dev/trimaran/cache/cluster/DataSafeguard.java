@@ -1,5 +1,7 @@
 package dev.trimaran.cache.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.replication.Replica;
@@ -8,13 +10,18 @@ import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.FailoverRecords.Abandoned;
 import dev.trimaran.cache.cluster.table.FailoverRecords.Mark;
+import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.store.VNodeStore;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,7 +35,8 @@ import java.util.stream.Stream;
  *   <li>If the cluster has continued without writes that this node has, the node sets its files
  *       aside. Otherwise the next resync would erase the only copy of those writes.
  *   <li>If a virtual node reopens from files that may have lagged behind, the node warns. No other
- *       node knows how this node's previous process ended.
+ *       node knows how this node's previous process ended. The node stores that doubt across
+ *       restarts, until no in-sync replica set names an earlier incarnation of it.
  *   <li>A node that has discarded damaged files acts as if it were down, until no in-sync replica
  *       set names an earlier incarnation of it. Otherwise it would report empty replicas, and a
  *       virtual node whose other replicas are damaged too would reopen empty without an operator's
@@ -44,11 +52,15 @@ final class DataSafeguard {
   private final ReplicaStore replicaStore;
   private final VNodeStore store;
   private final DataFiles files;
+  private final BooleanSupplier hasUnsavedReplicas;
   private final Notices notices;
   private final Consumer<TableCommand> proposals;
 
   /** The replicas from lagging files that have not been in an in-sync replica set since. */
   private final BitSet unverified = new BitSet();
+
+  /** The rows, by virtual node, that still name an incarnation whose files may have lagged. */
+  private final Map<Integer, Row> inherited = new TreeMap<>();
 
   /** The entries that this node has acted on, and that the table still contains. */
   private Set<Abandoned> processed = Set.of();
@@ -63,6 +75,7 @@ final class DataSafeguard {
       Notices notices,
       Consumer<TableCommand> proposals) {
     replicaStore = node.replicaStore();
+    hasUnsavedReplicas = node::hasUnsavedReplicas;
     store = node.parts().store().vnodes();
     this.peers = peers;
     this.files = files;
@@ -112,6 +125,7 @@ final class DataSafeguard {
     for (int vnode = 0; vnode < store.slots().vnodes() && !files.wereCurrentAtStart(); vnode++) {
       Replica replica = replicaStore.of(vnode);
       unverified.set(vnode, replica.isComplete() && replica.last() > ReplicaStore.OWN_DATA);
+      inherited.put(vnode, Row.FIRST);
     }
   }
 
@@ -119,6 +133,7 @@ final class DataSafeguard {
   void tableChanged() {
     setAsideAbandonedData();
     warnOfLaggingFiles();
+    followInheritedRows();
   }
 
   /** Proposes the updates that the table still lacks. Called periodically. */
@@ -136,11 +151,17 @@ final class DataSafeguard {
     if (!files.mayHaveData()) {
       return Set.of(Mark.DISKLESS);
     }
-    return switch (files.logAtStart()) {
-      case NONE -> Set.of();
-      case UNSYNCED -> Set.of(Mark.LOGGED);
-      case SYNCED -> Set.of(Mark.LOGGED, Mark.SYNCED);
-    };
+    Set<Mark> marks = EnumSet.noneOf(Mark.class);
+    if (files.logAtStart() != DataFiles.Log.NONE) {
+      marks.add(Mark.LOGGED);
+    }
+    if (files.logAtStart() == DataFiles.Log.SYNCED && files.wereCurrentAtStart()) {
+      marks.add(Mark.SYNCED);
+    }
+    if (hasUnsavedReplicas.getAsBoolean()) {
+      marks.add(Mark.UNSAVED);
+    }
+    return marks;
   }
 
   private void setAsideAbandonedData() {
@@ -197,5 +218,38 @@ final class DataSafeguard {
               + " reopen from this node's files, which were not saved when the node last stopped,"
               + " so more recent writes may be lost");
     }
+  }
+
+  /**
+   * With three replicas, a write can be acknowledged without the node from which a shard reopens.
+   * That node knows of no loss if its own files were current, so this node warns.
+   */
+  private void followInheritedRows() {
+    List<Integer> reopened = new ArrayList<>();
+    for (int vnode : List.copyOf(inherited.keySet())) {
+      Row before = requireNonNull(inherited.remove(vnode));
+      Row row = peers.table().row(vnode);
+      if (row.inSync().stream().anyMatch(this::isEarlierIncarnation)) {
+        inherited.put(vnode, row);
+      } else if (before.toFence() > 1
+          && !before.inSync().contains(row.primary())
+          && !row.primary().equals(peers.self())) {
+        reopened.add(vnode);
+      }
+    }
+    if (!reopened.isEmpty()) {
+      notices.warn(
+          "shards "
+              + Notices.ranges(reopened)
+              + " reopen from another node's files. This node's files were not saved when it last"
+              + " stopped, so recent writes that the other node had not received may be lost");
+    }
+    if (inherited.isEmpty()) {
+      files.markCurrent();
+    }
+  }
+
+  private boolean isEarlierIncarnation(Member member) {
+    return member.node().equals(peers.self().node()) && !member.equals(peers.self());
   }
 }

@@ -59,7 +59,7 @@ final class HashSeed {
     if (self == null || !self.facts().hasPrivateSeed() || store.hasPrivateSeed()) {
       return true;
     }
-    if (!host.isTakingSnapshot()) {
+    if (!host.storage().isTakingSnapshot()) {
       store.usePrivateSeed(peers.table().id());
     }
     return store.hasPrivateSeed();

@@ -69,7 +69,7 @@ final class NodeLifecycle {
     this.peers = peers;
     this.nonce = nonce;
     data = new DataAdmission(node, effects, peers, node.replicaStore(), this::propose);
-    safeguard = new DataSafeguard(node, peers, host, effects, this::propose);
+    safeguard = new DataSafeguard(node, peers, host.files(), effects, this::propose);
     hashSeed = new HashSeed(node, host, peers);
   }
 

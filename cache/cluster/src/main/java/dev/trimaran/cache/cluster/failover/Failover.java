@@ -59,7 +59,8 @@ import org.jspecify.annotations.Nullable;
  *       all.
  *   <li>Wait much longer for a silent node, unless the present replicas are known to have every
  *       acknowledged write. Its memory may have survived a pause or partition. Files that may lag
- *       must not shorten this wait, or persistence would be less safe than none.
+ *       must not shorten this wait, or persistence would be less safe than none. No files shorten
+ *       the wait for an in-sync replica.
  *   <li>In a new cluster, wait for the founding nodes, because one of them may bring data.
  * </ol>
  */
@@ -309,13 +310,20 @@ final class Failover {
       needed = 1;
     }
     if (present.stream().filter(this::hasLostNothing).count() >= needed) {
-      return Evidence.CERTAIN;
+      return needsMemoryOfSilentMember(present, absent) ? Evidence.LIKELY : Evidence.CERTAIN;
     }
     // An old snapshot counts only if no other member could have a better replica.
     boolean isRecent =
         absent.stream().noneMatch(this::wasInSync)
             || !present.stream().allMatch(this::isOldSnapshot);
     return present.size() >= needed && isRecent ? Evidence.LIKELY : Evidence.INSUFFICIENT;
+  }
+
+  /** Rule 8. Even a synced log lacks writes if it was restored from an older copy. */
+  private boolean needsMemoryOfSilentMember(List<Member> present, List<Member> absent) {
+    return present.stream().filter(row.inSync()::contains).count() < row.toFence()
+        && absent.stream().anyMatch(member -> row.inSync().contains(member) && isSilent(member))
+        && !peers.rules().has(ClusterBug.FILES_COUNT_AS_CURRENT);
   }
 
   private boolean hasLostNothing(Member member) {

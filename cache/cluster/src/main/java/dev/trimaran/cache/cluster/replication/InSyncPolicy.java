@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Remove members that are stopping. If the set would fall below {@code min-copies}, they stay
  *       until their replacement is in sync, so that no write is rejected in between.
  *   <li>Add one wanted member that has caught up.
- *   <li>Remove surplus members, but only when all wanted members are in sync, so that a move never
- *       reduces redundancy. A member that cannot write is removed even if nobody replaces it,
- *       because its files are about to fall behind.
+ *   <li>Remove surplus members, but only when all wanted members are in sync and saved, so that a
+ *       move never reduces redundancy. A member that cannot write is removed even if nobody
+ *       replaces it, because its files are about to fall behind.
  *   <li>Hand the primary role over to the preferred member. A primary that is stopping or leaving
  *       takes any wanted member that is in sync. Otherwise it waits for the preferred member, so
  *       that clients are redirected only once.
@@ -89,7 +89,9 @@ final class InSyncPolicy {
     if (!set.containsAll(wanted) || !wanted.contains(peers.self())) {
       return null;
     }
-    boolean isComplete = wanted.size() >= peers.table().planned(primary.vnode()).size();
+    boolean isComplete =
+        wanted.size() >= peers.table().planned(primary.vnode()).size()
+            && !ReplicaSaves.isAnyUnsaved(peers, wanted);
     List<Member> needed =
         set.stream()
             .filter(member -> wanted.contains(member) || (!isComplete && isWritable(member)))

@@ -6,6 +6,7 @@ import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.FailoverRecords.Mark;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *       block the virtual node. This is safe while the row still names it, because it then has
  *       every acknowledged write. It does the same before the positions of its epoch run out.
  *   <li>A replica is dropped only when it is outside the in-sync replica set and this primary is
- *       serving. It might otherwise be the only replica of some write.
+ *       serving. It might otherwise be the only replica of some write. It also stays while it may
+ *       be the only saved replica; see {@link ReplicaSaves}.
  * </ol>
  */
 final class Reconfiguration {
@@ -149,7 +151,10 @@ final class Reconfiguration {
     }
     for (Member member : admissions.releasing(primary.vnode())) {
       Peer peer = peers.of(member);
-      if (peer != null && mayDrop(primary, peer)) {
+      // The peer needs the memory, so one saved replica is enough.
+      if (peer != null
+          && mayDrop(primary, peer)
+          && !inSync.stream().allMatch(each -> Mark.UNSAVED.isOn(peers.table(), each))) {
         streams.drop(primary, peer);
         admissions.decided(primary.vnode(), member, Message.Verdict.DECLINE);
       }
@@ -160,6 +165,7 @@ final class Reconfiguration {
   void offered(Primary primary, Peer from) {
     List<Member> inSync = primary.row().inSync();
     if (mayDrop(primary, from)
+        && !ReplicaSaves.isAnyUnsaved(peers, inSync)
         && inSync.size() >= peers.table().planned(primary.vnode()).size()
         && inSync.containsAll(redundancy.wanted(primary))) {
       streams.drop(primary, from);

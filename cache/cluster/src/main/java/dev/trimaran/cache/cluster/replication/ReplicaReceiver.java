@@ -48,6 +48,8 @@ public final class ReplicaReceiver implements Link.Listener {
   private final Notices notices;
   private final VNodeStore store;
   private final ReplicaReports reports;
+  private final ReplicaSaves saves;
+  private final ResyncLog resyncLog;
   private final SequencedSet<Replica> comparing = new LinkedHashSet<>();
   private boolean loading = true;
 
@@ -57,7 +59,13 @@ public final class ReplicaReceiver implements Link.Listener {
     this.primaries = primaries;
     this.notices = notices;
     store = replicas.store;
-    reports = new ReplicaReports(peers, replicas);
+    saves = new ReplicaSaves(peers, replicas);
+    reports = new ReplicaReports(peers, replicas, saves);
+    resyncLog = new ResyncLog(notices);
+  }
+
+  public ReplicaSaves saves() {
+    return saves;
   }
 
   /** Starts to accept streams and to report replicas, after the files have been read. */
@@ -116,6 +124,9 @@ public final class ReplicaReceiver implements Link.Listener {
       replica.follow(from, epoch);
     }
     replica.probed(stamp, expected.token(), peers.now());
+    if (expected.token() == ReplicaProgress.NO_TOKEN) {
+      saves.catchingUp(replica);
+    }
     reports.acknowledge(from, replica);
   }
 
@@ -125,6 +136,9 @@ public final class ReplicaReceiver implements Link.Listener {
         replica.interrupt();
       }
     } else if (isUnit ? acceptsUnits(replica) : replica.isResyncing()) {
+      if (!isUnit) {
+        resyncLog.received(record.length(), peers.now());
+      }
       try {
         replicas.applyAndLog(record);
       } catch (CommandException failure) {
@@ -153,9 +167,7 @@ public final class ReplicaReceiver implements Link.Listener {
     switch (message) {
       case StreamMessage.Compare compare -> {
         replica.interrupt();
-        if (!replicas.storage.isTakingSnapshot()
-            && !store.isFarOverLimit()
-            && replicas.storage.diskState() != DiskState.FULL) {
+        if (prepareResync(replica)) {
           replica.startComparing(
               new RangeChecksums(store, replica.vnode(), compare.token(), hasOtherRanges));
           comparing.add(replica);
@@ -178,6 +190,8 @@ public final class ReplicaReceiver implements Link.Listener {
       case StreamMessage.End end -> { // Rule 4.
         if (replica.isResyncing() && end.version() == replica.last()) {
           replicas.end(replica);
+          saves.resynced(replica);
+          resyncLog.completed();
         }
         replica.interrupt();
       }
@@ -193,6 +207,17 @@ public final class ReplicaReceiver implements Link.Listener {
       }
       case StreamMessage.Verify verify -> verify(replica, verify);
     }
+  }
+
+  /** Returns whether a resync may start now. Otherwise the primary asks again. */
+  private boolean prepareResync(Replica replica) {
+    if (store.isFarOverLimit()
+        || replicas.storage.isOverflowing()
+        || replicas.storage.diskState() == DiskState.FULL) {
+      return false;
+    }
+    boolean isAllowed = saves.prepareResync(replica);
+    return isAllowed && !replicas.storage.isTakingSnapshot();
   }
 
   // Anti-entropy and read repair. Neither finds anything unless memory or code is faulty.
@@ -276,6 +301,8 @@ public final class ReplicaReceiver implements Link.Listener {
 
   public void tick() {
     if (!loading) {
+      saves.tick();
+      resyncLog.tick(peers.now());
       reports.tick();
     }
   }

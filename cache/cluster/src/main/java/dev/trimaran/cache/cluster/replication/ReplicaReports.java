@@ -30,12 +30,14 @@ final class ReplicaReports {
   private final Peers peers;
   private final ReplicaStore replicas;
   private final VNodeStore store;
+  private final ReplicaSaves saves;
   private final Map<Peer, BitSet> toAcknowledge = new LinkedHashMap<>();
   private long reportedMissingMs;
   private long offeredMs;
   private long reportedDiskMs;
 
-  ReplicaReports(Peers peers, ReplicaStore replicas) {
+  ReplicaReports(Peers peers, ReplicaStore replicas, ReplicaSaves saves) {
+    this.saves = saves;
     this.peers = peers;
     this.replicas = replicas;
     store = replicas.store;
@@ -64,7 +66,7 @@ final class ReplicaReports {
       for (int vnode = vnodes.nextSetBit(0); vnode >= 0; vnode = vnodes.nextSetBit(vnode + 1)) {
         Replica replica = replicas.of(vnode);
         if (replica.primary() == primary) {
-          progress.add(replica.acknowledgement());
+          progress.add(saves.acknowledgement(replica));
         }
       }
       primary.send(
@@ -135,7 +137,8 @@ final class ReplicaReports {
       boolean isUnused =
           replica.last() != 0
               && !peers.isInSync(replica.vnode())
-              && peers.now() - replica.probedMs() > peers.rules().requestTimeoutMs();
+              && peers.now() - replica.probedMs() > peers.rules().requestTimeoutMs()
+              && !ReplicaSaves.isAnyUnsaved(peers, peers.table().row(replica.vnode()).inSync());
       if (isUnused && primary != null && !primary.isLost() && left-- > 0) {
         primary.send(new Message.Unused(replica.vnode()));
       }

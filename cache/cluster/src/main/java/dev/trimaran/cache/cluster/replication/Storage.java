@@ -36,4 +36,16 @@ public interface Storage {
    * kept. A failed test starts a sync.
    */
   @Nullable BooleanSupplier syncBarrier();
+
+  /**
+   * Returns a test of whether the records appended so far are in a snapshot or a synced log. It
+   * also passes if the node is configured to keep neither.
+   */
+  BooleanSupplier saveBarrier();
+
+  /** Starts the snapshot that {@link #saveBarrier} needs, if that is possible now. */
+  void save();
+
+  /** Cancels a snapshot that {@link #save} has started, if it would delay a resync. */
+  void cancelSave();
 }

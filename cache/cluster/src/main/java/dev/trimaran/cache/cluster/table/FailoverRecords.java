@@ -38,8 +38,10 @@ public final class FailoverRecords {
     DISKLESS("user failover diskless"),
     /** The node started from an append-only log, which lacks at most the last seconds. */
     LOGGED("user failover logged"),
-    /** The node started from a log that is synced before each acknowledgement. */
-    SYNCED("user failover synced");
+    /** The node started from an intact log that was synced before each acknowledgement. */
+    SYNCED("user failover synced"),
+    /** The node has joined in-sync replica sets with replicas that it has not saved yet. */
+    UNSAVED("user failover unsaved");
 
     private final String key;
 

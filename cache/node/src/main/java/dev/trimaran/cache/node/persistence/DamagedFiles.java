@@ -2,7 +2,6 @@ package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.base.port.DiskFile;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,6 +27,7 @@ public record DamagedFiles(Disk disk) {
    * @param onProgress called for each stored request
    */
   public void verifyOrMoveAside(Runnable onProgress) throws IOException {
+    Recovery.announce(disk, "verifying");
     try {
       Recovery.Recovered found =
           Recovery.read(disk, (timeMs, database, request) -> onProgress.run());
@@ -45,18 +45,12 @@ public record DamagedFiles(Disk disk) {
   /** A node that stopped cleanly has no torn write, so an unreadable end of its log is damage. */
   private void requireCompleteAfterCleanStop(Recovery.Recovered found) throws IOException {
     Recovery.Log last = found.log();
-    if (last == null || last.sealed() || !new CleanStopMarker(disk).exists()) {
-      return;
-    }
-    String name = Layout.log(last.generation());
-    DiskFile file = disk.open(name, Disk.IoQueue.BULK);
-    try {
-      if (file.size() > last.end()) {
-        throw new DamagedFileException(
-            disk, name, last.end(), "a frame is unreadable, although the node stopped cleanly");
-      }
-    } finally {
-      file.close();
+    if (last != null && found.isTorn() && Marker.cleanStop(disk).exists()) {
+      throw new DamagedFileException(
+          disk,
+          Layout.log(last.generation()),
+          last.end(),
+          "a frame is unreadable, although the node stopped cleanly");
     }
   }
 

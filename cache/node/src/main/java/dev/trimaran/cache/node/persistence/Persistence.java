@@ -3,7 +3,6 @@ package dev.trimaran.cache.node.persistence;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFullException;
-import dev.trimaran.cache.cluster.DataFiles;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
@@ -29,17 +28,12 @@ public final class Persistence {
 
   private static final Logger LOG = LoggerFactory.getLogger(Persistence.class);
 
-  /**
-   * Writes are rejected when free disk space falls below this reserve. The reserve leaves room for
-   * two kinds of log entry: writes that arrive before the free space is next checked, and key
-   * expirations, which continue even while writes are rejected.
-   */
-  private static final long RESERVE_BYTES = 64L << 20;
-
   private final Disk disk;
   private final SnapshotSource source;
   private final Clock clock;
   private final AppendLog log;
+  private final FileHistory history;
+  private final FreeSpace freeSpace;
   private final SnapshotRun run;
   private final ObsoleteFiles obsoleteFiles;
   private final SnapshotSchedule schedule = new SnapshotSchedule();
@@ -51,16 +45,17 @@ public final class Persistence {
   private long changesAtStart;
   private boolean hasBase = true;
   private int flushes;
-  private boolean full;
+
   private boolean snapshotLackedSpace;
   private long earlierBytes;
   private SnapshotStats saved;
   private Runnable onSaved = () -> {};
   private boolean imported;
   private boolean skipsUnsupported;
-  private DataFiles.Log logAtStart = DataFiles.Log.NONE;
   private boolean isSnapshotRequested;
-  private @Nullable CleanStopMarker cleanStop;
+
+  /** Whether {@link #saveReplicas} has started the latest snapshot, so that no client awaits it. */
+  private boolean isForReplicas;
 
   /**
    * The number of cluster records so far, at the start of the running snapshot, and in the last
@@ -90,6 +85,8 @@ public final class Persistence {
     this.disk = disk;
     this.durability = durability;
     this.source = source;
+    this.history = new FileHistory(disk);
+    this.freeSpace = new FreeSpace(disk);
     this.clock = context.clock();
     this.log =
         new AppendLog(
@@ -116,14 +113,12 @@ public final class Persistence {
    */
   public void start(Replayer replayer) throws IOException {
     long startNanos = clock.nanoTime();
+    Recovery.announce(disk, "loading");
     Recovery.Recovered found = Recovery.read(disk, replayer);
     generation = found.generation();
     highest = found.highest();
     obsoleteFiles.abandoned().load();
-    if (found.log() != null && durability.appendOnly()) {
-      boolean syncs = durability.sync() == SyncPolicy.ALWAYS;
-      logAtStart = syncs ? DataFiles.Log.SYNCED : DataFiles.Log.UNSYNCED;
-    }
+    history.loaded(found, durability);
     obsoleteFiles.delete(found.obsolete());
     if (generation > 0) {
       LOG.info(
@@ -275,6 +270,37 @@ public final class Persistence {
     return () -> log.isOpen() && hasBase && log.ensureSynced(requests);
   }
 
+  /** Returns a test of whether the cluster records so far are on disk, if any are meant to be. */
+  public BooleanSupplier saveBarrier() {
+    long count = records;
+    BooleanSupplier isSynced = syncBarrier();
+    // With this policy, an acknowledgement already waits for the sync.
+    boolean syncsAlways = log.isOpen() && hasBase && durability.sync() == SyncPolicy.ALWAYS;
+    return () -> syncsAlways || !isConfigured() || savedRecords >= count || isSynced.getAsBoolean();
+  }
+
+  /** Starts a snapshot for {@link #saveBarrier}. Any other snapshot replaces it. */
+  public void saveReplicas() {
+    if (!durability.appendOnly()
+        && !run.isActive()
+        && SnapshotSchedule.mayTry(saved, clock.currentTimeMillis())) {
+      LOG.info("this node has received replicas: starting a snapshot");
+      isForReplicas = snapshot();
+    }
+  }
+
+  /** Cancels the running snapshot if {@link #saveReplicas} has started it. */
+  public void cancelReplicaSave() {
+    if (isForReplicas) {
+      isForReplicas = false;
+      run.cancel();
+    }
+  }
+
+  private boolean isConfigured() {
+    return durability.appendOnly() || !durability.savePoints().isEmpty();
+  }
+
   public SnapshotStats saved() {
     return saved;
   }
@@ -302,6 +328,7 @@ public final class Persistence {
    */
   public void appendOnly(boolean on) {
     durability = new Durability(on, durability.sync(), durability.savePoints());
+    history.configured(durability, on || log.isOpen());
     beginLog();
     if (!on) {
       endLog(() -> {});
@@ -356,6 +383,7 @@ public final class Persistence {
 
   public void sync(SyncPolicy policy) {
     durability = new Durability(durability.appendOnly(), policy, durability.savePoints());
+    history.configured(durability, durability.appendOnly());
     log.policy(policy);
   }
 
@@ -368,6 +396,7 @@ public final class Persistence {
    * log file. Returns false if a snapshot is already running.
    */
   public boolean snapshot() {
+    cancelReplicaSave();
     if (run.isActive()) {
       return false;
     }
@@ -406,7 +435,7 @@ public final class Persistence {
 
   /** Returns whether logging is enabled and the disk is almost full. */
   public boolean isAlmostFull() {
-    return full && log.isOpen();
+    return freeSpace.isLow() && log.isOpen();
   }
 
   /** Returns whether the disk is full, so that logged requests are being held in memory. */
@@ -429,20 +458,6 @@ public final class Persistence {
     return snapshotLackedSpace;
   }
 
-  private void checkFreeSpace() {
-    try {
-      boolean before = full;
-      full = disk.usableBytes() < RESERVE_BYTES;
-      if (full && !before && log.isOpen()) {
-        LOG.error("the disk is almost full: writes are rejected until space is freed");
-      } else if (before && !full && log.isOpen()) {
-        LOG.info("the disk has enough free space again");
-      }
-    } catch (IOException e) {
-      LOG.warn("cannot determine the free disk space", e);
-    }
-  }
-
   /**
    * Returns whether anything has changed since the last successful snapshot started, or since
    * startup.
@@ -457,8 +472,7 @@ public final class Persistence {
    */
   public boolean hasUnsavedChanges() {
     boolean isLogged = log.isOpen() && hasBase;
-    boolean isConfigured = durability.appendOnly() || !durability.savePoints().isEmpty();
-    return isConfigured && !isLogged && hasChanged();
+    return isConfigured() && !isLogged && hasChanged();
   }
 
   /**
@@ -467,7 +481,7 @@ public final class Persistence {
    */
   public void everySecond() {
     log.everySecond();
-    checkFreeSpace();
+    freeSpace.check(log.isOpen());
     long now = clock.currentTimeMillis();
     // Each attempt on a full disk would open another log file.
     if (run.isActive() || log.isFull() || !SnapshotSchedule.mayTry(saved, now)) {
@@ -486,21 +500,11 @@ public final class Persistence {
 
   /** Returns whether data files exist, or the current configuration will create some. */
   public boolean mayHaveData() {
-    return highest > 0 || imported || durability.appendOnly() || !durability.savePoints().isEmpty();
+    return highest > 0 || imported || isConfigured();
   }
 
-  /**
-   * Makes {@link #close} record whether everything was saved. Returns whether the files that {@link
-   * #start} has read contained every acknowledged write.
-   */
-  public boolean trackCleanStops() {
-    cleanStop = new CleanStopMarker(disk);
-    return cleanStop.take() || logAtStart == DataFiles.Log.SYNCED;
-  }
-
-  /** Returns the kind of log that {@link #start} has read. */
-  public DataFiles.Log logAtStart() {
-    return logAtStart;
+  public FileHistory history() {
+    return history;
   }
 
   /**
@@ -522,13 +526,12 @@ public final class Persistence {
   public void close(Runnable done, Consumer<Throwable> onFailure) {
     run.abandon("the node is shutting down");
     boolean isSaved = highest > 0 && ((log.isOpen() && hasBase) || !hasChanged());
-    CleanStopMarker marker = isSaved ? cleanStop : null;
     log.close(failure -> {
       if (failure != null) {
         onFailure.accept(failure);
       }
-      if (failure == null && marker != null) {
-        marker.write(done);
+      if (failure == null && isSaved) {
+        history.stoppedCleanly(done);
       } else {
         done.run();
       }

@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Restores the cache at startup by reading the latest snapshot and the logs that follow it. A torn
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Recovery {
 
+  private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+  private static final long MIN_ANNOUNCED_BYTES = 8 << 20;
+
   /**
    * The result of recovery.
    *
@@ -34,6 +39,7 @@ final class Recovery {
    * @param snapshotBytes the size of the snapshot
    * @param requests the number of requests replayed from logs
    * @param obsolete the files that are no longer needed
+   * @param isTorn whether unreadable bytes follow the last intact frame of the last log
    */
   record Recovered(
       long generation,
@@ -42,7 +48,8 @@ final class Recovery {
       long snapshot,
       long snapshotBytes,
       long requests,
-      List<String> obsolete) {
+      List<String> obsolete,
+      boolean isTorn) {
 
     /** Returns the last log, or null if there is none. */
     @Nullable Log log() {
@@ -75,6 +82,7 @@ final class Recovery {
   private final List<String> obsolete = new ArrayList<>();
   private long requests;
   private long highest;
+  private boolean isTorn;
 
   private Recovery(Disk disk, Replayer target, BooleanSupplier wantsMore) {
     this.wantsMore = wantsMore;
@@ -116,7 +124,8 @@ final class Recovery {
         from,
         snapshot == null ? 0 : snapshot.bytes(),
         requests,
-        List.copyOf(obsolete));
+        List.copyOf(obsolete),
+        isTorn);
   }
 
   private void listFiles() throws IOException {
@@ -133,6 +142,24 @@ final class Recovery {
       } else {
         obsolete.add(name);
       }
+    }
+  }
+
+  /** Logs that an activity starts, if the files are so large that it takes long. */
+  static void announce(Disk disk, String activity) throws IOException {
+    long bytes = 0;
+    for (String name : disk.list("")) {
+      if (Layout.generation(name) != Long.MAX_VALUE && !name.endsWith(".tmp")) {
+        DiskFile file = disk.open(name, Disk.IoQueue.BULK);
+        try {
+          bytes += file.size();
+        } finally {
+          file.close();
+        }
+      }
+    }
+    if (bytes >= MIN_ANNOUNCED_BYTES) {
+      LOG.info("{} {} MiB of the cache's snapshots and logs", activity, bytes >> 20);
     }
   }
 
@@ -202,6 +229,7 @@ final class Recovery {
         read.add(last);
         if (!last.sealed()) {
           checkTail(name, last.end(), reader);
+          isTorn = file.size() > last.end();
         }
       } finally {
         file.close();

@@ -105,11 +105,16 @@ final class SnapshotRun {
     boolean due = invalidated && walk != null;
     invalidated = false;
     if (due) {
-      abandoning = true;
-      abandon("a database was flushed or swapped during the snapshot");
-      abandoning = false;
+      cancel();
       listener.invalidated();
     }
+  }
+
+  /** Aborts the running snapshot, if any, without reporting a failure. */
+  void cancel() {
+    abandoning = true;
+    abandon("the snapshot was canceled");
+    abandoning = false;
   }
 
   private void scheduleSlice() {

@@ -6,11 +6,13 @@ import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.cluster.ClusterHost;
 import dev.trimaran.cache.cluster.ClusterNode;
+import dev.trimaran.cache.cluster.DataFiles;
 import dev.trimaran.cache.cluster.RingView;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.DiskState;
 import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Input;
+import dev.trimaran.cache.cluster.replication.Storage;
 import dev.trimaran.cache.cluster.routing.ConnectedClient;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.core.engine.CacheEngine;
@@ -48,7 +50,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,22 +86,19 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private final long startNanos;
   private final BusPort bus;
   private final ClusterNode node;
+  private final ClusterStorage storage = new ClusterStorage(() -> parts().engine());
   private final ArrayDeque<Input.Received> inbox = new ArrayDeque<>();
   private final Runnable flush = this::flush;
   private final Runnable tick = this::tick;
   private final CompletableFuture<Void> leftCluster = new CompletableFuture<>();
 
   private List<Effect.Send> awaitingDurability = new ArrayList<>();
-  private @Nullable Persistence persistence;
   private @Nullable TextFiles files;
   private @Nullable DamagedFiles damaged;
   private @Nullable Client lastClient;
 
   private boolean flushScheduled;
-  private boolean awaitsLog;
   private boolean closed;
-  private boolean filesWereCurrent;
-  private boolean hasDiscardedFiles;
   private volatile long statusMs;
   private long statusTableVersion;
   private volatile RingStatus status =
@@ -185,9 +183,10 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
       if (setup.node().shape().copies() > 1) {
         damaged.verifyOrMoveAside(share);
       }
-      hasDiscardedFiles = damaged.exist();
+      storage.discarded(damaged.exist() ? damaged : null);
     }
     from.start(replayer(check, share));
+    from.history().track(from.durability());
   }
 
   /** Returns an action that runs {@code yieldToLoop} at most once per tick. */
@@ -220,8 +219,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   @Override
   public void loaded(@Nullable Persistence active) {
-    persistence = active;
-    filesWereCurrent = active != null && active.trackCleanStops();
+    storage.attach(active);
     runOnNode(() -> step(new Input.Loaded()));
   }
 
@@ -307,7 +305,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     if (!awaitingDurability.isEmpty()) {
       List<Effect.Send> frames = awaitingDurability;
       awaitingDurability = new ArrayList<>();
-      boolean wasFull = diskState() == DiskState.FULL;
+      boolean wasFull = storage.diskState() == DiskState.FULL;
       context.whenDurable().execute(() -> sendNow(frames, wasFull));
     }
     bus.flush();
@@ -316,7 +314,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   }
 
   private void sendNow(List<Effect.Send> frames, boolean wasFull) {
-    if (!wasFull && diskState() == DiskState.FULL) {
+    if (!wasFull && storage.diskState() == DiskState.FULL) {
       // These acknowledgements would confirm the records that the disk has just rejected.
       frames.removeIf(each -> each.channel() == Bus.Channel.ACKNOWLEDGEMENTS);
     }
@@ -488,27 +486,13 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   }
 
   @Override
-  public void append(byte[] bytes, int offset, int length) {
-    if (persistence != null) {
-      persistence.appendRecord(bytes, offset, length);
-    }
+  public Storage storage() {
+    return storage;
   }
 
   @Override
-  public DiskState diskState() {
-    return DiskStates.of(persistence, parts().engine());
-  }
-
-  @Override
-  public long appended() {
-    return persistence == null ? 0 : persistence.appended();
-  }
-
-  @Override
-  public boolean isLogged(long records) {
-    boolean isLogged = persistence == null || persistence.isLogged(records);
-    awaitsLog |= !isLogged;
-    return isLogged;
+  public DataFiles files() {
+    return storage;
   }
 
   /**
@@ -517,64 +501,9 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
    */
   @Override
   public long logChanged(Persistence log) {
-    if (awaitsLog) {
-      awaitsLog = false;
+    if (storage.pollAwaitsLog()) {
       flushSoon();
     }
     return log.isFull() ? log.appended() : log.durable();
-  }
-
-  @Override
-  public boolean isOverflowing() {
-    return persistence != null && persistence.isOverflowing();
-  }
-
-  @Override
-  public boolean mayHaveData() {
-    return persistence != null && persistence.mayHaveData();
-  }
-
-  @Override
-  public Log logAtStart() {
-    return persistence == null ? Log.NONE : persistence.logAtStart();
-  }
-
-  @Override
-  public boolean wereCurrentAtStart() {
-    return filesWereCurrent;
-  }
-
-  @Override
-  public @Nullable String setAside() {
-    return persistence == null ? null : persistence.setAside();
-  }
-
-  @Override
-  public @Nullable String discardedFiles() {
-    return hasDiscardedFiles ? requireNonNull(damaged).path() : null;
-  }
-
-  @Override
-  public void deleteDiscardedFiles() {
-    hasDiscardedFiles = false;
-    requireNonNull(damaged).delete();
-  }
-
-  @Override
-  public @Nullable BooleanSupplier syncBarrier() {
-    Persistence active = persistence;
-    return active != null && active.durability().appendOnly() ? active.syncBarrier() : null;
-  }
-
-  @Override
-  public boolean isTakingSnapshot() {
-    return persistence != null && persistence.isWalking();
-  }
-
-  @Override
-  public void replaced() {
-    if (persistence != null) {
-      persistence.databasesReplaced();
-    }
   }
 }

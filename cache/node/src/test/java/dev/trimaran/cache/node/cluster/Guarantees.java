@@ -75,11 +75,18 @@ final class Guarantees {
    * @param setSize the number of in-sync replicas when the write was acknowledged
    */
   static boolean mustSurvive(RecoverySequence sequence, int setSize) {
-    long damaged = sequence.failures().stream().filter(f -> f.fault() == Fault.DAMAGE).count();
+    long damaged = sequence.failures().stream().filter(f -> f.fault().damagesFiles()).count();
     boolean isSingleFailure =
         sequence.failures().size() == 1 && sequence.secondFault() == SecondFault.NONE;
-    return (isSingleFailure && setSize > 1)
-        || (sequence.setup().storage() == Storage.ALWAYS && damaged <= setSize / 2);
+    if (isSingleFailure && setSize > 1) {
+      return true;
+    }
+    // A node cannot tell these faults from a crash, so it counts as back with its data.
+    boolean isDamageHidden =
+        sequence.has(Fault.DAMAGED_LOG_END) || sequence.has(Fault.OLD_DIRECTORY);
+    return sequence.setup().storage() == Storage.ALWAYS
+        && damaged <= setSize / 2
+        && !isDamageHidden;
   }
 
   /**

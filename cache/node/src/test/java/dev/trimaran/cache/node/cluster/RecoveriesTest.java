@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Failure;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Fault;
+import dev.trimaran.cache.node.cluster.RecoverySequence.Move;
 import dev.trimaran.cache.node.cluster.RecoverySequence.SecondFault;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Setup;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Storage;
@@ -42,7 +43,7 @@ final class RecoveriesTest {
   @Test
   @Tag("slow")
   void aLargerSampleKeepsTheGuarantees() {
-    play(Integer.getInteger("recovery.first", 0), Integer.getInteger("recovery.step", 251));
+    play(Integer.getInteger("recovery.first", 0), Integer.getInteger("recovery.step", 397));
   }
 
   static Stream<Arguments> plantedBugs() {
@@ -76,6 +77,37 @@ final class RecoveriesTest {
     RecoveryRun.play(sequence, Set.of());
     assertThatThrownBy(() -> RecoveryRun.play(sequence, Set.of(bug)))
         .hasMessageContaining("lost: although");
+  }
+
+  static Stream<RecoverySequence> movesStopsAndDamagedLogs() {
+    var bothLosePower = List.of(new Failure(1, Fault.POWER_LOSS), new Failure(0, Fault.POWER_LOSS));
+    var synced = new Setup(2, 1, Storage.ALWAYS, false);
+    var logEnd = new Failure(1, Fault.DAMAGED_LOG_END);
+    var primaryPauses = new Failure(0, Fault.PAUSE);
+    return Stream.of(
+        late(new Setup(2, 1, Storage.SNAPSHOTS, false, Move.ALL), bothLosePower, SecondFault.NONE),
+        late(
+            new Setup(2, 1, Storage.SNAPSHOTS, false),
+            bothLosePower,
+            SecondFault.FIRST_TO_RETURN_RESTARTS),
+        late(synced, List.of(logEnd, primaryPauses), SecondFault.NONE),
+        late(synced, List.of(new Failure(1, Fault.OLD_DIRECTORY), primaryPauses), SecondFault.NONE),
+        late(
+            synced,
+            List.of(logEnd, bothLosePower.getLast()),
+            SecondFault.FIRST_TO_RETURN_RESTARTS));
+  }
+
+  private static RecoverySequence late(Setup setup, List<Failure> failures, SecondFault second) {
+    return new RecoverySequence(setup, failures, true, 0, second);
+  }
+
+  @ParameterizedTest
+  @MethodSource("movesStopsAndDamagedLogs")
+  @Tag("slow")
+  void aSelectedSequenceKeepsTheGuarantees(RecoverySequence sequence) {
+    assertThat(ALL).contains(sequence);
+    RecoveryRun.play(sequence, Set.of());
   }
 
   /** A step that is a prime number varies every dimension. */

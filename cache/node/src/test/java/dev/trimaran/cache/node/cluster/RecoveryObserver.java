@@ -239,8 +239,16 @@ final class RecoveryObserver {
     }
   }
 
-  /** Fails unless the guarantees allow that the write is gone. All nodes must have returned. */
-  void checkLoss() {
+  boolean hasWrite(String name) {
+    return requireNonNull(nodes.get(name)).hasWrite;
+  }
+
+  /**
+   * Fails unless the guarantees allow that the write is gone. All nodes must have returned.
+   *
+   * @param isUndetectable whether the files that lack the write show no sign of that
+   */
+  void checkLoss(boolean isUndetectable) {
     if (givenUp == null) {
       throw new AssertionError("lost: although every primary had the write");
     }
@@ -250,6 +258,12 @@ final class RecoveryObserver {
         throw new AssertionError("lost: although " + node.name() + " had the write in " + givenUp);
       }
     }
+    if (!isUndetectable) {
+      checkWarning();
+    }
+  }
+
+  void checkWarning() {
     if (cluster.warnings().stream().noneMatch(line -> line.matches(".*(may be|data is) lost.*"))) {
       throw new AssertionError("lost: without a warning in " + givenUp);
     }

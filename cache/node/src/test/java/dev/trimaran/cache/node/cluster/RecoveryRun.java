@@ -8,9 +8,9 @@ import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.Row;
-import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Failure;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Fault;
+import dev.trimaran.cache.node.cluster.RecoverySequence.Move;
 import dev.trimaran.cache.node.cluster.RecoverySequence.SecondFault;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Setup;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Storage;
@@ -34,9 +34,12 @@ final class RecoveryRun {
     KEPT,
     /** No node has the write, or the guarantees allow the cluster to stop waiting for it. */
     LOST,
-    /** Damaged files keep the shard closed until an operator decides. */
-    CLOSED
+    /** An operator has given up damaged files or a node, and the best remaining replica serves. */
+    REMEDIED
   }
+
+  /** A key that every replica has saved, and that is not written again. */
+  private static final String SAVED_KEY = "saved";
 
   private static final int STEP_MS = TIMEOUT_MS / 5;
   private static final int SECOND_FAULT_AFTER_MS = 2 * TIMEOUT_MS;
@@ -61,18 +64,16 @@ final class RecoveryRun {
     Setup setup = sequence.setup();
     var rules = new RingRules(setup.minCopies(), TIMEOUT_MS, 64L << 20, 64L << 20, bugs);
     var shape = new SimulatedCluster.Shape(1, setup.copies(), false, 0, rules);
-    int nodes = Math.max(SimulatedCluster.VOTERS, setup.copies() + 1);
+    int spares = setup.move() == Move.ALL ? setup.copies() : 1;
+    int nodes = Math.max(SimulatedCluster.VOTERS, setup.copies() + spares);
     cluster =
         new SimulatedCluster(simulation, shape.with(setup.storage().durability), nodes, nodes);
     // With a controller at all times, every wait starts as early as it can.
     cluster.table.survivesWithOneVoter();
     cluster.expectsDamage = true;
-    Row row = cluster.row(KEY);
-    replicas =
-        row.inSync().stream()
-            .sorted(Comparator.comparing(member -> !member.equals(row.primary())))
-            .map(Member::node)
-            .toList();
+    saveOlderData();
+    move();
+    replicas = inSync();
     write();
     observer = new RecoveryObserver(cluster);
     mustSurvive = Guarantees.mustSurvive(sequence, cluster.row(KEY).inSync().size());
@@ -82,6 +83,9 @@ final class RecoveryRun {
     RecoveryRun run = new RecoveryRun(sequence, bugs);
     try {
       run.fail();
+      if (sequence.secondFault() == SecondFault.LAST_IS_DECLARED_LOST) {
+        return run.declareLastLost();
+      }
       run.recover();
       return run.judge();
     } finally {
@@ -89,13 +93,59 @@ final class RecoveryRun {
     }
   }
 
+  /** Returns the in-sync replicas, with the primary first. */
+  private List<String> inSync() {
+    Row row = cluster.row(KEY);
+    return row.inSync().stream()
+        .sorted(Comparator.comparing(member -> !member.equals(row.primary())))
+        .map(Member::node)
+        .toList();
+  }
+
+  private String ask(String node, String request) {
+    return cluster.ask(cluster.connect(node), request);
+  }
+
+  private void saveOlderData() {
+    assertThat(ask("n1", "MSET " + KEY + " old " + SAVED_KEY + " old")).isEqualTo("OK");
+    if (cluster.shape.persists()) {
+      simulation.run(Duration.ofMillis(STEP_MS)); // The third replica may acknowledge later.
+      cluster.running.keySet().forEach(cluster::save);
+    }
+  }
+
+  private void move() {
+    List<String> old = inSync();
+    switch (sequence.setup().move()) {
+      case NONE -> {}
+      case UNFINISHED -> {
+        assertThat(ask("n1", "RING REMOVE " + old.getFirst())).isEqualTo("OK");
+        cluster.await(
+            "another node has the shard",
+            () ->
+                cluster.running.keySet().stream()
+                    .anyMatch(name -> !old.contains(name) && hasShard(name)));
+      }
+      case PRIMARY -> remove(old.getFirst());
+      case ALL -> old.forEach(this::remove);
+    }
+  }
+
+  private void remove(String name) {
+    assertThat(ask(name, "RING REMOVE " + name)).isEqualTo("OK");
+    cluster.await(name + " drops the shard", () -> !hasShard(name));
+    cluster.stop(name);
+    cluster.start(name, 0);
+    cluster.settle();
+  }
+
+  private boolean hasShard(String name) {
+    return cluster.cache(name).node.replicaStore().of(0).isComplete();
+  }
+
   private void write() {
     Setup setup = sequence.setup();
     SimulatedClient client = cluster.connect(replicas.getFirst());
-    assertThat(cluster.ask(client, "SET " + KEY + " old")).isEqualTo("OK");
-    if (setup.storage() != Storage.NONE) {
-      cluster.running.keySet().forEach(this::save);
-    }
     replicas.forEach(name -> filesBeforeWrite.put(name, cluster.disk(name).copy()));
     if (setup.hasLag()) {
       cluster.table.away.add(replicas.getLast());
@@ -107,20 +157,18 @@ final class RecoveryRun {
       simulation.run(Duration.ofMillis(STEP_MS));
     }
     if (setup.storage() == Storage.NEWER_SNAPSHOT) {
-      save(replicas.getFirst());
+      cluster.save(replicas.getFirst());
     }
     cluster.log.clear();
-  }
-
-  private void save(String name) {
-    var local = new SimulatedClient(cluster.cache(name), Session.Port.CLUSTER);
-    assertThat(cluster.ask(local, "SAVE")).isEqualTo("OK");
   }
 
   private void fail() {
     cluster.table.away.clear();
     for (Failure failure : sequence.failures()) {
       String name = replicas.get(failure.replica());
+      if (failure.fault() == Fault.STOP) {
+        simulation.network().heal();
+      }
       inject(name, failure.fault());
       if (failure.fault() == Fault.POWER_LOSS && sequence.setup().storage() == Storage.EVERYSEC) {
         // The simulated disk would keep the unsynced write by chance.
@@ -153,16 +201,31 @@ final class RecoveryRun {
         cluster.pause(name);
         observer.paused(name, true);
       }
-      case DAMAGE -> {
+      case STOP -> cluster.stop(name);
+      case DAMAGE, DAMAGED_LOG, DAMAGED_LOG_END, OLD_DIRECTORY -> {
         cluster.kill(name);
-        DiskFaults disk = cluster.disk(name);
-        String path =
-            disk.paths().stream().filter(each -> each.endsWith(".snapshot")).toList().getLast();
-        disk.flipBit(path, disk.size(path) / 2, 0);
+        damage(name, fault);
         observer.damaged(name);
       }
     }
     observer.observe();
+  }
+
+  private void damage(String name, Fault fault) {
+    DiskFaults disk = cluster.disk(name);
+    if (fault == Fault.OLD_DIRECTORY) {
+      disk.restore(filesBeforeWrite.getOrDefault(name, Map.of()));
+      return;
+    }
+    String suffix = fault == Fault.DAMAGE ? ".snapshot" : ".log";
+    String path = disk.paths().stream().filter(each -> each.endsWith(suffix)).toList().getLast();
+    long offset =
+        switch (fault) {
+          case DAMAGED_LOG -> 0;
+          case DAMAGED_LOG_END -> disk.size(path) - 1;
+          default -> disk.size(path) / 2;
+        };
+    disk.flipBit(path, offset, 0);
   }
 
   private void recover() {
@@ -171,8 +234,15 @@ final class RecoveryRun {
       String first = away.removeFirst();
       bringBack(first);
       run(SECOND_FAULT_AFTER_MS, () -> false);
-      boolean pauses = sequence.secondFault() == SecondFault.FIRST_TO_RETURN_PAUSES;
-      inject(first, pauses ? Fault.PAUSE : Fault.POWER_LOSS);
+      switch (sequence.secondFault()) {
+        case FIRST_TO_RETURN_RESTARTS -> {
+          inject(first, Fault.STOP);
+          away.remove(first);
+          bringBack(first);
+        }
+        case FIRST_TO_RETURN_PAUSES -> inject(first, Fault.PAUSE);
+        default -> inject(first, Fault.POWER_LOSS);
+      }
     } else {
       bringBackAllBut(1);
     }
@@ -218,17 +288,71 @@ final class RecoveryRun {
   private Outcome judge() {
     isSecondFaultPending = false;
     if (observer.needsOperator()) {
-      return Outcome.CLOSED;
+      return remedy(() -> {});
     }
     run(RecoverySequence.SLOW_LOAD_MS, observer::areAllLoaded);
-    SimulatedClient client = cluster.connect(cluster.row(KEY).primary().node());
-    String value = cluster.ask(client, "GET " + KEY);
+    String primary = cluster.row(KEY).primary().node();
+    String value = ask(primary, "GET " + KEY);
+    if (cluster.shape.persists() || !value.equals("nil")) {
+      assertThat(ask(primary, "GET " + SAVED_KEY)).as("lost: the saved data").isEqualTo("old");
+      assertThat(value).as("lost: the saved value").isNotEqualTo("nil");
+    }
     if (value.equals("new")) {
       return Outcome.KEPT;
     }
     assertThat(value).as("unavailable: the value at the end").isIn("old", "nil");
     assertThat(mustSurvive).as("lost: although the write must survive these faults").isFalse();
-    observer.checkLoss();
+    observer.checkLoss(sequence.has(Fault.OLD_DIRECTORY));
     return Outcome.LOST;
+  }
+
+  private Outcome declareLastLost() {
+    bringBackAllBut(1);
+    run(sequence.isLate() ? LATE_MS : EARLY_MS, this::isRecovered);
+    String last = away.removeFirst();
+    cluster.kill(last);
+    return remedy(() -> {
+      // The command is rejected until the node counts as unreachable.
+      for (int tries = 1;
+          !ask(cluster.running.firstKey(), "RING REMOVE " + last + " LOST").equals("OK");
+          tries++) {
+        assertThat(tries).as("attempts to declare a node lost").isLessThan(50);
+        simulation.run(Duration.ofMillis(TIMEOUT_MS));
+      }
+    });
+  }
+
+  /** Follows the advice in the log, after which the newest remaining replica must serve. */
+  private Outcome remedy(Runnable declareLost) {
+    observer.observe();
+    List<String> holders = cluster.running.keySet().stream().filter(this::hasShard).toList();
+    String expected = holders.stream().anyMatch(observer::hasWrite) ? "[new, old]" : "[old, old]";
+    for (String name : List.copyOf(cluster.running.keySet())) {
+      if (cluster.cache(name).hasDiscardedFiles()) {
+        cluster.kill(name);
+        Map<String, byte[]> files = new HashMap<>(cluster.disk(name).copy());
+        files.keySet().removeIf(path -> path.startsWith("damaged/"));
+        cluster.disk(name).restore(files);
+        cluster.start(name, 0);
+      }
+    }
+    declareLost.run();
+    cluster.settle();
+    String values = ask(cluster.row(KEY).primary().node(), "MGET " + KEY + " " + SAVED_KEY);
+    boolean hasIntactFiles =
+        cluster.shape.persists()
+            && sequence.failures().stream().filter(each -> each.fault().damagesFiles()).count()
+                    + (sequence.secondFault() == SecondFault.LAST_IS_DECLARED_LOST ? 1 : 0)
+                < replicas.size();
+    if (hasIntactFiles
+        || (cluster.shape.persists() && !holders.isEmpty())
+        || expected.contains("new")) {
+      assertThat(values).as("lost: the data that the remedy restores").isEqualTo(expected);
+    }
+    assertThat(values).as("unavailable: after the remedy").isIn(expected, "[nil, nil]");
+    if (!values.contains("new") && !sequence.has(Fault.OLD_DIRECTORY)) {
+      observer.checkWarning();
+    }
+    return Outcome.REMEDIED;
   }
 }

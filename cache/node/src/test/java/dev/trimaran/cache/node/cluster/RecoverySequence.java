@@ -6,7 +6,9 @@ import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One way in which the replicas of a shard fail and return, right after a write was acknowledged.
@@ -28,7 +30,22 @@ record RecoverySequence(
    *
    * @param hasLag whether the last replica is cut off until the failures, and so misses the write
    */
-  record Setup(int copies, int minCopies, Storage storage, boolean hasLag) {}
+  record Setup(int copies, int minCopies, Storage storage, boolean hasLag, Move move) {
+    Setup(int copies, int minCopies, Storage storage, boolean hasLag) {
+      this(copies, minCopies, storage, hasLag, Move.NONE);
+    }
+  }
+
+  /** How the shard moves between the last {@code SAVE} and the write. */
+  enum Move {
+    NONE,
+    /** The primary is being removed, and a new replica has just received the shard. */
+    UNFINISHED,
+    /** The primary has been removed and restarted, so its files no longer have the shard. */
+    PRIMARY,
+    /** As {@link #PRIMARY}, for each replica in turn. */
+    ALL
+  }
 
   /** The failure of a replica, where replica 0 is the primary. */
   record Failure(int replica, Fault fault) {}
@@ -39,7 +56,22 @@ record RecoverySequence(
     POWER_LOSS,
     PAUSE,
     /** A kill, after which a bit of the snapshot is flipped. */
-    DAMAGE
+    DAMAGE,
+    /** SIGTERM. The next failure follows when the node has exited. */
+    STOP,
+    /** A kill, after which a bit is flipped in a part of the log that is known to be synced. */
+    DAMAGED_LOG,
+    /** A kill, after which a bit of the last log record is flipped, as if by a torn write. */
+    DAMAGED_LOG_END,
+    /** A kill, after which the directory is replaced by a copy from before the write. */
+    OLD_DIRECTORY;
+
+    boolean damagesFiles() {
+      return this == DAMAGE
+          || this == DAMAGED_LOG
+          || this == DAMAGED_LOG_END
+          || this == OLD_DIRECTORY;
+    }
   }
 
   /** The kinds of persistence. A kill is listed only where it keeps more than a power loss does. */
@@ -49,7 +81,12 @@ record RecoverySequence(
     SNAPSHOTS(snapshots(), Fault.POWER_LOSS, Fault.PAUSE, Fault.DAMAGE),
     /** As {@link #SNAPSHOTS}, but the primary of two replicas saves again after the write. */
     NEWER_SNAPSHOT(snapshots(), Fault.POWER_LOSS, Fault.PAUSE, Fault.DAMAGE),
-    EVERYSEC(new Durability(true, SyncPolicy.EVERYSEC, List.of()), Fault.values()),
+    EVERYSEC(
+        new Durability(true, SyncPolicy.EVERYSEC, List.of()),
+        Fault.KILL,
+        Fault.POWER_LOSS,
+        Fault.PAUSE,
+        Fault.DAMAGE),
     ALWAYS(SimulatedCluster.Shape.FSYNC_ALWAYS, Fault.POWER_LOSS, Fault.PAUSE, Fault.DAMAGE);
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
@@ -61,6 +98,16 @@ record RecoverySequence(
     Storage(Durability durability, Fault... faults) {
       this.durability = durability;
       this.faults = List.of(faults);
+    }
+
+    /** Returns the faults that are combined with fewer of the other dimensions. */
+    List<Fault> furtherFaults() {
+      return switch (this) {
+        case NONE, SNAPSHOTS, NEWER_SNAPSHOT -> List.of(Fault.STOP);
+        case EVERYSEC -> List.of(Fault.STOP, Fault.DAMAGED_LOG_END);
+        case ALWAYS ->
+            List.of(Fault.STOP, Fault.DAMAGED_LOG, Fault.DAMAGED_LOG_END, Fault.OLD_DIRECTORY);
+      };
     }
 
     private static Durability snapshots() {
@@ -76,7 +123,15 @@ record RecoverySequence(
     /** The first node to return is paused two timeouts later, possibly while it is loading. */
     FIRST_TO_RETURN_PAUSES,
     /** The next primary loses power at the moment when the table names it. */
-    NEW_PRIMARY_CRASHES
+    NEW_PRIMARY_CRASHES,
+    /** The first node to return is restarted cleanly two timeouts later. */
+    FIRST_TO_RETURN_RESTARTS,
+    /** The last node never returns, and an operator declares it lost. */
+    LAST_IS_DECLARED_LOST
+  }
+
+  boolean has(Fault fault) {
+    return failures.stream().anyMatch(each -> each.fault() == fault);
   }
 
   /** Returns all sequences, always in the same order. */
@@ -96,7 +151,36 @@ record RecoverySequence(
         }
       }
     }
-    return all;
+    return all.stream()
+        .filter(RecoverySequence::isSelected)
+        .sorted(Comparator.comparing(each -> each.extras() > 0))
+        .toList();
+  }
+
+  /**
+   * Limits the run time. Moves, the further faults and an operator's actions are not combined with
+   * slow loading. With three replicas, a sequence has only one of them, and the default {@code
+   * min-copies}.
+   */
+  private boolean isSelected() {
+    long extras = extras();
+    if (extras == 0) {
+      return true;
+    }
+    return loadMs == 0 && (setup.copies() < 3 || (extras == 1 && setup.minCopies() == 1 && isLate));
+  }
+
+  private long extras() {
+    List<Fault> further = setup.storage().furtherFaults();
+    boolean isByOperator =
+        secondFault == SecondFault.FIRST_TO_RETURN_RESTARTS
+            || secondFault == SecondFault.LAST_IS_DECLARED_LOST;
+    return Stream.of(
+            setup.move() != Move.NONE,
+            failures.stream().anyMatch(each -> further.contains(each.fault())),
+            isByOperator)
+        .filter(is -> is)
+        .count();
   }
 
   private static List<Setup> setups() {
@@ -110,6 +194,11 @@ record RecoverySequence(
           for (boolean hasLag : copies == 1 ? List.of(false) : List.of(false, true)) {
             all.add(new Setup(copies, minCopies, storage, hasLag));
           }
+          if (minCopies == 1 && storage != Storage.NONE && storage != Storage.NEWER_SNAPSHOT) {
+            for (Move move : List.of(Move.UNFINISHED, Move.PRIMARY, Move.ALL)) {
+              all.add(new Setup(copies, minCopies, storage, false, move));
+            }
+          }
         }
       }
     }
@@ -119,13 +208,15 @@ record RecoverySequence(
   /** Returns all longer lists of failures that start with {@code earlier}. */
   private static List<List<Failure>> extensions(Setup setup, List<Failure> earlier) {
     List<List<Failure>> all = new ArrayList<>();
+    List<Fault> faults = new ArrayList<>(setup.storage().faults);
+    faults.addAll(setup.storage().furtherFaults());
     for (int replica = 0; replica < setup.copies(); replica++) {
       // Without a lag, the replicas 1 and 2 are interchangeable.
       boolean isMirrored = replica == 2 && !setup.hasLag() && !contains(earlier, 1);
-      for (Fault fault : setup.storage().faults) {
+      for (Fault fault : faults) {
         // A damaged node offers no data, so it only returns first. The only replica would not
         // start.
-        boolean isPossible = fault != Fault.DAMAGE || (earlier.isEmpty() && setup.copies() > 1);
+        boolean isPossible = !fault.damagesFiles() || (earlier.isEmpty() && setup.copies() > 1);
         // A replica that lacks the write loses nothing more in a power loss than in a kill.
         boolean isLagging = setup.hasLag() && replica == setup.copies() - 1;
         boolean isRepeated = isMirrored || (isLagging && fault == Fault.KILL);

@@ -119,7 +119,7 @@ final class SimulatedCache {
 
     @Override
     public long nanoTime() {
-      boolean isBusy = state == State.SERVING && member.isTakingSnapshot();
+      boolean isBusy = state == State.SERVING && member.storage().isTakingSnapshot();
       lastNanos = Math.max(lastNanos, world.clock().nanoTime()) + (isBusy ? NANOS_PER_READ : 0);
       return lastNanos;
     }
@@ -164,7 +164,7 @@ final class SimulatedCache {
 
   /** Returns whether the process has found damaged files, and has not replaced them yet. */
   boolean hasDiscardedFiles() {
-    return member.discardedFiles() != null;
+    return member.files().discardedFiles() != null;
   }
 
   /** Runs a task on the event loop, unless the process has exited by then. */

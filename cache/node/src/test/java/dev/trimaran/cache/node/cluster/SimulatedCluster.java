@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -276,6 +277,18 @@ final class SimulatedCluster {
     cache(name).stop();
     assertThat(simulation.runUntil(() -> !running.containsKey(name), Duration.ofMinutes(1)))
         .as("%s exits", name)
+        .isTrue();
+  }
+
+  /** Saves a snapshot on one node. */
+  void save(String name) {
+    assertThat(ask(new SimulatedClient(cache(name), Session.Port.CLUSTER), "SAVE")).isEqualTo("OK");
+  }
+
+  /** Runs until a condition holds. */
+  void await(String description, BooleanSupplier condition) {
+    assertThat(simulation.runUntil(condition, Duration.ofSeconds(MAX_SETTLE_SECONDS)))
+        .as(description)
         .isTrue();
   }
 

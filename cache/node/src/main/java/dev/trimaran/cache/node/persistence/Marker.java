@@ -6,29 +6,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An empty file which states that a cluster node saved everything before it stopped. It only
- * decides whether the next start warns of lost writes and can tell damage from a torn write, so
- * failures are logged and ignored.
+ * An empty file that states a fact about a cluster node's other files. It only decides how far the
+ * next start trusts them, so failures are logged and ignored.
  */
-record CleanStopMarker(Disk disk) {
+record Marker(Disk disk, String name) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(CleanStopMarker.class);
-  private static final String NAME = "stopped-cleanly";
+  private static final Logger LOG = LoggerFactory.getLogger(Marker.class);
+
+  /** The node saved everything before it stopped. */
+  static Marker cleanStop(Disk disk) {
+    return new Marker(disk, "stopped-cleanly");
+  }
 
   boolean exists() throws IOException {
-    return disk.exists(NAME);
+    return disk.exists(name);
   }
 
   /** Removes the marker, and returns whether it existed. */
   boolean take() {
     try {
       if (exists()) {
-        disk.delete(NAME, Disk.IoQueue.LOG, failure -> {});
+        disk.delete(name, Disk.IoQueue.LOG, failure -> {});
         disk.syncDirectory("", Disk.IoQueue.LOG, failure -> {});
         return true;
       }
     } catch (IOException e) {
-      LOG.warn("cannot read {}", disk.describe(NAME), e);
+      LOG.warn("cannot read {}", disk.describe(name), e);
     }
     return false;
   }
@@ -36,10 +39,10 @@ record CleanStopMarker(Disk disk) {
   /** Creates the marker, and then runs {@code done} on any thread. */
   void write(Runnable done) {
     try {
-      disk.open(NAME, Disk.IoQueue.LOG).close();
+      disk.open(name, Disk.IoQueue.LOG).close();
       disk.syncDirectory("", Disk.IoQueue.LOG, failure -> done.run());
     } catch (IOException e) {
-      LOG.warn("cannot create {}", disk.describe(NAME), e);
+      LOG.warn("cannot create {}", disk.describe(name), e);
       done.run();
     }
   }
