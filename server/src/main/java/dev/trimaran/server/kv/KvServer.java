@@ -4,6 +4,7 @@ import static io.grpc.protobuf.services.HealthStatusManager.SERVICE_NAME_ALL_SER
 
 import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.base.hosting.Hosting;
+import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.api.ApiLimits;
@@ -23,6 +24,7 @@ import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.TlsConfig;
 import dev.trimaran.server.gateway.JsonGateway;
 import dev.trimaran.server.host.NodeChecks;
+import dev.trimaran.server.host.NodeMemory;
 import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.server.host.Topology;
 import dev.trimaran.server.http.HttpGuard;
@@ -70,18 +72,6 @@ public final class KvServer implements AutoCloseable {
   /** The etcd version that this server is compatible with. */
   public static final String ETCD_VERSION = "3.6.14";
 
-  /**
-   * Keys and values may use at most the heap size divided by this number. The log entries since the
-   * last snapshot may need as much again, and the rest of the heap is left for requests.
-   */
-  private static final int HEAP_DIVISOR_ALONE = 3;
-
-  /**
-   * The divisor that replaces {@link #HEAP_DIVISOR_ALONE} if the process has other roles that also
-   * need the heap.
-   */
-  private static final int HEAP_DIVISOR_WITH_OTHER_ROLES = 6;
-
   private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
 
   private final RaftNode node;
@@ -114,7 +104,8 @@ public final class KvServer implements AutoCloseable {
     KvMachine machine =
         new KvMachine(
             new KvLimits(
-                quotaBytes, KvLimits.DEFAULT.maxLeases(), KvLimits.DEFAULT.compactedPerBatch()));
+                quotaBytes, KvLimits.DEFAULT.maxLeases(), KvLimits.DEFAULT.compactedPerBatch()),
+            host.memory());
     var commits = new CommitMetrics(machine, host.world().clock());
     this.node = host.groups().start(nodeConfig(config, host, limits), commits);
     this.reader = machine.reader();
@@ -252,16 +243,15 @@ public final class KvServer implements AutoCloseable {
    * store the same data.
    */
   public static long quotaBytes(ServerConfig config) {
-    long heap = Hosting.heapBytes();
-    long heapShare =
-        heap / (config.roles().size() == 1 ? HEAP_DIVISOR_ALONE : HEAP_DIVISOR_WITH_OTHER_ROLES);
+    MemoryPlan plan = NodeMemory.account(config).plan();
+    long heapShare = plan.kvBytes();
     long quota = config.store().quotaBytes();
     if (quota > heapShare) {
       LOG.info(
           "the key-value store is limited to {} MiB by the heap size of {} MiB; to raise the limit,"
               + " {}",
           heapShare >> 20,
-          heap >> 20,
+          plan.heapBytes() >> 20,
           Hosting.isGuest()
               ? "raise the memory budget"
               : "enlarge the heap with TRIMARAN_JAVA_OPTS=-Xmx...");

@@ -1,5 +1,6 @@
 package dev.trimaran.server.memory;
 
+import dev.trimaran.server.memory.etcd.EtcdBook;
 import dev.trimaran.server.memory.eventdata.EventDataBook;
 import dev.trimaran.server.memory.events.EventsBook;
 import dev.trimaran.server.memory.model.RecipeBook;
@@ -19,7 +20,7 @@ final class Books {
 
     // redis-clients
 
-    // etcd
+    books.put("etcd", new EtcdBook(target));
 
     // ports
 

@@ -31,6 +31,9 @@ final class LeaseClock {
   /** How long to wait for an expired lease to be revoked before reporting it as expired again. */
   private static final long RETRY_NANOS = 3 * NANOS_PER_SECOND;
 
+  /** The number of outdated queue entries that are tolerated beyond one for every two leases. */
+  private static final int MAX_OUTDATED = 1024;
+
   /** The timers of one lease. A renewal updates them in place. */
   private static final class LeaseTimers {
     private final long id;
@@ -95,6 +98,19 @@ final class LeaseClock {
 
   synchronized void removed(long id) {
     running.remove(id);
+    if (needsCleanup(expiries)) {
+      expiries.clear();
+      running.values().forEach(lease -> expiries.add(new Due(lease.id, lease.expiry)));
+    }
+  }
+
+  /** Revocations and renewals leave entries behind, which may not be due for years. */
+  private boolean needsCleanup(PriorityQueue<Due> queue) {
+    return queue.size() > running.size() + running.size() / 2 + MAX_OUTDATED;
+  }
+
+  synchronized int queuedEntries() {
+    return expiries.size() + checkpoints.size();
   }
 
   private void start(Lease lease, long now, long extraNanos) {
@@ -115,6 +131,17 @@ final class LeaseClock {
     if (lease.expiry - now > CHECKPOINT_INTERVAL_NANOS) {
       lease.checkpoint = checkpointAt(now);
       checkpoints.add(new Due(lease.id, lease.checkpoint));
+    }
+    if (needsCleanup(checkpoints)) {
+      List<Due> current =
+          checkpoints.stream()
+              .filter(due ->
+                  running.get(due.id()) instanceof LeaseTimers timers
+                      && timers.checkpoint == due.at())
+              .distinct()
+              .toList();
+      checkpoints.clear();
+      checkpoints.addAll(current);
     }
   }
 

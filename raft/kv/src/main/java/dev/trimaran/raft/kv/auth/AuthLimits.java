@@ -29,7 +29,30 @@ public final class AuthLimits {
   /** The size that is charged for each permission in addition to its key and its range end. */
   static final int PERMISSION_OVERHEAD_BYTES = 128;
 
+  /** The heap for each byte of a name or permission, including merged ranges and snapshots. */
+  public static final int HEAP_FACTOR = 4;
+
+  /** The size that is charged for a user or role in addition to its name. */
+  private static final int ENTRY_OVERHEAD_BYTES = 96;
+
+  private static final int GRANT_OVERHEAD_BYTES = 16;
+
   private AuthLimits() {}
+
+  /** Estimates the heap that the users and roles need. */
+  public static long heapBytes(AuthState state) {
+    long bytes = 0;
+    for (AuthUser user : state.users()) {
+      bytes += ENTRY_OVERHEAD_BYTES + user.name().length();
+      for (String role : user.roles()) {
+        bytes += GRANT_OVERHEAD_BYTES + role.length();
+      }
+    }
+    for (AuthRole role : state.roles()) {
+      bytes += role.permissionBytes() + ENTRY_OVERHEAD_BYTES + role.name().length();
+    }
+    return HEAP_FACTOR * bytes;
+  }
 
   static long bytes(Permission permission) {
     return (long) PERMISSION_OVERHEAD_BYTES

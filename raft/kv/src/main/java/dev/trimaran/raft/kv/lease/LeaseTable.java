@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  * thread that applies committed log entries) modifies the table, but any thread may read it.
  */
 public final class LeaseTable {
+
+  /** The heap for one lease, including the timers that it has on the leader. */
+  private static final int LEASE_BYTES = 384;
+
+  /** The heap for one attached key, whose bytes are shared with the store. */
+  private static final int KEY_BYTES = 40;
 
   /**
    * A lease.
@@ -55,6 +62,11 @@ public final class LeaseTable {
 
   private final Map<Long, Entry> entries = new TreeMap<>();
   private volatile Listener listener = NO_LISTENER;
+  private final AtomicLong heapBytes = new AtomicLong();
+
+  public long heapBytes() {
+    return heapBytes.get();
+  }
 
   /** Sets the listener for granted and revoked leases. */
   public void setListener(Listener next) {
@@ -101,6 +113,7 @@ public final class LeaseTable {
       added = entry == null;
       if (entry == null) {
         entries.put(lease.id(), new Entry(lease));
+        heapBytes.addAndGet(LEASE_BYTES);
       } else {
         entry.lease = lease;
       }
@@ -112,7 +125,10 @@ public final class LeaseTable {
 
   public void remove(long id) {
     synchronized (this) {
-      entries.remove(id);
+      Entry entry = entries.remove(id);
+      if (entry != null) {
+        heapBytes.addAndGet(-LEASE_BYTES - (long) KEY_BYTES * entry.keys.size());
+      }
     }
     listener.removed(id);
   }
@@ -126,15 +142,18 @@ public final class LeaseTable {
       Entry oldEntry = from == 0 ? null : entries.get(from);
       if (oldEntry != null) {
         oldEntry.keys.remove(key);
+        heapBytes.addAndGet(-KEY_BYTES);
       }
       Entry newEntry = to == 0 ? null : entries.get(to);
       if (newEntry != null) {
         newEntry.keys.add(key);
+        heapBytes.addAndGet(KEY_BYTES);
       }
     }
   }
 
   public synchronized void clear() {
     entries.clear();
+    heapBytes.set(0);
   }
 }

@@ -3,6 +3,9 @@ package dev.trimaran.raft.kv.machine;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
 import dev.trimaran.base.InvariantViolation;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.AlarmResponse;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
@@ -47,7 +50,12 @@ public final class KvMachine implements StateMachine {
 
   private static final int MAX_RESPONSE_DEPTH = 101;
 
+  /** The account learns the store's size in steps, so that most batches do not update it. */
+  private static final int SIZE_STEP_BYTES = 16 << 10;
+
   private final KvLimits limits;
+  private final MemoryAccount memory;
+  private final Reservation data;
   private final MvccStore store;
   private final LeaseTable leases;
   private final MembersAndAlarms membersAndAlarms = new MembersAndAlarms();
@@ -61,12 +69,27 @@ public final class KvMachine implements StateMachine {
   private boolean revisionRaised;
 
   public KvMachine(KvLimits limits) {
-    this(limits, new MvccStore(), new LeaseTable(), AuthState.UNUSED);
+    this(limits, MemoryAccount.forRoles(Purpose.KV_DATA));
+  }
+
+  public KvMachine(KvLimits limits, MemoryAccount memory) {
+    this(limits, memory, new MvccStore(), new LeaseTable(), AuthState.UNUSED);
   }
 
   /** Creates a state machine that takes over the keys, leases and users loaded from a backup. */
   public KvMachine(KvLimits limits, MvccStore store, LeaseTable leases, AuthState authState) {
+    this(limits, MemoryAccount.forRoles(Purpose.KV_DATA), store, leases, authState);
+  }
+
+  private KvMachine(
+      KvLimits limits,
+      MemoryAccount memory,
+      MvccStore store,
+      LeaseTable leases,
+      AuthState authState) {
     this.limits = limits;
+    this.memory = memory;
+    this.data = memory.pool(Purpose.KV_DATA).newReservation();
     this.store = store;
     this.leases = leases;
     this.auth = new PublishedAuth(authState);
@@ -75,6 +98,10 @@ public final class KvMachine implements StateMachine {
     this.captures = new Captures(store, leases, auth);
     this.reader = new KvReader(store, leases, membersAndAlarms, auth, captures, limits);
     watches.onRestored();
+  }
+
+  public MemoryAccount memory() {
+    return memory;
   }
 
   /** Returns the read interface, which any thread may use. */
@@ -378,6 +405,8 @@ public final class KvMachine implements StateMachine {
       watches.onPublished();
     }
     store.compactSome(limits.compactedPerBatch());
+    long bytes = reader.sizeBytes() + reader.overheadBytes();
+    data.set(Math.ceilDiv(bytes, SIZE_STEP_BYTES) * SIZE_STEP_BYTES);
   }
 
   @Override

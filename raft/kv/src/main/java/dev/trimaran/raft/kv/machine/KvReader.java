@@ -73,6 +73,25 @@ public final class KvReader {
     return store.sizeBytes();
   }
 
+  /** Returns the heap that {@link #sizeBytes} omits: leases, users, roles and padding. */
+  public long overheadBytes() {
+    return leases.heapBytes() + auth.heapBytes() + store.overheadBytes();
+  }
+
+  /** Returns the part of {@link #overheadBytes} that users and roles take. */
+  public long authBytes() {
+    return auth.heapBytes();
+  }
+
+  /** See {@link MvccStore#freedBytes}. */
+  public long freedBytes() {
+    return store.freedBytes();
+  }
+
+  public int leaseCount() {
+    return leases.size();
+  }
+
   /**
    * Returns the store size to report in the Status call and in metrics. The size is never 0,
    * because monitoring tools written for etcd divide by it.
@@ -224,7 +243,7 @@ public final class KvReader {
       crc.update(v.key());
       ByteString value = v.value();
       if (value != null) {
-        crc.update(value.asReadOnlyByteBuffer());
+        value.asReadOnlyByteBufferList().forEach(crc::update);
       }
     }
   }

@@ -43,6 +43,10 @@ final class KvSnapshot implements StateMachine.Snapshot {
   private final Iterator<Version> keys;
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(CHUNK_BYTES + 4096);
   private final DataOutputStream out = new DataOutputStream(bytes);
+
+  /** The unwritten versions of the current key, newest first. They can fill the whole store. */
+  private final List<Version> versions = new ArrayList<>();
+
   private boolean ended;
 
   KvSnapshot(
@@ -91,7 +95,9 @@ final class KvSnapshot implements StateMachine.Snapshot {
   public byte[] next() {
     try {
       while (bytes.size() < CHUNK_BYTES && !ended) {
-        if (keys.hasNext()) {
+        if (!versions.isEmpty()) {
+          writeVersion(versions.removeLast());
+        } else if (keys.hasNext()) {
           writeKey(keys.next());
         } else {
           out.writeInt(END);
@@ -107,26 +113,26 @@ final class KvSnapshot implements StateMachine.Snapshot {
   }
 
   private void writeKey(Version newest) throws IOException {
-    List<Version> versions = new ArrayList<>(1);
     newest.forEachRetained(revision, compacted, versions::add);
     if (versions.isEmpty()) {
       return;
     }
     out.writeInt(versions.size());
     writeBytes(newest.key());
-    for (Version v : versions.reversed()) {
-      out.writeLong(v.modRevision());
-      out.writeInt(v.sub());
-      out.writeLong(v.createRevision());
-      out.writeLong(v.count());
-      out.writeLong(v.lease());
-      ByteString value = v.value();
-      if (value == null) {
-        out.writeInt(END);
-      } else {
-        out.writeInt(value.size());
-        value.writeTo(out);
-      }
+  }
+
+  private void writeVersion(Version v) throws IOException {
+    out.writeLong(v.modRevision());
+    out.writeInt(v.sub());
+    out.writeLong(v.createRevision());
+    out.writeLong(v.count());
+    out.writeLong(v.lease());
+    ByteString value = v.value();
+    if (value == null) {
+      out.writeInt(END);
+    } else {
+      out.writeInt(value.size());
+      value.writeTo(out);
     }
   }
 

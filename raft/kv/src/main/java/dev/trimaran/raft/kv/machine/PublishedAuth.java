@@ -1,5 +1,6 @@
 package dev.trimaran.raft.kv.machine;
 
+import dev.trimaran.raft.kv.auth.AuthLimits;
 import dev.trimaran.raft.kv.auth.AuthState;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,9 +17,15 @@ final class PublishedAuth {
 
   private final List<Consumer<AuthState>> listeners = new CopyOnWriteArrayList<>();
   private volatile AuthState state;
+  private volatile long heapBytes;
 
   PublishedAuth(AuthState state) {
     this.state = state;
+    this.heapBytes = AuthLimits.heapBytes(state);
+  }
+
+  long heapBytes() {
+    return heapBytes;
   }
 
   AuthState get() {
@@ -31,6 +38,7 @@ final class PublishedAuth {
 
   void set(AuthState next) {
     state = next;
+    heapBytes = AuthLimits.heapBytes(next);
   }
 
   void notifyListeners() {

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ final class Compactor {
 
   private final ConcurrentNavigableMap<byte[], Version> index;
   private final RevisionLog log;
-  private final AtomicLong bytes;
+  private final StoreSize size;
   private volatile long completedRevision = -1;
 
   /**
@@ -31,10 +30,10 @@ final class Compactor {
    */
   private long next;
 
-  Compactor(ConcurrentNavigableMap<byte[], Version> index, RevisionLog log, AtomicLong bytes) {
+  Compactor(ConcurrentNavigableMap<byte[], Version> index, RevisionLog log, StoreSize size) {
     this.index = index;
     this.log = log;
-    this.bytes = bytes;
+    this.size = size;
   }
 
   void reset() {
@@ -75,14 +74,18 @@ final class Compactor {
     if (kept == null) {
       return;
     }
+    // Every link is cut, so that a response which refers to one version retains no others.
+    Version newer = kept;
     for (Version freed = kept.previous(); freed != null; freed = freed.previous()) {
-      bytes.addAndGet(-freed.bytes());
+      size.free(freed);
+      newer.dropPrevious();
+      newer = freed;
     }
-    kept.dropPrevious();
     if (kept.isTombstone()) {
-      bytes.addAndGet(-kept.bytes());
+      size.free(kept);
       if (after == null) {
         index.remove(key, Objects.requireNonNull(newest));
+        size.addOverhead(-StoreSize.paddingBytes(key));
       } else {
         after.dropPrevious();
       }

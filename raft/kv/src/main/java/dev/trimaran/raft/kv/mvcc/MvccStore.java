@@ -41,11 +41,11 @@ public final class MvccStore {
       new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
   private final RevisionLog log = new RevisionLog();
   private final ReentrantReadWriteLock compactionLock = new ReentrantReadWriteLock();
-  private final AtomicLong bytes = new AtomicLong();
+  private final StoreSize size = new StoreSize();
   private final AtomicLong liveKeys = new AtomicLong();
   private final KvCounters counters = new KvCounters();
   private final Pins pins = new Pins();
-  private final Compactor compactor = new Compactor(index, log, bytes);
+  private final Compactor compactor = new Compactor(index, log, size);
 
   /**
    * The latest revision that the writer has created. It is ahead of {@link #published} while a
@@ -75,7 +75,20 @@ public final class MvccStore {
 
   /** Returns the size of the stored keys and values in bytes, including their overhead. */
   public long sizeBytes() {
-    return bytes.get();
+    return size.bytes();
+  }
+
+  /** Returns the heap that keys take beyond {@link #sizeBytes}. */
+  public long overheadBytes() {
+    return size.overheadBytes();
+  }
+
+  /**
+   * Returns the total size of the versions that have ever been discarded. A reader that refers to
+   * versions keeps at most the growth of this number alive.
+   */
+  public long freedBytes() {
+    return size.freedBytes();
   }
 
   /** Returns the number of live keys at the writer's revision. */
@@ -321,7 +334,7 @@ public final class MvccStore {
     index.clear();
     log.dropBefore(log.end());
     compactor.reset();
-    bytes.set(0);
+    size.clear();
     liveKeys.set(0);
     current = FIRST_REVISION;
     compacted = -1;
@@ -338,7 +351,7 @@ public final class MvccStore {
     ByteBuffer buffer = value == null ? null : ByteBuffer.wrap(value);
     Version version = Version.of(before == null ? key : before.key(), buffer, at, lineage, before);
     index(version);
-    bytes.addAndGet(version.bytes());
+    size.add(version);
   }
 
   /** Completes a restore by rebuilding the revision log. */
@@ -363,11 +376,14 @@ public final class MvccStore {
   void add(Version version) {
     index(version);
     log.append(version);
-    bytes.addAndGet(version.bytes());
+    size.add(version);
   }
 
   private void index(Version version) {
     Version before = index.put(version.key(), version);
+    if (before == null) {
+      size.addOverhead(StoreSize.paddingBytes(version.key()));
+    }
     boolean existed = before != null && !before.isTombstone();
     if (existed == version.isTombstone()) {
       liveKeys.addAndGet(existed ? -1 : 1);

@@ -79,8 +79,12 @@ final class RevisionLog {
   /** Discards the versions before {@code position}. */
   void dropBefore(long position) {
     Checks.that(position >= start && position <= end, "the new start must be within the log");
-    start = position;
     Chunks current = chunks;
+    // The first remaining chunk would otherwise keep up to CHUNK_SIZE discarded values alive.
+    for (long at = Math.max(start, position - position % CHUNK_SIZE); at < position; at++) {
+      current.arrays[(int) (at / CHUNK_SIZE - current.first)][(int) (at % CHUNK_SIZE)] = null;
+    }
+    start = position;
     int droppedChunks =
         Math.toIntExact(Math.min(position / CHUNK_SIZE, end / CHUNK_SIZE) - current.first);
     if (droppedChunks > 0) {

@@ -3,7 +3,9 @@ package dev.trimaran.raft.kv.mvcc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,15 @@ public sealed class Version {
   /** Orders versions as they were written. */
   public static final Comparator<Version> BY_REVISION =
       Comparator.comparingLong(Version::modRevision).thenComparingInt(Version::sub);
+
+  /**
+   * A value of this size is stored in pieces. As one array, it could take twice its size, because
+   * G1 does not let an ordinary object span regions, and rounds a larger object up to whole
+   * regions.
+   */
+  private static final int MIN_SPLIT_BYTES = 256 << 10;
+
+  private static final int PIECE_BYTES = 32 << 10;
 
   private final byte[] key;
 
@@ -53,6 +64,9 @@ public sealed class Version {
       Revision at,
       Lineage lineage,
       @Nullable Version before) {
+    if (value != null && value.remaining() >= MIN_SPLIT_BYTES) {
+      return new Split(key, value, at, lineage, before);
+    }
     Lineage implied = value == null ? Lineage.TOMBSTONE : new Lineage(at.main(), 1, 0);
     boolean isImplied =
         lineage.create() == implied.create()
@@ -70,6 +84,11 @@ public sealed class Version {
   /** Returns the value without copying it, or null for a tombstone. */
   public @Nullable ByteString value() {
     return array == null ? null : UnsafeByteOperations.unsafeWrap(array, valueOffset, valueLength);
+  }
+
+  /** Returns the length of the value, or 0 for a tombstone. */
+  public int valueBytes() {
+    return valueLength;
   }
 
   public boolean isTombstone() {
@@ -130,7 +149,7 @@ public sealed class Version {
 
   /** Returns the number of bytes that count toward the quota. */
   public long bytes() {
-    return (long) key.length + valueLength + OVERHEAD_BYTES;
+    return (long) key.length + valueBytes() + OVERHEAD_BYTES;
   }
 
   /** Returns the newest version at or before {@code revision}, which may be a tombstone. */
@@ -142,7 +161,32 @@ public sealed class Version {
     return version;
   }
 
-  private static final class WithLineage extends Version {
+  private static final class Split extends WithLineage {
+
+    private final ByteString pieces;
+
+    Split(byte[] key, ByteBuffer value, Revision at, Lineage lineage, @Nullable Version before) {
+      super(key, ByteBuffer.allocate(0), at, lineage, before);
+      List<ByteString> parts = new ArrayList<>();
+      ByteBuffer rest = value.duplicate();
+      while (rest.hasRemaining()) {
+        parts.add(ByteString.copyFrom(rest, Math.min(PIECE_BYTES, rest.remaining())));
+      }
+      pieces = ByteString.copyFrom(parts);
+    }
+
+    @Override
+    public ByteString value() {
+      return pieces;
+    }
+
+    @Override
+    public int valueBytes() {
+      return pieces.size();
+    }
+  }
+
+  private static sealed class WithLineage extends Version {
 
     private final long create;
     private final long count;

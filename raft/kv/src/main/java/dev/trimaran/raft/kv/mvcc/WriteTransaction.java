@@ -43,8 +43,10 @@ public final class WriteTransaction implements AutoCloseable {
   /**
    * Writes a key. The store keeps {@code key} and the array behind {@code value}, so the caller
    * must not modify either afterwards.
+   *
+   * @return the array that the store keeps for the key
    */
-  public void put(byte[] key, ByteBuffer value, long lease) {
+  public byte[] put(byte[] key, ByteBuffer value, long lease) {
     Version before = store.newest(key);
     Lineage lineage =
         before == null || before.isTombstone()
@@ -52,6 +54,7 @@ public final class WriteTransaction implements AutoCloseable {
             : new Lineage(before.createRevision(), before.count() + 1, lease);
     byte[] shared = before == null ? key : before.key();
     store.add(Version.of(shared, value, new Revision(main, changes++), lineage, before));
+    return shared;
   }
 
   /** Deletes a key. {@code live} must be the key's current version, as returned by {@link #get}. */

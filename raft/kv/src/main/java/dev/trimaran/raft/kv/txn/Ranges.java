@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Executes range reads, applying their options in the same order as etcd. */
 public final class Ranges {
 
+  /** Values are compared in steps, because one buffer for a split value would be a copy. */
+  private static final int COMPARED_BYTES = 32 << 10;
+
   private Ranges() {}
 
   /** Returns the span for a request's {@code key} and {@code range_end}. */
@@ -122,11 +125,18 @@ public final class Ranges {
 
   /** Compares two values as strings of unsigned bytes. */
   static int compare(ByteString a, ByteString b) {
-    int at = a.asReadOnlyByteBuffer().mismatch(b.asReadOnlyByteBuffer());
-    boolean isPrefix = at < 0 || at == a.size() || at == b.size();
-    return isPrefix
-        ? Integer.compare(a.size(), b.size())
-        : Byte.compareUnsigned(a.byteAt(at), b.byteAt(at));
+    int common = Math.min(a.size(), b.size());
+    for (int from = 0; from < common; from += COMPARED_BYTES) {
+      int to = Math.min(common, from + COMPARED_BYTES);
+      int at =
+          a.substring(from, to)
+              .asReadOnlyByteBuffer()
+              .mismatch(b.substring(from, to).asReadOnlyByteBuffer());
+      if (at >= 0) {
+        return Byte.compareUnsigned(a.byteAt(from + at), b.byteAt(from + at));
+      }
+    }
+    return Integer.compare(a.size(), b.size());
   }
 
   static ByteString valueOf(Version live) {

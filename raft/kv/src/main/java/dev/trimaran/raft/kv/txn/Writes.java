@@ -239,9 +239,9 @@ public final class Writes {
         put.getIgnoreValue() && before != null
             ? ByteBuffer.wrap(Ranges.valueOf(before).toByteArray())
             : given;
-    transaction.put(key, value, lease);
+    byte[] storedKey = transaction.put(key, value, lease);
     store.counters().add(Counter.PUTS, 1);
-    leases.moveKey(key, before == null ? 0 : before.lease(), lease);
+    leases.moveKey(storedKey, before == null ? 0 : before.lease(), lease);
     var response = PutResponse.newBuilder();
     if (put.getPrevKv() && before != null) {
       response.setPrevKv(Ranges.keyValue(before, true));
