@@ -87,11 +87,12 @@ public final class RunningRoles implements AutoCloseable {
   private static RunningRoles start(
       RunningRoles running, ServerConfig config, Instruments instruments) throws IOException {
     try {
-      running.startAll(config, instruments);
+      MemoryAccount memory = running.startAll(config, instruments);
       running.dashboard.serve(
           new Dashboard.Systems(running.store, running.cache, running.events),
           running.host == null ? null : running.host.members(),
-          running.tls);
+          running.tls,
+          memory);
       return running;
     } catch (IOException | RuntimeException | Error e) {
       // If the node was stopped during its start, the exception is only a symptom of that.
@@ -107,7 +108,7 @@ public final class RunningRoles implements AutoCloseable {
     }
   }
 
-  private void startAll(ServerConfig config, Instruments instruments) throws IOException {
+  private MemoryAccount startAll(ServerConfig config, Instruments instruments) throws IOException {
     List<MultiCollector> metrics = new ArrayList<>();
     metrics.add(tls::metrics);
     Map<String, Supplier<String>> checks = Map.of();
@@ -138,7 +139,7 @@ public final class RunningRoles implements AutoCloseable {
       }
     }
     if (opened == null) {
-      return;
+      return memory;
     }
 
     Scrubs.includeClusterFile(opened);
@@ -155,6 +156,7 @@ public final class RunningRoles implements AutoCloseable {
     if (store == null && events == null && config.client().isListenGiven()) {
       memberPort = MemberPort.open(opened, config);
     }
+    return memory;
   }
 
   /** Returns the host of the Raft groups, or null if this node runs none. */

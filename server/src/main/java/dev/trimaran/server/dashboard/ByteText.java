@@ -3,6 +3,7 @@ package dev.trimaran.server.dashboard;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.events.node.model.ReadMeter;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -31,6 +32,8 @@ final class ByteText {
   /** The number of bytes of a value that is shown after the user has opened it. */
   static final int MAX_VALUE_BYTES = 64 << 10;
 
+  private static final int SEARCH_WINDOW_BYTES = 16 << 10;
+
   /** Stands for the empty key, which the cache allows but a URL parameter cannot express. */
   private static final String EMPTY_KEY = "\\x";
 
@@ -45,7 +48,16 @@ final class ByteText {
 
   private ByteText() {}
 
+  /** Counts a short text of the response, with the objects around it, against the request. */
+  static String counted(String text) {
+    ReadMeter.reserve(256 + 2L * text.length());
+    return text;
+  }
+
   static String escape(byte[] key) {
+    // A byte may become four characters, in buffers that double.
+    long bufferBytes = 32L * key.length;
+    ReadMeter.reserve(bufferBytes);
     var text = new StringBuilder();
     ByteBuffer in = ByteBuffer.wrap(key);
     CharBuffer valid = CharBuffer.allocate(key.length);
@@ -61,10 +73,11 @@ final class ByteText {
         text.append(ESCAPES.formatHex(new byte[] {in.get()}));
       }
     }
+    ReadMeter.release(bufferBytes);
     if (EMPTY_KEY.contentEquals(text)) {
       return "\\x5cx";
     }
-    return text.isEmpty() ? EMPTY_KEY : text.toString();
+    return text.isEmpty() ? EMPTY_KEY : counted(text.toString());
   }
 
   static byte[] unescape(String text) {
@@ -107,13 +120,22 @@ final class ByteText {
         !UTF_8.newDecoder().decode(ByteBuffer.wrap(head, 0, length), text, !truncated).isError()
             && !CONTROL.matcher(text.flip()).find();
     String shown = isText ? text.toString() : HexFormat.of().formatHex(head, 0, length);
-    return Map.of("size", size, "truncated", truncated, isText ? "text" : "hex", shown);
+    return Map.of("size", size, "truncated", truncated, isText ? "text" : "hex", counted(shown));
   }
 
   /** Returns a test for whether bytes contain {@code part}. */
   static Predicate<byte[]> containing(byte[] part) {
     String wanted = new String(part, ISO_8859_1);
-    return bytes -> wanted.isEmpty() || new String(bytes, ISO_8859_1).contains(wanted);
+    return bytes -> {
+      // Overlapping windows avoid a copy of a large event.
+      for (int from = 0; from < bytes.length && !wanted.isEmpty(); from += SEARCH_WINDOW_BYTES) {
+        int length = Math.min(bytes.length - from, SEARCH_WINDOW_BYTES + part.length);
+        if (new String(bytes, from, length, ISO_8859_1).contains(wanted)) {
+          return true;
+        }
+      }
+      return wanted.isEmpty();
+    };
   }
 
   static byte[] utf8(String text) {

@@ -2,6 +2,7 @@ package dev.trimaran.server.dashboard;
 
 import dev.trimaran.base.resp.Reply;
 import dev.trimaran.base.resp.RespStream;
+import dev.trimaran.events.node.model.ReadMeter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +22,7 @@ final class CacheConnection implements AutoCloseable {
 
   CacheConnection(Socket socket) throws IOException {
     this.socket = socket;
-    this.in = new RespStream(socket.getInputStream());
+    this.in = new RespStream(socket.getInputStream(), ReadMeter::reserve);
     this.out = new BufferedOutputStream(socket.getOutputStream());
   }
 

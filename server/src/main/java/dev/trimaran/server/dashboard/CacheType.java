@@ -3,6 +3,7 @@ package dev.trimaran.server.dashboard;
 import dev.trimaran.base.resp.Reply;
 import dev.trimaran.base.resp.Reply.Bulk;
 import dev.trimaran.base.resp.Reply.Int;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.server.dashboard.CacheClient.Session;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -105,7 +106,9 @@ enum CacheType {
     List<Object> command = new ArrayList<>(List.of("HPTTL", key, "FIELDS", words.size() / 2));
     List<Map<String, Object>> items = new ArrayList<>();
     for (int i = 0; i < words.size(); i += 2) {
-      command.add(((Bulk) words.get(i)).head());
+      byte[] name = ((Bulk) words.get(i)).head();
+      ReadMeter.reserve(3L * name.length); // Encoding the command copies the name.
+      command.add(name);
       items.add(new HashMap<>(field(words.get(i), words.get(i + 1))));
     }
     List<Reply> ttls =

@@ -2,11 +2,11 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.raft.node.trace.FlightRecorder;
 import dev.trimaran.raft.node.trace.TraceLine;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.host.Instruments;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -36,7 +36,11 @@ import tools.jackson.databind.node.ObjectNode;
 final class Collector {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final long RETAINED_TRACE_BYTES = 16 << 20;
+
+  /** The heap of a response that copies a trace: one block, and the text of that block. */
+  static final int READER_BYTES = 192 << 10;
+
+  private static final long MIN_RESPONSE_BYTES = 128 << 10;
 
   /** The number of batches sent to a browser for each batch that includes metrics. */
   private static final int BATCHES_PER_METRICS_UPDATE = 3;
@@ -64,7 +68,8 @@ final class Collector {
   private final DashboardDialer dialer;
   private final LocalNode local;
   private final @Nullable LocalReports reports;
-  private final FlightRecorder lines = new FlightRecorder(RETAINED_TRACE_BYTES);
+  private final FlightRecorder lines;
+  private final long retainedBytes;
   private final DashboardNodes nodes;
   private final Map<String, Source> byName = new LinkedHashMap<>();
   private final AtomicInteger connectedBrowsers = new AtomicInteger();
@@ -73,7 +78,10 @@ final class Collector {
       DashboardDialer dialer,
       DashboardNodes nodes,
       LocalNode local,
-      @Nullable LocalReports reports) {
+      @Nullable LocalReports reports,
+      long retainedBytes) {
+    this.retainedBytes = retainedBytes;
+    this.lines = new FlightRecorder(retainedBytes);
     this.reports = reports;
     this.dialer = dialer;
     this.local = local;
@@ -202,7 +210,9 @@ final class Collector {
 
   static void writeEvent(OutputStream out, String line) {
     try {
+      ReadMeter.reserve(3L * line.length());
       out.write(("data: " + line + "\n\n").getBytes(UTF_8));
+      ReadMeter.release(3L * line.length());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -265,22 +275,29 @@ final class Collector {
     private void poll() throws InterruptedException {
       long asked = millis();
       if (nodes.isSelf(name)) {
-        processResponse(readLocalNode().lines().toList());
+        processResponse(readLocalNode());
         contact = new Contact("alive", asked, asked);
         return;
       }
       String failure;
       try {
-        HttpResponse<String> response =
+        HttpResponse<List<String>> response =
             dialer.get(
-                address, "/api/node?run=" + incarnation + "&after=" + offset + "&since=" + second);
+                address,
+                "/api/node?run=" + incarnation + "&after=" + offset + "&since=" + second,
+                LastLines.handler(responseBytes()));
         if (response.statusCode() == 200) {
-          processResponse(response.body().lines().toList());
+          processResponse(response.body());
           timeoutsUntilSilent = TIMEOUTS_UNTIL_SILENT;
           contact = new Contact("alive", asked, asked);
           return;
         }
-        failure = response.statusCode() == 503 ? "starting" : "refuses";
+        failure =
+            switch (response.statusCode()) {
+              case 503 -> "starting";
+              case 429 -> "silent";
+              default -> "refuses";
+            };
       } catch (TimeoutException e) {
         failure = "silent";
         timeoutsUntilSilent = 0; // The much longer timeout of the response's body has expired.
@@ -296,14 +313,19 @@ final class Collector {
       contact = new Contact(failure, asked, contact.answered());
     }
 
-    private String readLocalNode() {
-      var out = new ByteArrayOutputStream();
+    /** The nodes are polled at the same time, so they share the size of the retained trace. */
+    private long responseBytes() {
+      return Math.max(MIN_RESPONSE_BYTES, retainedBytes / Math.max(1, nodes.addresses().size()));
+    }
+
+    private List<String> readLocalNode() {
+      var out = new LastLines(responseBytes());
       try {
         local.write(out, new Cursor(incarnation, offset, second));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      return out.toString(UTF_8);
+      return out.lines();
     }
 
     /**

@@ -1,6 +1,10 @@
 package dev.trimaran.server.dashboard;
 
+import dev.trimaran.base.hosting.Hosting;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.LinkFaults;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.trace.FlightRecorder;
 import dev.trimaran.server.cache.CacheServer;
@@ -39,7 +43,12 @@ public final class Dashboard implements AutoCloseable {
   /** The nodes share a machine, which would stall if they all started a JVM at the same time. */
   private static final long FAULT_WORKER_STAGGER_MS = 3_000;
 
+  private static final long DEFAULT_TRACE_BYTES = 16 << 20;
+  private static final long MIN_TRACE_LIMIT_BYTES = 256 << 10;
+
   private final ServerConfig config;
+  private final long recorderBytes;
+  private final long collectorBytes = traceBytes(DEFAULT_TRACE_BYTES, Hosting.heapBytes());
   private final String incarnation = Long.toHexString(Instruments.micros());
   private final @Nullable FlightRecorder recorder;
   private final InjectedFaults faults = new InjectedFaults();
@@ -51,8 +60,15 @@ public final class Dashboard implements AutoCloseable {
   /** Creates the flight recorder. Nothing is served until {@link #serve} is called. */
   public Dashboard(ServerConfig config) {
     this.config = config;
-    long bytes = config.inspection().traceBytes();
-    recorder = bytes == 0 ? null : new FlightRecorder(bytes);
+    long configured = config.inspection().traceBytes();
+    recorderBytes = configured == 0 ? 0 : traceBytes(configured, Hosting.heapBytes());
+    recorder = recorderBytes == 0 ? null : new FlightRecorder(recorderBytes);
+  }
+
+  /** Fits a trace into a heap. A size that the operator has chosen may take more of it. */
+  static long traceBytes(long configured, long heapBytes) {
+    long limit = heapBytes / (configured == DEFAULT_TRACE_BYTES ? 128 : 16);
+    return Math.min(configured, Math.max(limit, MIN_TRACE_LIMIT_BYTES));
   }
 
   /** Returns the recorder and the fault injector to pass to the roles at startup. */
@@ -68,13 +84,18 @@ public final class Dashboard implements AutoCloseable {
    * @param membership the member list, or null if this node runs no Raft group
    * @throws IOException if either cannot be opened; the message suggests a remedy
    */
-  public void serve(Systems systems, @Nullable Membership membership, ServerTls certificates)
+  public void serve(
+      Systems systems,
+      @Nullable Membership membership,
+      ServerTls certificates,
+      MemoryAccount memory)
       throws IOException {
     Path path = config.inspection().traceFile().orElse(null);
     if (path != null && recorder != null) {
       file = new TraceFile(recorder, path);
     }
     ServerConfig.Dashboard given = config.inspection().dashboard().orElse(null);
+    memory.pool(Purpose.TRACES).add(recorderBytes + (given == null ? 0 : collectorBytes));
     if (given != null) {
       var nodes = new DashboardNodes(given, config.member().name(), membership);
       var tls = new PortTls(certificates.dashboard());
@@ -82,7 +103,7 @@ public final class Dashboard implements AutoCloseable {
       sampler = new LoadSampler(systems);
       Map<String, Route> routes = routes(given, nodes, systems, dialer, sampler.history());
       StartupProbes.release(given.listen());
-      server = new WebServer(given, tls, nodes, routes);
+      server = new WebServer(given, tls, nodes, routes, memory);
     }
   }
 
@@ -103,7 +124,7 @@ public final class Dashboard implements AutoCloseable {
     Collector.LocalNode local = (out, cursor) -> writeNode(out, cursor, report, load);
     int position = List.copyOf(dashboardConfig.nodes().keySet()).indexOf(config.member().name());
     LocalReports reports = config.inspection().chaosCluster().map(LocalReports::new).orElse(null);
-    var collector = new Collector(dialer, nodes, local, reports);
+    var collector = new Collector(dialer, nodes, local, reports, collectorBytes);
     routes.put("GET /api/members", request -> nodes.members());
     routes.put(
         "GET /api/node",
@@ -115,6 +136,7 @@ public final class Dashboard implements AutoCloseable {
                   request.text("run"),
                   request.number("after", 0),
                   request.number("since", Long.MAX_VALUE));
+          ReadMeter.reserve(Collector.READER_BYTES);
           local.write(request.stream("application/x-ndjson"), cursor);
           return null;
         });
@@ -122,12 +144,14 @@ public final class Dashboard implements AutoCloseable {
         "GET /api/feed",
         request -> {
           prepareFaults(0);
+          ReadMeter.reserve(Collector.READER_BYTES);
           collector.feed(request.stream("text/event-stream"), hello(), request.isEncrypted());
           return null;
         });
     routes.put(
         "GET /api/trace",
         request -> {
+          ReadMeter.reserve(Collector.READER_BYTES);
           collector.export(request.stream("application/x-ndjson"));
           return null;
         });
@@ -254,7 +278,7 @@ public final class Dashboard implements AutoCloseable {
     metrics.putAll(Map.of("next", next, "links", links.toString(), "t", Instruments.micros()));
     metrics.putAll(
         Map.of("linkFaultsMs", faults.remainingMs(), "load", load.after(cursor.second())));
-    out.write(Request.JSON.writeValueAsBytes(metrics));
+    Request.JSON.writeValue(out, metrics);
   }
 
   @Override

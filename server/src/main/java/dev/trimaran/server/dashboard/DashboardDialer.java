@@ -1,7 +1,5 @@
 package dev.trimaran.server.dashboard;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsProblem;
 import dev.trimaran.server.config.HostPort;
@@ -66,40 +64,43 @@ final class DashboardDialer {
   }
 
   /** Sends a GET request for a path with its query, and waits for the whole response. */
-  HttpResponse<String> get(HostPort node, String target)
+  <T> HttpResponse<T> get(HostPort node, String target, HttpResponse.BodyHandler<T> body)
       throws ExecutionException, TimeoutException, InterruptedException {
     if (node.scheme() != HostPort.Scheme.NONE) {
-      return send(node.url(), target);
+      return send(node.url(), target, body);
     }
     if (own.listener().isEmpty()) {
-      return send("http://" + node, target);
+      return send("http://" + node, target, body);
     }
-    return own.acceptsClearText() ? getEitherWay(node, target) : send("https://" + node, target);
+    return own.acceptsClearText()
+        ? getEitherWay(node, target, body)
+        : send("https://" + node, target, body);
   }
 
-  private HttpResponse<String> getEitherWay(HostPort node, String target)
+  private <T> HttpResponse<T> getEitherWay(
+      HostPort node, String target, HttpResponse.BodyHandler<T> body)
       throws ExecutionException, TimeoutException, InterruptedException {
     Long since = clearTextSinceNanos.remove(node);
     if (since == null || System.nanoTime() - since >= CLEAR_TEXT_NANOS) {
       try {
-        return send("https://" + node, target);
+        return send("https://" + node, target, body);
       } catch (ExecutionException e) {
         since = System.nanoTime();
       }
     }
-    HttpResponse<String> response = send("http://" + node, target);
+    HttpResponse<T> response = send("http://" + node, target, body);
     if (response.statusCode() == 200) {
       clearTextSinceNanos.put(node, since);
     }
     return response;
   }
 
-  private HttpResponse<String> send(String url, String target)
+  private <T> HttpResponse<T> send(String url, String target, HttpResponse.BodyHandler<T> body)
       throws ExecutionException, TimeoutException, InterruptedException {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + target)).timeout(TIMEOUT);
     password.ifPresent(
         secret -> request.header("Authorization", WebServer.authorizationHeader(secret)));
-    var pending = client().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
+    var pending = client().sendAsync(request.build(), body);
     try {
       return pending.get(BODY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException e) {

@@ -123,9 +123,7 @@ record EventBrowser(StreamRoutes streams) {
 
   /** Returns the event at {@code position}, followed by the chain of events that caused it. */
   private Object show(Request request) throws IOException, RejectedRequestException {
-    return streams.causes(request).stream()
-        .map(event -> describe(event, ByteText.MAX_VALUE_BYTES))
-        .toList();
+    return streams.causes(request, event -> describe(event, ByteText.MAX_VALUE_BYTES));
   }
 
   static Object describe(RecordedEvent event, int maxBytes) {

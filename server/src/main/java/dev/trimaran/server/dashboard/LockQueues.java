@@ -3,6 +3,7 @@ package dev.trimaran.server.dashboard;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.raft.kv.machine.KeyPage;
 import dev.trimaran.raft.kv.mvcc.Version;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ final class LockQueues {
   /** Returns the key's place, unless it is no contender or its queue exceeds one page. */
   Optional<Place> placeOf(Version version) {
     ByteString value = version.value();
-    if (version.lease() == 0 || value == null) {
+    if (version.lease() == 0 || value == null || version.key().length > ByteText.MAX_KEY_BYTES) {
       return Optional.empty();
     }
     String key = keyOf(version);
@@ -52,7 +53,10 @@ final class LockQueues {
     return position < 0
         ? Optional.empty()
         : Optional.of(
-            new Place(position, queue.size() - 1, ByteText.escape(queue.getFirst().key())));
+            new Place(
+                position,
+                queue.size() - 1,
+                String.valueOf(ByteText.key(queue.getFirst().key()).get("key"))));
   }
 
   private List<Version> readQueue(String prefix) {
@@ -60,6 +64,7 @@ final class LockQueues {
     if (page.next() != null) {
       return List.of(); // The oldest key may be on another page.
     }
+    ReadMeter.reserve(prefix.length() + 8L * page.versions().size());
     return page.versions().stream()
         .filter(version -> keyOf(version).indexOf('/', prefix.length()) < 0)
         .sorted(Comparator.comparingLong(Version::createRevision))

@@ -2,6 +2,7 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -22,6 +23,9 @@ final class Manual {
 
   /** The prefix of a page's URL, which is followed by the page's path below {@code docs}. */
   static final String PREFIX = "/manual/";
+
+  /** Covers the syntax tree and the copies of the HTML. */
+  private static final long HEAP_PER_SOURCE_BYTE = 32;
 
   private static final Pattern PAGE = Pattern.compile("([\\w-]+/){0,3}[\\w-]+\\.md");
   private static final List<Extension> EXTENSIONS =
@@ -50,6 +54,7 @@ final class Manual {
       if (in == null) {
         return Optional.empty();
       }
+      ReadMeter.reserve(HEAP_PER_SOURCE_BYTE * in.available());
       String markdown = new String(in.readAllBytes(), UTF_8);
       Node document = Parser.builder().extensions(EXTENSIONS).build().parse(markdown);
       document.accept(new SourceLinkRemover(Path.of(page)));

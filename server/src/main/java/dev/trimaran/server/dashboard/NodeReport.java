@@ -4,7 +4,9 @@ import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.server.cache.CacheServer;
 import dev.trimaran.server.events.EventServer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeReport {
 
   private static final long REFRESH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Every node parses the report of every node ten times per second. */
+  private static final int MAX_LIST_BYTES = 128 << 10;
 
   private static final Map<String, String> RING_FIELDS =
       Map.of(
@@ -108,8 +113,22 @@ final class NodeReport {
     next.put("events", server.parts().reader().nextPosition());
     next.put("streams", server.parts().heads().streamCount());
     if (streams != null) {
-      streams.groups().ifPresent(groups -> next.put("groups", groups));
-      next.put("projections", server.parts().projections().all());
+      streams.groups().ifPresent(groups -> next.put("groups", shortened(groups)));
+      next.put("projections", shortened(server.parts().projections().all()));
     }
+  }
+
+  /** Returns as many leading items as fit into {@link #MAX_LIST_BYTES} of JSON. */
+  static List<Object> shortened(List<?> items) {
+    List<Object> kept = new ArrayList<>();
+    long bytes = 0;
+    for (Object item : items) {
+      bytes += Request.JSON.writeValueAsBytes(item).length;
+      if (bytes > MAX_LIST_BYTES) {
+        break;
+      }
+      kept.add(item);
+    }
+    return kept;
   }
 }

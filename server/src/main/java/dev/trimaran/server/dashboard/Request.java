@@ -17,7 +17,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** One dashboard request and its response. */
@@ -53,15 +52,19 @@ final class Request {
     }
   }
 
+  /** Returns the heap for reading a request's fields, and for converting them into a write. */
+  static long inputBytes(BlockingExchange exchange) {
+    int body = exchange.body().length;
+    return 32L * exchange.query().length() + (body > MAX_BODY_BYTES ? 0 : 12L * body);
+  }
+
   private void readBody() throws RejectedRequestException {
     byte[] body = exchange.body();
     if (body.length > MAX_BODY_BYTES) {
       throw new RejectedRequestException(
           413, "the dashboard accepts at most 1 MiB; use the trimaran CLI for larger values");
     }
-    for (Map.Entry<String, JsonNode> field : JSON.readTree(body).properties()) {
-      fields.put(field.getKey(), field.getValue().asString());
-    }
+    fields.putAll(JsonFields.ofRequest(body));
   }
 
   /** Returns a field's value, or an empty string if the field is missing. */
@@ -152,7 +155,7 @@ final class Request {
     while (decoder.decode(in, out, true).isError()) {
       out.put("\\x").put(HexFormat.of().toHexDigits(in.get()));
     }
-    String text = out.flip().toString();
+    String text = ByteText.counted(out.flip().toString());
     return size > MAX_DISPLAYED_BYTES ? text + "… (" + size + " bytes)" : text;
   }
 

@@ -16,6 +16,7 @@ import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.server.events.EventServer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import tools.jackson.core.JacksonException;
+import java.util.function.Function;
 
 /**
  * The dashboard's routes for reading and appending events. Personal data is shown as it is stored,
@@ -78,29 +79,37 @@ record StreamRoutes(EventServer.Parts store) {
 
   /** Returns an event followed by the chain of events that caused it. */
   Object withCauses(Request request) throws IOException, RejectedRequestException {
-    return causes(request).stream().map(StreamRoutes::describe).toList();
+    return causes(request, StreamRoutes::describe);
   }
 
-  List<RecordedEvent> causes(Request request) throws IOException, RejectedRequestException {
+  /** Describes each event of a chain at once, so that only one page of events is in memory. */
+  List<Object> causes(Request request, Function<RecordedEvent, Object> describe)
+      throws IOException, RejectedRequestException {
     long position = request.number("position", 0);
-    List<RecordedEvent> chain = new ArrayList<>();
-    var page = reader().readAll(position, Direction.BACKWARDS, 1, MAX_PAGE_BYTES);
-    page.events().stream().filter(event -> event.position() == position).forEach(chain::add);
-    if (chain.isEmpty()) {
-      throw new RejectedRequestException(404, "there is no event at position " + position);
-    }
-    String causeId = causeOf(chain.getLast());
-    while (!causeId.isEmpty()
-        && !page.end()
-        && position - page.next() < MAX_SEARCHED_EVENTS
-        && chain.size() <= MAX_CAUSES) {
-      page = reader().readAll(page.next(), Direction.BACKWARDS, 1_000, MAX_PAGE_BYTES);
+    List<Object> chain = new ArrayList<>();
+    String causeId = "";
+    long next = position;
+    do {
+      long before = ReadMeter.usedBytes();
+      var page =
+          reader().readAll(next, Direction.BACKWARDS, chain.isEmpty() ? 1 : 1_000, MAX_PAGE_BYTES);
+      long pageBytes = ReadMeter.usedBytes() - before;
       for (RecordedEvent event : page.events()) {
-        if (idOf(event).equalsIgnoreCase(causeId) && chain.size() <= MAX_CAUSES) {
-          chain.add(event);
+        boolean isNext =
+            chain.isEmpty() ? event.position() == position : idOf(event).equalsIgnoreCase(causeId);
+        if (isNext && chain.size() <= MAX_CAUSES) {
+          chain.add(describe.apply(event));
           causeId = causeOf(event);
         }
       }
+      next = page.end() ? -1 : page.next();
+      ReadMeter.release(pageBytes);
+    } while (!causeId.isEmpty()
+        && next >= 0
+        && position - next < MAX_SEARCHED_EVENTS
+        && chain.size() <= MAX_CAUSES);
+    if (chain.isEmpty()) {
+      throw new RejectedRequestException(404, "there is no event at position " + position);
     }
     return chain;
   }
@@ -114,11 +123,7 @@ record StreamRoutes(EventServer.Parts store) {
   }
 
   static String causeOf(RecordedEvent event) {
-    try {
-      return Request.JSON.readTree(event.event().metadata()).path("$causationId").asString("");
-    } catch (JacksonException e) {
-      return ""; // Metadata may be any bytes.
-    }
+    return ByteText.counted(JsonFields.ofEvent(event.event().metadata(), "$causationId"));
   }
 
   private static Object describe(RecordedEvent event) {
@@ -142,7 +147,7 @@ record StreamRoutes(EventServer.Parts store) {
           400, "a stream name and an event type are required, and neither may start with $");
     }
     byte[] data = request.text("data").getBytes(UTF_8);
-    if (!isJson(data)) {
+    if (!JsonFields.isJson(data)) {
       throw new RejectedRequestException(
           400, "the data is not JSON; enter a JSON value such as {\"total\": 12}");
     }
@@ -166,14 +171,6 @@ record StreamRoutes(EventServer.Parts store) {
     }
     throw new RejectedRequestException(
         409, "the stream was permanently deleted; choose another name");
-  }
-
-  private static boolean isJson(byte[] data) {
-    try {
-      return !Request.JSON.readTree(data).isMissingNode();
-    } catch (JacksonException e) {
-      return false;
-    }
   }
 
   /** Redelivers the parked (dead-lettered) messages of a consumer group. */

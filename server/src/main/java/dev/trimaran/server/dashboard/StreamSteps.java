@@ -4,6 +4,7 @@ import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 
 /**
  * The route with which the dashboard steps through a stream: one event, its neighbors, and the
@@ -47,8 +47,15 @@ record StreamSteps(StreamRoutes streams) {
     RecordedEvent last = end.events().getFirst();
     long revision =
         Math.clamp(request.number("revision", Long.MAX_VALUE), end.first(), last.revision());
-    var found = reader.readStream(stream, revision, Direction.FORWARDS, 1, MAX_READ_BYTES);
-    RecordedEvent event = found.events().stream().findFirst().orElse(last);
+    RecordedEvent event =
+        revision == last.revision()
+            ? last
+            : reader
+                .readStream(stream, revision, Direction.FORWARDS, 1, MAX_READ_BYTES)
+                .events()
+                .stream()
+                .findFirst()
+                .orElse(last);
     List<RecordedEvent> nearby = nearby(event, last.revision());
 
     // The toolkit saves a snapshot right after the last event that the snapshot includes.
@@ -58,7 +65,12 @@ record StreamSteps(StreamRoutes streams) {
     Stream.concat(names(following), names(latest)).forEach(name -> keys.add(name.group("key")));
     List<Object> snapshots = new ArrayList<>();
     for (String key : keys) {
+      long before = ReadMeter.usedBytes();
+      int known = snapshots.size();
       addSnapshot(key, nearby, snapshots);
+      // Only the displayed beginning of the snapshot remains in memory.
+      long shownBytes = 2L * ByteText.MAX_VALUE_BYTES * (snapshots.size() - known);
+      ReadMeter.release(Math.max(0, ReadMeter.usedBytes() - before - shownBytes));
     }
     return Map.of(
         "stream", stream,
@@ -86,6 +98,9 @@ record StreamSteps(StreamRoutes streams) {
 
   /** Returns the event with its neighbors, or alone if the neighbors are too large to read. */
   private List<RecordedEvent> nearby(RecordedEvent event, long last) throws IOException {
+    if (event.event().data().length > MAX_READ_BYTES) {
+      return List.of(event);
+    }
     long from =
         Math.max(0, Math.min(event.revision() - NEARBY_EVENTS / 2, last + 1 - NEARBY_EVENTS));
     EventReader reader = streams.reader();
@@ -133,8 +148,8 @@ record StreamSteps(StreamRoutes streams) {
 
   private static long revisionIn(RecordedEvent snapshot) {
     try {
-      return Math.max(0, Request.JSON.readTree(snapshot.event().data()).path("revision").asLong(0));
-    } catch (JacksonException e) {
+      return Math.max(0, Long.parseLong(JsonFields.ofEvent(snapshot.event().data(), "revision")));
+    } catch (NumberFormatException e) {
       return 0; // A snapshot of personal data is encrypted, and is recognized only by its ID.
     }
   }

@@ -1,6 +1,7 @@
 package dev.trimaran.server.dashboard;
 
 import dev.trimaran.base.file.TextInput;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.raft.node.trace.Trace;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
@@ -136,6 +137,7 @@ public final class TraceViewer {
         config,
         PortTls.NONE,
         new DashboardNodes(config, "viewer", null),
-        Map.of("GET /api/feed", feed));
+        Map.of("GET /api/feed", feed),
+        MemoryAccount.forRoles());
   }
 }

@@ -2,6 +2,12 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.Checks;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.BlockingExchange;
@@ -15,11 +21,13 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * The dashboard's HTTP server. Static files and the manual are public, and the API routes require
@@ -53,6 +61,15 @@ final class WebServer implements AutoCloseable {
           64 << 10,
           Request.MAX_BODY_BYTES);
 
+  /** The heap of a request with a short response. Half of it is for buffers. */
+  private static final int REQUEST_BYTES = 64 << 10;
+
+  /** Only this much of an essential request may come from the node's reserve. */
+  private static final int MAX_ESSENTIAL_BYTES = 512 << 10;
+
+  private static final int MAX_ERROR_CHARS = 2_000;
+
+  private final MemoryPool pool;
   private final HttpPort server;
   private final PortTls tls;
   private final DashboardNodes nodes;
@@ -65,8 +82,15 @@ final class WebServer implements AutoCloseable {
    * @param routes the handlers, keyed by method and path, such as {@code GET /api/feed}
    */
   WebServer(
-      ServerConfig.Dashboard config, PortTls tls, DashboardNodes nodes, Map<String, Route> routes)
+      ServerConfig.Dashboard config,
+      PortTls tls,
+      DashboardNodes nodes,
+      Map<String, Route> routes,
+      MemoryAccount memory)
       throws IOException {
+    Checks.argument(
+        RouteTable.all().containsAll(routes.keySet()), "RouteTable must list all routes");
+    this.pool = memory.pool(Purpose.HTTP);
     this.password = config.password();
     this.routes = Map.copyOf(routes);
     this.nodes = nodes;
@@ -92,12 +116,39 @@ final class WebServer implements AutoCloseable {
     exchange.setHeader("X-Content-Type-Options", "nosniff");
     exchange.setHeader("Cache-Control", "no-store");
     try {
-      respond(exchange);
+      respondWithMeter(exchange);
+    } catch (ReadMeter.Exhausted e) {
+      sendError(exchange, 429, "the dashboard cannot answer this request: " + pool.describeLimit());
     } catch (RejectedRequestException e) {
-      sendJson(exchange, e.status(), Map.of("error", String.valueOf(e.getMessage())));
+      sendError(exchange, e.status(), String.valueOf(e.getMessage()));
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     } catch (RuntimeException e) {
       LOG.error("a dashboard request failed", e);
-      sendJson(exchange, 500, Map.of("error", "internal error; see the log of this node"));
+      sendError(exchange, 500, "internal error; see the log of this node");
+    }
+  }
+
+  /**
+   * The event store counts its reads on the thread's meter, and the routes do the same for keys,
+   * cache replies and text. A route that writes fits into the initial reservation, so it is never
+   * rejected after its write.
+   */
+  private void respondWithMeter(BlockingExchange exchange)
+      throws IOException, InterruptedException, RejectedRequestException {
+    boolean isEssential = RouteTable.ESSENTIAL.contains(exchange.method() + " " + exchange.path());
+    Reservation memory = pool.newReservation();
+    LongPredicate grow =
+        bytes ->
+            isEssential && memory.bytes() + bytes <= MAX_ESSENTIAL_BYTES
+                ? memory.tryReserveEssential(bytes)
+                : memory.tryReserve(bytes);
+    ReadMeter meter = ReadMeter.bind(0, grow);
+    try (memory;
+        meter) {
+      ReadMeter.reserve(REQUEST_BYTES);
+      ReadMeter.release(REQUEST_BYTES / 2);
+      respond(exchange);
     }
   }
 
@@ -113,14 +164,16 @@ final class WebServer implements AutoCloseable {
       String page =
           Manual.render(path.substring(Manual.PREFIX.length()))
               .orElseThrow(() -> new RejectedRequestException(404, "the manual has no such page"));
-      exchange.respond(200, "text/html; charset=utf-8", page.getBytes(UTF_8));
+      exchange.stream("text/html; charset=utf-8").write(page.getBytes(UTF_8));
     } else if (route == null) {
       serveFile(exchange, "/".equals(path) ? "/index.html" : path);
     } else {
       checkPassword(exchange);
+      ReadMeter.reserve(Request.inputBytes(exchange) + REQUEST_BYTES / 4);
+      ReadMeter.release(REQUEST_BYTES / 4); // This leaves room for the replies to a write.
       Object result = route.handle(new Request(exchange));
       if (result != null) {
-        sendJson(exchange, 200, result);
+        Request.JSON.writeValue(exchange.stream("application/json"), result);
       }
     }
   }
@@ -222,13 +275,16 @@ final class WebServer implements AutoCloseable {
         throw new RejectedRequestException(404, "not found on this node");
       }
       String type = CONTENT_TYPES.get(name.group(1)) + "; charset=utf-8";
-      exchange.respond(200, type, in.readAllBytes());
+      in.transferTo(exchange.stream(type));
     }
   }
 
-  private static void sendJson(BlockingExchange exchange, int status, Object body)
+  /** An error may quote the request, so it is shortened. */
+  private static void sendError(BlockingExchange exchange, int status, String message)
       throws IOException {
-    exchange.respond(status, "application/json", Request.JSON.writeValueAsBytes(body));
+    String error = message.substring(0, Math.min(message.length(), MAX_ERROR_CHARS));
+    exchange.respond(
+        status, "application/json", Request.JSON.writeValueAsBytes(Map.of("error", error)));
   }
 
   @Override

@@ -123,6 +123,11 @@ public final class JsonGateway implements HttpPostHandler {
         .forEach((path, name) -> methods.put(path, Objects.requireNonNull(byName.get(name), name)));
   }
 
+  /** Returns all paths that a gateway serves. */
+  public static Set<String> paths() {
+    return GatewayPaths.methods().keySet();
+  }
+
   /** Ends all streams and waiting calls with UNAVAILABLE, because the server is stopping. */
   public void drain() {
     streams.drain();

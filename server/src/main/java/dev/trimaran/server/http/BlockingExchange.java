@@ -20,6 +20,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,11 @@ public final class BlockingExchange {
   }
 
   private static final int CHUNK_BYTES = 16 << 10;
+
+  /**
+   * A client that reads nothing for this long is disconnected, because its handler holds memory.
+   */
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Channel channel;
   private final HttpRequest request;
@@ -165,13 +171,16 @@ public final class BlockingExchange {
     if (!channel.isActive()) {
       throw new IOException("the connection is closed");
     }
-    ChannelFuture written = channel.writeAndFlush(message).awaitUninterruptibly();
+    ChannelFuture written = channel.writeAndFlush(message);
+    if (!written.awaitUninterruptibly(WRITE_TIMEOUT.toMillis())) {
+      channel.close().awaitUninterruptibly();
+    }
     if (!written.isSuccess()) {
       throw new IOException("the connection is closed", written.cause());
     }
   }
 
-  /** Sends each write as one chunk. The array is not copied, because the write blocks. */
+  /** Sends each write in small chunks. The array is not copied, because the write blocks. */
   private final class Chunks extends OutputStream {
 
     @Override
@@ -181,7 +190,10 @@ public final class BlockingExchange {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      send(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes, offset, length)));
+      for (int sent = 0; sent < length; sent += CHUNK_BYTES) {
+        int size = Math.min(CHUNK_BYTES, length - sent);
+        send(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes, offset + sent, size)));
+      }
     }
   }
 }

@@ -42,7 +42,8 @@ class CollectorTest {
             new DashboardDialer(Optional.empty(), PortTls.NONE, Optional.empty()),
             new DashboardNodes(config, "n1", null),
             (out, cursor) -> out.write(METRICS),
-            null);
+            null,
+            1 << 20);
     var browser =
         new FutureTask<>(() -> {
           collector.feed(feed, Map.of(), false);

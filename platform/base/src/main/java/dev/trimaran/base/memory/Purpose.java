@@ -29,6 +29,8 @@ public enum Purpose {
   EVENT_CALLS(Kind.WORK),
   /** The responses of the JSON gateway and the dashboard. */
   HTTP(Kind.WORK),
+  /** The flight recorder, and the traces that the dashboard collects from all nodes. */
+  TRACES(Kind.WORK),
 
   /** The keys that Redis clients cache locally. */
   CACHE_TRACKING(Kind.RECLAIMABLE),

@@ -11,13 +11,28 @@ import java.io.InputStream;
 import java.io.StreamCorruptedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** Encodes commands, and reads RESP2 replies from a stream. */
 public final class RespStream {
 
+  /** The heap that a reply takes in addition to its bytes. */
+  private static final int REPLY_BYTES = 64;
+
   private final DataInputStream in;
+  private final LongConsumer meter;
 
   public RespStream(InputStream in) {
+    this(in, bytes -> {});
+  }
+
+  /**
+   * Creates a stream that reports the heap for each part of a reply before it allocates that part.
+   *
+   * @param meter may throw an exception, after which this stream is unusable
+   */
+  public RespStream(InputStream in, LongConsumer meter) {
+    this.meter = meter;
     this.in = new DataInputStream(new BufferedInputStream(in));
   }
 
@@ -68,6 +83,7 @@ public final class RespStream {
   private List<Reply> readReplies(long count, int maxBytes) throws IOException {
     List<Reply> replies = new ArrayList<>();
     while (replies.size() < count) {
+      meter.accept(REPLY_BYTES);
       replies.add(
           switch (in.readByte()) {
             case '+' -> {
@@ -88,6 +104,7 @@ public final class RespStream {
     if (size < 0) {
       return new Reply.Bulk(new byte[0], 0);
     }
+    meter.accept(Math.min(size, maxBytes));
     byte[] head = new byte[(int) Math.min(size, maxBytes)];
     in.readFully(head);
     in.skipNBytes(size - head.length + "\r\n".length());

@@ -1,0 +1,56 @@
+package dev.trimaran.server.dashboard;
+
+import static dev.trimaran.server.dashboard.ByteText.utf8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MemoryLimitsTest {
+
+  @Test
+  void aTraceShrinksWithTheHeap() {
+    assertThat(Dashboard.traceBytes(16 << 20, 4L << 30)).isEqualTo(16 << 20);
+    assertThat(Dashboard.traceBytes(16 << 20, 256 << 20)).isEqualTo(2 << 20);
+    assertThat(Dashboard.traceBytes(8 << 20, 256 << 20)).isEqualTo(8 << 20);
+    assertThat(Dashboard.traceBytes(1 << 30, 256 << 20)).isEqualTo(16 << 20);
+  }
+
+  @Test
+  void onlyTheEndOfALongResponseIsKept() throws IOException {
+    var last = new LastLines(1_000);
+    for (int i = 0; i < 1_000; i++) {
+      last.write(utf8(i + "\nline "));
+    }
+    last.write(utf8("x".repeat(2_000)));
+    assertThat(last.lines())
+        .hasSizeBetween(10, 20)
+        .endsWith("line 999", "line " + "x".repeat(2_000));
+  }
+
+  @Test
+  void aReportListsAsManyGroupsAsFit() {
+    assertThat(NodeReport.shortened(Collections.nCopies(1_000, "x".repeat(1_022)))).hasSize(128);
+  }
+
+  @Test
+  void aSearchFindsTextAcrossItsWindows() {
+    for (int offset = 16_380; offset < 16_390; offset++) {
+      assertThat(ByteText.containing(utf8("abc")).test(utf8("x".repeat(offset) + "abc"))).isTrue();
+    }
+  }
+
+  @Test
+  void onlyAShortTopLevelFieldOfAnEventIsRead() {
+    String large = "x".repeat(200_000);
+    byte[] json = utf8("{\"large\":\"" + large + "\",\"id\":7,\"nested\":[{\"id\":8}]}");
+    assertThat(JsonFields.ofEvent(json, "id")).isEqualTo("7");
+    assertThat(JsonFields.ofEvent(json, "large")).isEmpty();
+    assertThat(JsonFields.ofEvent(json, "nested")).isEmpty();
+    assertThat(JsonFields.isJson(json)).isTrue();
+    assertThat(List.of("", "{", "[1", "1 2", "\"a", "{\"a\":}"))
+        .noneMatch(text -> JsonFields.isJson(utf8(text)));
+  }
+}
