@@ -82,18 +82,15 @@ final class HeapTest {
       for (int i = 0; i < 20; i++) {
         PlainClient next = new PlainClient(node.address());
         greedy.add(next);
-        try {
-          next.send(half);
-        } catch (IOException closed) {
-          // That is what is wanted of most.
-        }
+        next.send(half);
         assertThat(client.ask("SET k v")).isEqualTo("+OK");
       }
-      // The server disconnects a client only after it has read enough of the request.
-      Await.asserted(() ->
-          assertThat(client.text("INFO clients")).containsPattern("connected_clients:[1-5]\\s"));
-      assertThat(client.text("INFO stats"))
-          .containsPattern("client_query_buffer_limit_disconnections:1\\d\\s");
+      for (PlainClient each : greedy.subList(10, 20)) {
+        each.send("x".repeat(4_000_000 - 2));
+      }
+      // A request that did not fit has been skipped, and its connection remains usable.
+      assertThat(greedy.get(10).line()).startsWith("-OOM the request does not fit");
+      assertThat(greedy.get(10).ask("PING")).isEqualTo("+PONG");
     } finally {
       for (PlainClient each : greedy) {
         each.close();

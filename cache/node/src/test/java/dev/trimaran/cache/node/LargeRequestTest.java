@@ -37,10 +37,11 @@ final class LargeRequestTest {
 
   @Test
   @Tag("slow")
-  void aReplyThatIsTooLargeEndsItsClientAlone() throws IOException {
+  void aReplyThatIsTooLargeIsReplacedByAnError() throws IOException {
     assertThat(greedy.ask("SETRANGE k " + SHARE / 3 + " x")).startsWith(":");
     greedy.send("MGET k k k k");
-    assertThat(greedy.drain()).isZero();
+    assertThat(greedy.line()).startsWith("-OOM the reply does not fit");
+    assertThat(greedy.ask("PING")).isEqualTo("+PONG");
     assertThat(other.ask("PING")).isEqualTo("+PONG");
     assertThat(other.ask("STRLEN k")).isEqualTo(":" + (SHARE / 3 + 1));
   }

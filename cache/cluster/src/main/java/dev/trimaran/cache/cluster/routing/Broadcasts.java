@@ -11,10 +11,12 @@ import dev.trimaran.cache.core.commands.pubsub.SubscriberCounts;
 import dev.trimaran.cache.core.commands.pubsub.SubscriptionKind;
 import dev.trimaran.cache.core.commands.server.Monitors;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.engine.NodeActivity;
 import dev.trimaran.cache.core.engine.OtherNodes;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Name;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.packed.View;
@@ -48,7 +50,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
   private final Router router;
   private final Peers peers;
   private final NodeActivity activity;
-  private final RemoteSubscribers subscribers = new RemoteSubscribers();
+  private final RemoteSubscribers subscribers;
 
   // The peers that have declared each interest.
   private final Set<Peer> tracking = new LinkedHashSet<>();
@@ -61,9 +63,13 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
   private ClientMessage.Interest interest = ClientMessage.Interest.NONE;
   private long changes;
 
+  /** Whether a notification was written to a congested link, and some link is still congested. */
+  private boolean congested;
+
   Broadcasts(Router router) {
     this.router = router;
     peers = router.peers;
+    subscribers = new RemoteSubscribers(router.budget);
     activity = new NodeActivity(router.engine);
     activity.monitors().relay(this);
   }
@@ -77,8 +83,44 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
       if (isReachable(peer)) {
         body.accept(kind.begin(peer.clients()));
         peer.clients().end();
+        congested |= LinkLimits.isCongested(peer);
       }
     }
+  }
+
+  /**
+   * Returns whether a command must wait, because it could add notifications to a congested link.
+   */
+  boolean delays(CommandSpec spec) {
+    if (!congested) {
+      return false;
+    }
+    congested = isAnyCongested(peers.all());
+    if (spec.is(Flag.PUBSUB)) {
+      return congested;
+    }
+    boolean mayWrite = Route.mayWrite(spec) || spec.name().equals("exec");
+    return (mayWrite && (isAnyCongested(tracking) || isAnyCongested(listening)))
+        || (!spec.is(Flag.ADMIN) && isAnyCongested(monitoring));
+  }
+
+  private static boolean isAnyCongested(Collection<Peer> recipients) {
+    return recipients.stream().anyMatch(LinkLimits::isCongested);
+  }
+
+  /** A script or transaction cannot wait for the links, so their whole backlog must fit. */
+  @Override
+  public boolean hasRoom(long bytes) {
+    if (!congested && bytes <= ClientBudget.SMALL_BYTES) {
+      return true;
+    }
+    long total = 0;
+    for (Peer peer : peers.all()) {
+      if (isReachable(peer)) {
+        total += bytes + Math.max(0, peer.clients().inFlightBytes() - LinkLimits.WINDOW_BYTES);
+      }
+    }
+    return LinkLimits.hasRoom(router.budget, total);
   }
 
   /** Notifies the other nodes if the notifications that the local clients need have changed. */
@@ -155,9 +197,10 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
     }
   }
 
-  private static void report(Peer peer, ClientMessage.Subscribers count) {
+  private void report(Peer peer, ClientMessage.Subscribers count) {
     if (NodeQueries.isSupportedBy(peer)) {
       count.send(peer.clients());
+      congested |= LinkLimits.isCongested(peer);
     }
   }
 
@@ -205,6 +248,9 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   @Override
   public void published(PubSub.Audience audience, byte[] channel, byte[] message) {
+    if (audience == PubSub.Audience.EVENT && !hasRoom((long) channel.length + message.length)) {
+      return; // The write has taken effect, and events are delivered at most once.
+    }
     send(
         audience == PubSub.Audience.EVENT ? listening : peers.all(),
         ClientMessageKind.PUBLISHED,
@@ -234,7 +280,9 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   @Override
   public void send(String line) {
-    send(monitoring, ClientMessageKind.MONITORED, out -> out.text(line));
+    if (hasRoom(line.length())) {
+      send(monitoring, ClientMessageKind.MONITORED, out -> out.text(line));
+    }
   }
 
   /**

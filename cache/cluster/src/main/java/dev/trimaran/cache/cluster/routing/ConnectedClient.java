@@ -5,7 +5,9 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.List;
@@ -22,6 +24,9 @@ public final class ConnectedClient extends RoutedClient {
 
   /** No request starts while this many requests are unanswered at other nodes. */
   private static final int MAX_FORWARDED = 256;
+
+  /** The temporary memory for finding the slot of a key. */
+  private static final long BYTES_PER_ROUTED_ARGUMENT = 32;
 
   /** Whether the client uses the cluster port, where it is redirected with {@code MOVED}. */
   final boolean redirects;
@@ -85,8 +90,16 @@ public final class ConnectedClient extends RoutedClient {
       answerStaged();
       return true;
     }
-    if (!begin(request)) {
-      held = request.detached();
+    Arguments admitted =
+        fits(BYTES_PER_ROUTED_ARGUMENT * request.count())
+            ? request
+            : ClientMemoryErrors.discardedRequest();
+    if (!begin(admitted)) {
+      held =
+          fits(LinkLimits.bytes(admitted))
+              ? admitted.detached()
+              : ClientMemoryErrors.discardedRequest();
+      router.budget.add(LinkLimits.bytes(held));
       heldSinceMs = peers.now();
       router.attend(this);
     }
@@ -94,11 +107,25 @@ public final class ConnectedClient extends RoutedClient {
     return !suspended;
   }
 
+  @Override
+  void releaseInput() {
+    if (held != null) {
+      router.budget.add(-LinkLimits.bytes(held));
+      held = null;
+    }
+  }
+
+  @Override
+  boolean mayDeliver() {
+    return true;
+  }
+
   private boolean mayBegin() {
     return held == null
         && !closing
         && !isExclusive()
         && queuedBytes() < MAX_QUEUED_BYTES
+        && (queue.isEmpty() || !router.budget.isTight())
         && forwarding.openCount() < MAX_FORWARDED;
   }
 
@@ -106,7 +133,7 @@ public final class ConnectedClient extends RoutedClient {
   void proceed() {
     Arguments next = held;
     if (next != null && begin(next)) {
-      held = null;
+      releaseInput();
       connection.wrote(); // A half-closed connection may now have no reply to wait for.
     }
     if (closing && queue.isEmpty()) {
@@ -124,7 +151,7 @@ public final class ConnectedClient extends RoutedClient {
 
   /** Runs, forwards or rejects a request. Returns false if the request must wait. */
   private boolean begin(Arguments request) {
-    if (staged.length() > 0) {
+    if (staged.length() > 0 || staged.hasOverflowed()) {
       answerStaged(); // A push message arrived before this request.
     }
     CommandSpec spec = router.routed.find(request);
@@ -136,6 +163,9 @@ public final class ConnectedClient extends RoutedClient {
     }
     if (router.routed.isPaused(client, spec, request, peers.wallMs())) {
       heldSinceMs = peers.now(); // As in Redis, a timeout starts after CLIENT PAUSE has ended.
+      return false;
+    }
+    if (router.broadcasts.delays(spec)) {
       return false;
     }
     Route route = Route.of(spec, request);
@@ -255,16 +285,20 @@ public final class ConnectedClient extends RoutedClient {
   }
 
   @Override
-  void deliverStaged() {
-    connection.reply().append(staged);
-    staged.clear();
+  void deliverStaged(boolean mayHaveWritten) {
+    staged.moveTo(connection.reply());
     connection.wrote();
   }
 
   @Override
   void deliver(PendingRequest done) {
     if (!done.isSilent()) {
-      connection.reply().raw(done.reply());
+      Reply buffered = done.bufferedReply();
+      if (buffered == null) {
+        connection.reply().rawCounted(done.reply());
+      } else {
+        buffered.moveTo(connection.reply());
+      }
     }
     connection.wrote();
   }
@@ -309,7 +343,10 @@ public final class ConnectedClient extends RoutedClient {
 
   @Override
   public long heldBytes() {
-    return connection.heldBytes() + queuedBytes() + staged.array().length;
+    return connection.heldBytes()
+        + queuedBytes()
+        + staged.length()
+        + (held == null ? 0 : held.span());
   }
 
   @Override

@@ -5,9 +5,11 @@ import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * The body of a {@code REQUEST} message, as a proxy client receives it.
@@ -29,6 +31,17 @@ record ForwardedRequest(
     byte[] context,
     List<Arguments> requests) {
 
+  private static final int OVERHEAD_BYTES = 200;
+
+  /** Returns the estimated memory of the requests. */
+  long bytes() {
+    long sum = 0;
+    for (int i = 0; i < requests.size(); i++) {
+      sum += OVERHEAD_BYTES + LinkLimits.bytes(requests.get(i));
+    }
+    return sum;
+  }
+
   static void send(Link link, long clientId, PendingRequest pending, Peers peers) {
     Replay replay = pending.replay();
     Wire out = ClientMessageKind.REQUEST.begin(link).number(clientId);
@@ -45,8 +58,10 @@ record ForwardedRequest(
    * Reads the part of the message that follows the client ID.
    *
    * @param previousContext the array to reuse if the context is unchanged
+   * @param hasRoom tests whether requests of a given size fit; if not, a substitute replaces them
    */
-  static ForwardedRequest read(WireReader message, byte[] previousContext, long nowMs) {
+  static ForwardedRequest read(
+      WireReader message, byte[] previousContext, long nowMs, LongPredicate hasRoom) {
     int vnode = message.small() - 1;
     int epoch = message.small();
     long definitions = message.number();
@@ -55,7 +70,13 @@ record ForwardedRequest(
     View received = message.view(new View());
     byte[] context =
         received.contentEquals(new View().of(previousContext)) ? previousContext : received.copy();
-    WireReader rest = new WireReader(message.rest().copy());
+    View encoded = message.rest();
+    if (!hasRoom.test(encoded.length())) {
+      List<Arguments> substitute = List.of(ClientMemoryErrors.discardedRequest());
+      return new ForwardedRequest(
+          vnode, epoch, definitions, startedMs, watches, context, substitute);
+    }
+    WireReader rest = new WireReader(encoded.copy());
     List<Arguments> requests = new ArrayList<>(1);
     while (rest.hasMore()) {
       requests.add(new Arguments());

@@ -12,6 +12,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
 import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -106,10 +107,7 @@ final class Forwarding {
    */
   PendingRequest add(int vnode, Replay replay, boolean writes, long sinceMs) {
     PendingRequest pending = client.add(vnode, sinceMs, writes);
-    pending.keep(replay);
-    for (int i = 0; i < replay.requests().size(); i++) {
-      client.charge(pending, replay.requests().get(i).span());
-    }
+    client.keep(pending, replay);
     return pending;
   }
 
@@ -141,7 +139,7 @@ final class Forwarding {
   void replied(Peer from, WireReader message) {
     ArrayDeque<PendingRequest> unanswered = requireNonNull(open.get(from));
     switch (ReplyStatus.read(message)) {
-      case ANSWERED -> answered(takeOldest(from, unanswered), message.rest().copy());
+      case ANSWERED -> answered(takeOldest(from, unanswered), message.rest());
       case RETURNED -> {
         orderedAt = OUT_OF_ORDER;
         if (ReplyStatus.supportsResolved(from)) {
@@ -165,20 +163,25 @@ final class Forwarding {
     return unanswered.remove();
   }
 
-  private void answered(PendingRequest pending, byte[] reply) {
+  private void answered(PendingRequest pending, View received) {
+    byte[] reply = client.take(pending, received, pending.writes());
     if (pending.isResolved() && Arrays.equals(reply, ClusterErrors.bytes(ClusterErrors.DOWN))) {
       pending.fail(StreamPositions.LOST);
     } else {
       pending.done(reply);
     }
-    client.charge(pending, reply.length);
+
     int database = pending.replay().selects();
-    if (database != Replay.SAME_DATABASE
-        && !ReplyBytes.isError(reply)
-        && !ReplyBytes.isNull(reply)) {
+    if (database != Replay.SAME_DATABASE && isResult(received)) {
       client.client.session().database(database);
       sessionChanged();
     }
+  }
+
+  /** Returns whether a reply is neither an error nor null, which its first two bytes show. */
+  private static boolean isResult(View reply) {
+    byte[] start = Arrays.copyOfRange(reply.array(), reply.offset(), reply.offset() + 2);
+    return !ReplyBytes.isError(start) && !ReplyBytes.isNull(start);
   }
 
   /** Handles the loss of a link: the peer's replies will never arrive. */
@@ -231,7 +234,7 @@ final class Forwarding {
       }
     } else if (replay.redirectSlot() >= 0 && !owner.isSelf() && !oldest.isResolved()) {
       oldest.fail(ClusterErrors.moved(replay.redirectSlot(), owner.facts()));
-    } else {
+    } else if (!LinkLimits.isCongested(owner)) {
       send(oldest, owner);
     }
   }

@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.store.packed.View;
@@ -129,6 +130,13 @@ final class KeyedCommands {
       return false;
     }
     if (primary == null || !owner.isSelf()) {
+      if (LinkLimits.isCongested(owner)) {
+        return false;
+      }
+      if (!LinkLimits.hasRoom(
+          router.budget, LinkLimits.bytes(request) + client.client.queuedBytes())) {
+        return client.reject(request, ClientMemoryErrors.REQUEST);
+      }
       forward(vnode, spec, request, writes);
     } else if (forwarding.hasOpenRequestsAt(owner) || (writes && primary.isCongested())) {
       return false;
@@ -156,7 +164,8 @@ final class KeyedCommands {
     byte[] context = forwarding.context();
     PendingRequest pending = client.runAt(primary, spec, request, writes, client.startedMs());
     if (pending != null && (!writes || pending.waitsForKey())) {
-      pending.keep(
+      client.keep(
+          pending,
           new Replay(
               queued == null ? List.of(request.detached()) : queued,
               context,

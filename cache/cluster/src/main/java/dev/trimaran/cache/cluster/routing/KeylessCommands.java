@@ -3,6 +3,7 @@ package dev.trimaran.cache.cluster.routing;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -185,8 +186,20 @@ final class KeylessCommands {
     if (!router.peers.hasJoined()) {
       return client.rejectIfDown(0, request);
     }
-    if (!client.forwarding.isInOrder()) {
+    if (!client.forwarding.isInOrder()
+        || router.peers.all().stream().anyMatch(LinkLimits::isCongested)) {
       return false;
+    }
+    // A request that is not split by its keys goes to every shard or node.
+    long copies =
+        switch (route) {
+          case SPLIT, POP -> 1;
+          case DATABASE, WAIT -> router.slots.vnodes();
+          default -> router.peers.all().size();
+        };
+    if (request.span() > RoutedClient.MAX_COPIED_BYTES
+        && !LinkLimits.hasRoom(router.budget, copies * LinkLimits.bytes(request))) {
+      return client.reject(request, ClientMemoryErrors.REQUEST);
     }
     boolean silent = router.routed.dropsReply(client.client);
     if (client.admit(request)) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ final class PendingRequest {
   static final int NO_VNODE = -1;
 
   private static final byte[] NO_REPLY = new byte[0];
+
+  /** In place of a reply that is in {@link #buffer}. */
+  private static final byte[] BUFFERED = new byte[0];
 
   enum State {
     /** The request may be sent to the current primary. */
@@ -87,11 +91,16 @@ final class PendingRequest {
 
   private byte[] reply = NO_REPLY;
   private long chargedBytes;
+  private long countedBytes;
+
+  /** Holds a long reply, which shares its memory with equal replies to other clients. */
+  private @Nullable Reply buffer;
 
   // Properties that are set once and never cleared.
   private boolean blocking;
   private boolean exclusive;
   private boolean silent;
+  private boolean part;
 
   /**
    * Creates an unsent request.
@@ -143,7 +152,48 @@ final class PendingRequest {
   }
 
   byte[] reply() {
-    return reply;
+    Reply buffered = bufferedReply();
+    return buffered == null ? reply : buffered.copy(0, buffered.length());
+  }
+
+  int replyLength() {
+    Reply buffered = bufferedReply();
+    return buffered == null ? reply.length : buffered.length();
+  }
+
+  /** Returns the reply if it is in a buffer, and otherwise null. */
+  @Nullable Reply bufferedReply() {
+    return reply == BUFFERED ? buffer : null;
+  }
+
+  /**
+   * Takes over a buffer. Returns the value that represents it in {@link #await} and {@link #done}.
+   */
+  byte[] buffer(Reply contents) {
+    closeBuffer();
+    buffer = contents;
+    return BUFFERED;
+  }
+
+  void closeBuffer() {
+    if (buffer != null) {
+      buffer.close();
+      buffer = null;
+    }
+  }
+
+  /** Returns the memory that the client must release from the budget. A buffer counts itself. */
+  long countedBytes() {
+    return countedBytes;
+  }
+
+  /** Keeps the reply of a part when it leaves the queue. The {@link Scatter} releases it. */
+  void markPart() {
+    part = true;
+  }
+
+  boolean isPart() {
+    return part;
   }
 
   /** Returns the memory that this entry adds to its client's output buffer size. */
@@ -186,7 +236,8 @@ final class PendingRequest {
     position = Position.RELATIVE;
   }
 
-  void charge(long bytes) {
+  void charge(long bytes, long counted) {
+    countedBytes += counted;
     chargedBytes += bytes;
   }
 

@@ -10,8 +10,9 @@ import dev.trimaran.cache.cluster.replication.Primary;
 import dev.trimaran.cache.core.commands.server.LogWait;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -42,7 +43,8 @@ final class ProxyClient extends RoutedClient {
   /** Handles a {@code REQUEST} message. */
   void received(WireReader message) {
     byte[] previous = input.isEmpty() ? context : input.getLast().context();
-    input.add(ForwardedRequest.read(message, previous, peers.now()));
+    input.add(ForwardedRequest.read(message, previous, peers.now(), this::fits));
+    router.budget.add(input.getLast().bytes());
     usedMs = peers.now();
     proceed();
     if (isHeld()) {
@@ -53,14 +55,26 @@ final class ProxyClient extends RoutedClient {
   @Override
   void proceed() {
     while (!input.isEmpty() && mayBegin() && begin(input.getFirst())) {
-      input.removeFirst();
+      router.budget.add(-input.removeFirst().bytes());
     }
   }
 
   private boolean mayBegin() {
     return !isClosed()
         && !isExclusive()
-        && origin.clients().inFlightBytes() <= peers.rules().backlogBytes();
+        && mayDeliver()
+        && (queue.isEmpty() || !router.budget.isTight());
+  }
+
+  @Override
+  boolean mayDeliver() {
+    return !LinkLimits.isCongested(origin);
+  }
+
+  @Override
+  void releaseInput() {
+    input.forEach(request -> router.budget.add(-request.bytes()));
+    input.clear();
   }
 
   @Override
@@ -72,6 +86,9 @@ final class ProxyClient extends RoutedClient {
   private boolean begin(ForwardedRequest next) {
     Arguments last = next.requests().getLast();
     CommandSpec spec = router.routed.find(last);
+    if (spec == null && ClientMemoryErrors.isDiscarded(last)) {
+      return reject(ClientMemoryErrors.REQUEST);
+    }
     if (spec == null) {
       return reject(ClusterErrors.NOT_IN_A_CLUSTER); // The command is from a later release.
     }
@@ -92,6 +109,9 @@ final class ProxyClient extends RoutedClient {
     Primary primary = router.primaries.of(next.vnode());
     if (primary == null || primary.epoch() != next.epoch() || !primary.serves()) {
       return router.isDown(next.vnode()) && reject(ClusterErrors.DOWN);
+    }
+    if (router.broadcasts.delays(spec)) {
+      return false;
     }
     boolean writes = Route.mayWrite(spec) || queuesWrite(next.requests());
     if (writes && primary.isCongested()) {
@@ -225,18 +245,27 @@ final class ProxyClient extends RoutedClient {
   }
 
   @Override
-  void deliverStaged() {
-    if (staged.hasOverflowed()) {
-      staged.clear();
-      staged.refused(CommandErrors.OUT_OF_MEMORY);
+  void deliverStaged(boolean mayHaveWritten) {
+    send(staged, mayHaveWritten);
+  }
+
+  private void send(Reply answer, boolean mayHaveWritten) {
+    if (answer.hasOverflowed() || !LinkLimits.hasRoom(router.budget, answer.length())) {
+      answer.clear();
+      answer.refused(ClientMemoryErrors.ofReply(mayHaveWritten));
     }
-    reply(ReplyStatus.ANSWERED).raw(staged.array(), 0, staged.length());
+    answer.writeTo(reply(ReplyStatus.ANSWERED)::raw);
     origin.clients().end();
-    staged.clear();
+    answer.clear();
   }
 
   @Override
   void deliver(PendingRequest done) {
+    Reply buffered = done.bufferedReply();
+    if (buffered != null) {
+      send(buffered, done.writes());
+      return;
+    }
     ReplyStatus status = done.isDone() ? ReplyStatus.ANSWERED : ReplyStatus.RETURNED;
     reply(status).raw(done.reply(), 0, done.reply().length);
     origin.clients().end();

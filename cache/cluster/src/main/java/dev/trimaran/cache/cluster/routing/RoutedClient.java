@@ -7,12 +7,15 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.model.CommandErrors;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Outbox;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,12 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   /** The estimated memory of a queue entry, not counting its request and reply. */
   private static final int ENTRY_OVERHEAD_BYTES = 256;
+
+  /** The estimated memory of an idle client's routing state. */
+  private static final int CLIENT_BYTES = 1 << 10;
+
+  /** A longer reply waits in a buffer instead of an array. */
+  static final int MAX_COPIED_BYTES = 1 << 10;
 
   /** The request that waits for a key on this node, and the primary on which it ran. */
   private record Blocked(PendingRequest request, Primary primary) {}
@@ -48,6 +57,9 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   /** The sum of {@link PendingRequest#chargedBytes} over the queue. */
   private long queuedBytes;
 
+  /** The parts that have left the queue, and whose replies have not been merged yet. */
+  private final List<PendingRequest> unmerged = new ArrayList<>(0);
+
   private boolean closed;
 
   /** Whether the router will call {@link #review} during its next flush. */
@@ -62,10 +74,17 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     this.router = router;
     this.staged = staged;
     peers = router.peers;
+    router.budget.retain(CLIENT_BYTES);
   }
 
   /** Sends the staged bytes. The queue is empty. */
-  abstract void deliverStaged();
+  abstract void deliverStaged(boolean mayHaveWritten);
+
+  /** Returns whether the recipient can take another reply now. */
+  abstract boolean mayDeliver();
+
+  /** Releases the memory of the requests that have not started. */
+  abstract void releaseInput();
 
   /** Sends the result of a request that has left the queue. */
   abstract void deliver(PendingRequest done);
@@ -110,6 +129,14 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     return primary.lacksReplicas() && consistency().write() != Consistency.Level.ONE;
   }
 
+  /** Returns whether there is memory for a copy of a request. */
+  final boolean fits(long bytes) {
+    return bytes <= MAX_COPIED_BYTES
+        || (bytes <= ClientBudget.SMALL_BYTES
+            ? router.budget.hasRoomForSmall(bytes)
+            : router.budget.hasRoom(bytes));
+  }
+
   final long queuedBytes() {
     return queuedBytes;
   }
@@ -118,8 +145,26 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     return closed;
   }
 
-  final void markClosed() {
-    closed = true;
+  /** Marks the client as closed, and releases its memory. */
+  final void release() {
+    if (!closed) {
+      closed = true;
+      queue.forEach(this::release);
+      releaseParts();
+      releaseInput();
+      staged.close();
+      router.budget.retain(-CLIENT_BYTES);
+    }
+  }
+
+  private void release(PendingRequest pending) {
+    pending.closeBuffer();
+    router.budget.add(-pending.countedBytes());
+  }
+
+  final void releaseParts() {
+    unmerged.forEach(this::release);
+    unmerged.clear();
   }
 
   /** Marks the client for the next flush. Returns false if it was already marked. */
@@ -148,16 +193,52 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   }
 
   final void charge(PendingRequest pending, long bytes) {
-    pending.charge(bytes);
+    charge(pending, bytes, bytes);
+  }
+
+  private void charge(PendingRequest pending, long bytes, long counted) {
+    pending.charge(bytes, counted);
     queuedBytes += bytes;
+    router.budget.add(counted);
+  }
+
+  /** Keeps what is needed to send a request again, and charges it to the request's entry. */
+  final void keep(PendingRequest pending, Replay replay) {
+    pending.keep(replay);
+    for (int i = 0; i < replay.requests().size(); i++) {
+      charge(pending, LinkLimits.bytes(replay.requests().get(i)));
+    }
+  }
+
+  /** Charges a copy of a reply to its entry. Returns an error instead if the reply does not fit. */
+  final byte[] take(PendingRequest pending, View reply, boolean hadEffect) {
+    if (reply.length() <= MAX_COPIED_BYTES) {
+      charge(pending, reply.length());
+      return reply.copy();
+    }
+    Reply buffer = router.newReply();
+    buffer.rejectable(!hadEffect);
+    buffer.raw(reply.array(), reply.offset(), reply.length());
+    if (buffer.hasOverflowed()) {
+      buffer.close();
+      return ClusterErrors.bytes(ClientMemoryErrors.ofReply(hadEffect));
+    }
+    return take(pending, buffer);
+  }
+
+  private byte[] take(PendingRequest pending, Reply buffer) {
+    charge(pending, buffer.length(), Reply.INITIAL_BYTES);
+    return pending.buffer(buffer);
   }
 
   /** Removes the staged bytes, and charges them to a queue entry. */
   final byte[] takeStaged(PendingRequest pending) {
-    byte[] bytes =
-        staged.hasOverflowed()
-            ? ClusterErrors.bytes(CommandErrors.OUT_OF_MEMORY)
-            : Arrays.copyOf(staged.array(), staged.length());
+    if (staged.length() > MAX_COPIED_BYTES || staged.hasOverflowed()) {
+      Reply buffer = router.newReply();
+      staged.moveTo(buffer);
+      return take(pending, buffer);
+    }
+    byte[] bytes = staged.copy(0, staged.length());
     staged.clear();
     charge(pending, bytes.length);
     return bytes;
@@ -166,7 +247,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   /** Sends the staged bytes as soon as all earlier replies have been sent. */
   final void answerStaged() {
     if (queue.isEmpty()) {
-      deliverStaged();
+      deliverStaged(false);
       return;
     }
     boolean isBehindExclusive = isExclusive();
@@ -207,7 +288,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   final PendingRequest awaitStaged(PendingRequest.Condition condition) {
     PendingRequest pending = add();
     pending.await(0, takeStaged(pending), condition);
-    if (pending.reply().length == 0) {
+    if (pending.bufferedReply() == null && pending.replyLength() == 0) {
       pending.markSilent(); // The client has turned replies off, which includes errors.
     }
     return pending;
@@ -232,7 +313,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     } else {
       Awaited awaited = router.conditions.ofReply(this, primary, spec, request, writes, before);
       if (awaited.holds() && queue.isEmpty()) {
-        deliverStaged();
+        deliverStaged(writes);
         return null;
       }
       pending = add(primary.vnode(), startedMs, writes);
@@ -282,10 +363,15 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     if (staged.length() > 0 || staged.hasOverflowed()) {
       queuePushMessages();
     }
-    while (!queue.isEmpty() && isReady(queue.getFirst())) {
+    while (!queue.isEmpty() && isReady(queue.getFirst()) && mayDeliver()) {
       PendingRequest done = queue.removeFirst();
       queuedBytes -= done.chargedBytes();
       deliver(done);
+      if (done.isPart()) {
+        unmerged.add(done);
+      } else {
+        release(done);
+      }
     }
     proceed();
     PendingRequest oldest = queue.peekFirst();

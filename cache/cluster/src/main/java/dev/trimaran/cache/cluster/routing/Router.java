@@ -16,6 +16,7 @@ import dev.trimaran.cache.core.engine.Outcome;
 import dev.trimaran.cache.core.engine.RoutedEngine;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Slots;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Outbox;
@@ -49,6 +50,8 @@ public final class Router implements Link.Listener {
       Consumer<TableCommand> table,
       Notices notices) {}
 
+  private static final long TRIM_INTERVAL_MS = 1000;
+
   final CacheEngine engine;
   final RoutedEngine routed;
   final Peers peers;
@@ -58,6 +61,7 @@ public final class Router implements Link.Listener {
   final Slots slots;
   final Consistency defaultConsistency;
   final Randomness randomness;
+  final ClientBudget budget;
   final ReplyConditions conditions;
   final StreamPositions positions;
   final ScriptExchange scripts;
@@ -85,6 +89,7 @@ public final class Router implements Link.Listener {
   private final long[] downSeenMs;
 
   private long running;
+  private long trimmedMs;
 
   /** The sum of all epochs in the table, which changes whenever any primary changes. */
   private long epochSum;
@@ -107,6 +112,7 @@ public final class Router implements Link.Listener {
     defaultConsistency = context.defaultConsistency();
     randomness = context.randomness();
     replies = context.replies();
+    budget = replies.get().budget();
     downSinceMs = new long[slots.vnodes()];
     downSeenMs = new long[slots.vnodes()];
     conditions = new ReplyConditions(peers, primaries, store);
@@ -154,7 +160,7 @@ public final class Router implements Link.Listener {
 
   /** Releases a client's state in the engine. */
   void release(RoutedClient client) {
-    client.markClosed();
+    client.release();
     engine.close(client.client);
   }
 
@@ -263,6 +269,7 @@ public final class Router implements Link.Listener {
       }
     });
     proxies.tick();
+    trimBuffers();
     broadcasts.tick();
     settings.tick();
     queries.tick();
@@ -270,6 +277,14 @@ public final class Router implements Link.Listener {
       if (!client.isClosed()) {
         client.check();
       }
+    }
+  }
+
+  private void trimBuffers() {
+    if (peers.now() - trimmedMs >= TRIM_INTERVAL_MS) {
+      trimmedMs = peers.now();
+      connected.values().forEach(client -> client.staged.trim());
+      proxies.stream().forEach(proxy -> proxy.staged.trim());
     }
   }
 

@@ -7,12 +7,13 @@ import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +28,9 @@ final class Scatter {
 
   /** How long a blocking pop over several slots waits before it polls its keys again. */
   private static final long POLL_MS = 50;
+
+  /** Merging copies the replies, splits them into elements, and fills a buffer that doubles. */
+  private static final long MERGE_COPIES = 5;
 
   final ConnectedClient client;
   final CommandSpec spec;
@@ -87,6 +91,7 @@ final class Scatter {
     PendingRequest pending =
         client.forwarding.add(vnode, Replay.of(part, context), Route.mayWrite(spec), sinceMs);
     pending.markSilent();
+    pending.markPart();
     parts.add(pending);
     if (pending.writes()) {
       client.wroteTo(vnode);
@@ -111,6 +116,7 @@ final class Scatter {
     List<PendingRequest> asked = parts;
     parts = new ArrayList<>();
     PendingRequest merging = client.add();
+    client.charge(merging, request.span());
     if (mayAskAgain) {
       merging.markExclusive();
     }
@@ -121,20 +127,32 @@ final class Scatter {
       if (client.peers.now() < notBeforeMs) {
         return false;
       }
-      Optional<PendingRequest> failed =
-          asked.stream()
-              .filter(part ->
-                  part.vnode() != PendingRequest.NO_VNODE && ReplyBytes.isError(part.reply()))
-              .findFirst();
-      failed.ifPresentOrElse(
-          part -> reply.raw(part.reply()),
-          () -> then.accept(asked.stream().map(part -> part.reply()).toList()));
+      mergeReplies(asked, then);
+      client.releaseParts();
       if (silent || reply.length() == 0) {
         merging.markSilent();
       }
-      merging.done(Arrays.copyOf(reply.array(), reply.length()));
+      merging.done(
+          client.take(
+              merging, new View().of(reply.array(), 0, reply.length()), Route.mayWrite(spec)));
       return true;
     });
+  }
+
+  private void mergeReplies(List<PendingRequest> asked, Consumer<List<byte[]>> then) {
+    long bytes = asked.stream().mapToLong(PendingRequest::replyLength).sum();
+    if (bytes > ClientBudget.SMALL_BYTES && !client.router.budget.hasRoom(MERGE_COPIES * bytes)) {
+      reply.refused(ClientMemoryErrors.ofReply(Route.mayWrite(spec)));
+      return;
+    }
+    List<byte[]> replies = asked.stream().map(PendingRequest::reply).toList();
+    for (int i = 0; i < asked.size(); i++) {
+      if (asked.get(i).vnode() != PendingRequest.NO_VNODE && ReplyBytes.isError(replies.get(i))) {
+        reply.raw(replies.get(i));
+        return;
+      }
+    }
+    then.accept(replies);
   }
 
   /** Delays the callback of the round that has just ended by the polling interval. */

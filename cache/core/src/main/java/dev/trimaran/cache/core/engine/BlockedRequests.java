@@ -19,6 +19,7 @@ import java.util.TreeSet;
  */
 final class BlockedRequests {
 
+  private static final long BYTES_PER_KEY = 200;
   private static final Comparator<BlockedRequest> IN_ORDER =
       Comparator.comparingLong(BlockedRequest::order);
   private static final Comparator<BlockedRequest> BY_DEADLINE =
@@ -33,7 +34,13 @@ final class BlockedRequests {
     return nextOrder++;
   }
 
+  /** Estimates the memory of a blocked request, assuming that each argument is a key. */
+  static long bytes(Arguments request) {
+    return BYTES_PER_KEY * request.count() + 2L * request.span();
+  }
+
   void add(BlockedRequest waiting) {
+    waiting.client().session.retain(bytes(waiting.request()));
     for (DatabaseKey key : waiting.keys()) {
       byKey.computeIfAbsent(key, unused -> new TreeSet<>(IN_ORDER)).add(waiting);
     }
@@ -44,6 +51,7 @@ final class BlockedRequests {
   }
 
   void remove(BlockedRequest waiting) {
+    waiting.client().session.retain(-bytes(waiting.request()));
     for (DatabaseKey key : waiting.keys()) {
       TreeSet<BlockedRequest> others = byKey.get(key);
       if (others != null && others.remove(waiting) && others.isEmpty()) {

@@ -226,6 +226,7 @@ public final class CacheEngine {
     if (client.blockedRequest != null) {
       runner.blocking().remove(client.blockedRequest);
     }
+    client.session.retain(-client.session.retainedBytes());
   }
 
   /**
@@ -302,7 +303,7 @@ public final class CacheEngine {
       }
       checks.checkConnection(client, spec, request, reply);
       if (pauses.shouldPostpone(client, spec, request, nowMs)) {
-        pauses.postpone(client, request.detached());
+        pauses.postpone(client, request);
         client.outcome = Outcome.BLOCKED;
         return spec;
       }
@@ -461,6 +462,11 @@ public final class CacheEngine {
    */
   private List<PeriodicTask> periodicTasks() {
     return databases.frozen() ? List.of() : table.periodicTasks();
+  }
+
+  /** Returns the table of {@code CLIENT TRACKING}, whose size the shell limits. */
+  public Tracking tracking() {
+    return tracking;
   }
 
   /** Returns the publisher of keyspace events. */

@@ -29,9 +29,9 @@ public final class Client implements Subscriber, ClientState {
   final Outbox outbox;
   final ClientTracking tracker;
   private final Subscriptions subscriptions = new Subscriptions();
-  final List<Queued> queue = new ArrayList<>();
+  final ArrayList<Queued> queue = new ArrayList<>();
   private long queuedBytes;
-  final List<WatchedKey> watched = new ArrayList<>();
+  final ArrayList<WatchedKey> watched = new ArrayList<>();
   boolean queueing;
   boolean queueingFailed;
   boolean watchedKeyChanged;
@@ -57,6 +57,7 @@ public final class Client implements Subscriber, ClientState {
     tracker = new ClientTracking(session);
   }
 
+  @Override
   public Session session() {
     return session;
   }
@@ -68,7 +69,7 @@ public final class Client implements Subscriber, ClientState {
     }
     Reply buffer = pushes;
     if (buffer == null) {
-      buffer = new Reply();
+      buffer = new Reply(Long.MAX_VALUE, session.budget()::hasRoom);
       buffer.resp3(outbox.reply().resp3());
       pushes = buffer;
     }
@@ -139,7 +140,9 @@ public final class Client implements Subscriber, ClientState {
   /** Adds a request to the transaction. */
   void enqueue(CommandSpec spec, Arguments request) {
     queue.add(new Queued(spec, request));
-    queuedBytes += bytes(request);
+    long bytes = bytes(request);
+    queuedBytes += bytes;
+    session.budget().add(bytes);
   }
 
   /**
@@ -168,6 +171,8 @@ public final class Client implements Subscriber, ClientState {
   List<Queued> takeQueue() {
     List<Queued> all = List.copyOf(queue);
     queue.clear();
+    queue.trimToSize();
+    session.budget().add(-queuedBytes);
     queuedBytes = 0;
     return all;
   }

@@ -10,6 +10,7 @@ import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
@@ -181,7 +182,12 @@ final class CommandChecks {
   }
 
   private boolean exceedsQueueLimit(Client client, long extraBytes) {
-    return client.queuedBytes() + extraBytes > limits.queuedBytes() || !limits.hasRoom(extraBytes);
+    long bytes = client.queuedBytes() + extraBytes;
+    boolean fits =
+        bytes <= ClientBudget.SMALL_BYTES
+            ? client.session.budget().hasRoomForSmall(extraBytes)
+            : limits.hasRoom(extraBytes);
+    return bytes > limits.queuedBytes() || !fits;
   }
 
   /**

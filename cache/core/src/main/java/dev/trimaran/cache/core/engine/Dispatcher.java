@@ -4,6 +4,7 @@ import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
@@ -43,6 +44,9 @@ final class Dispatcher {
   CommandSpec find(Arguments request) {
     CommandSpec spec = table.find(request.array(), request.offset(0), request.length(0));
     if (spec == null) {
+      if (ClientMemoryErrors.isDiscarded(request)) {
+        throw ClientMemoryErrors.REQUEST;
+      }
       boolean http = request.is(0, POST) || request.is(0, HOST);
       throw http ? HTTP_ERROR : new CommandException(unknownCommandMessage(request));
     }

@@ -65,8 +65,10 @@ final class PausedRequests {
   }
 
   void postpone(Client client, Arguments request) {
+    client.session.checkRetain(Client.bytes(request));
+    client.session.retain(Client.bytes(request));
     client.postponed = true;
-    postponed.put(client, request);
+    postponed.put(client, request.detached());
   }
 
   void remove(Client client) {
@@ -80,6 +82,7 @@ final class PausedRequests {
     }
     List<Map.Entry<Client, Arguments>> taken = new ArrayList<>(postponed.entrySet());
     postponed.clear();
+    taken.forEach(each -> each.getKey().session.retain(-Client.bytes(each.getValue())));
     return taken;
   }
 

@@ -8,6 +8,7 @@ import dev.trimaran.cache.core.commands.spec.Effects;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.commands.tracking.Tracking;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.reply.Reply;
@@ -24,6 +25,9 @@ import java.util.Optional;
  * retries blocked requests.
  */
 final class Runner {
+
+  /** In place of a position in a buffer that had overflowed before the command began. */
+  private static final int OUTPUT_LOST = -1;
 
   private final Databases databases;
   private final Randomness randomness;
@@ -73,9 +77,20 @@ final class Runner {
     if (spec.is(Flag.WRITE)) {
       journal.beforeChange(spec, client.session.database(), request);
     }
-    runTimed(client, spec, call.begin(client.session, request, reply, mayBlock));
+    int mark = beginReply(spec, reply);
+    long changesBefore = changes;
+    try {
+      runTimed(client, spec, call.begin(client.session, request, reply, mayBlock));
+    } catch (CommandException error) {
+      discardIfOverflowed(client, spec, reply, mark);
+      throw error;
+    }
     recordChanges(call);
+    if (discardIfOverflowed(client, spec, reply, mark)) {
+      throw ClientMemoryErrors.ofReply(changes != changesBefore);
+    }
     if (call.isBlocked()) {
+      client.session.checkRetain(BlockedRequests.bytes(request));
       List<DatabaseKey> keys = BlockedRequests.keys(spec, request, client.session.database());
       blocking.add(
           new BlockedRequest(
@@ -88,6 +103,26 @@ final class Runner {
               call.onTimeout(),
               Objects.requireNonNullElse(call.onChange(), spec.handler())));
     }
+  }
+
+  /** Returns the position at which a command's reply starts, or {@link #OUTPUT_LOST}. */
+  private static int beginReply(CommandSpec spec, Reply reply) {
+    reply.rejectable(!spec.is(Flag.WRITE) && !spec.is(Flag.PUBSUB));
+    return reply.hasOverflowed() ? OUTPUT_LOST : reply.length();
+  }
+
+  /**
+   * Ends a command's reply. Returns true if the reply did not fit and an error must replace it.
+   * Output that may include Pub/Sub messages cannot be replaced, so such a client is disconnected
+   * instead.
+   */
+  private static boolean discardIfOverflowed(
+      Client client, CommandSpec spec, Reply reply, int mark) {
+    reply.rejectable(false);
+    return reply.hasOverflowed()
+        && mark != OUTPUT_LOST
+        && (spec.is(Flag.READONLY) || !client.session.isSubscribed())
+        && reply.recover(mark);
   }
 
   /**
@@ -173,7 +208,7 @@ final class Runner {
   private void serve(BlockedRequest waiting) {
     Client client = waiting.client();
     Reply reply = client.outbox.reply();
-    int mark = reply.length();
+    int mark = beginReply(waiting.spec(), reply);
     Call retryCall = new Call(databases, randomness, effects);
     journal.beforeChange(waiting.spec(), client.session.database(), waiting.request());
     try {
@@ -181,12 +216,16 @@ final class Runner {
       users.check(client.session, waiting.spec(), waiting.request(), databases.now());
       waiting.onChange().run(retryCall.begin(client.session, waiting.request(), reply, true));
     } catch (CommandException error) {
+      discardIfOverflowed(client, waiting.spec(), reply, mark);
       reply.rewind(mark);
       if (error == CommandErrors.WRONG_TYPE) {
         return; // The key has a different type, so the request stays blocked.
       }
       reply.refused(error);
       observer.counters.countError(error.text());
+    }
+    if (discardIfOverflowed(client, waiting.spec(), reply, mark)) {
+      reply.refused(ClientMemoryErrors.ofReply(retryCall.dirty() > 0));
     }
     if (retryCall.isBlocked()) {
       return;

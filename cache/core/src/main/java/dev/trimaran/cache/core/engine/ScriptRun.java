@@ -178,8 +178,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
    * error of one of its own requests, that error has already been counted and is skipped.
    */
   private void countError(Reply reply, int mark) {
-    if (reply.length() > mark && reply.array()[mark] == '-') {
-      String text = new String(reply.array(), mark + 1, reply.length() - mark - 3, UTF_8);
+    if (!reply.hasOverflowed() && reply.length() > mark && reply.copy(mark, mark + 1)[0] == '-') {
+      String text = new String(reply.copy(mark + 1, reply.length() - 2), UTF_8);
       if (lastError.isEmpty() || !text.startsWith(lastError)) {
         engine.counters().countError(text);
       }

@@ -97,6 +97,7 @@ final class Transactions {
     boolean queueingFailed = client.queueingFailed;
     boolean watchedKeyChanged =
         client.watchedKeyChanged || Watches.anyExpired(client, engine.databases()::database);
+    long queuedBytes = client.queuedBytes();
     List<Client.Queued> queue = client.takeQueue();
     end(client);
     if (queueingFailed) {
@@ -108,11 +109,13 @@ final class Transactions {
       return;
     }
     reply.array(queue.size());
+    client.session.budget().add(queuedBytes); // The requests stay in memory while they run.
     engine.journal().begin();
     for (Client.Queued queued : queue) {
       runQueued(client, queued, reply);
     }
     engine.journal().end();
+    client.session.budget().add(-queuedBytes);
   }
 
   private void runQueued(Client client, Client.Queued queued, Reply reply) {
@@ -167,6 +170,7 @@ final class Transactions {
       throw WATCH_INSIDE_MULTI;
     }
     Arguments target = call.arguments();
+    client.session.checkRetain(Watches.bytes(target.count() - 1, target.span()));
     for (int i = 1; i < target.count(); i++) {
       engine
           .watches()

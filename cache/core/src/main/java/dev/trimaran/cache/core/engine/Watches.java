@@ -15,26 +15,36 @@ import java.util.function.IntFunction;
  */
 final class Watches {
 
+  private static final long BYTES_PER_KEY = 200;
+
   private final Map<DatabaseKey, List<Client>> watchers = new HashMap<>();
+
+  /** Estimates the memory of watched keys. The table may hold another client's copy of a key. */
+  static long bytes(int keys, long keyBytes) {
+    return BYTES_PER_KEY * keys + 2 * keyBytes;
+  }
 
   void watch(Client client, Keyspace keys, byte[] array, int offset, int length) {
     DatabaseKey key = DatabaseKey.of(keys.number(), array, offset, length);
-    if (client.watched.stream().anyMatch(watched -> watched.key().equals(key))) {
+    if (watchers.getOrDefault(key, List.of()).contains(client)) {
       return;
     }
     boolean existed = keys.find(array, offset, length, Access.PEEK) != Keyspace.ABSENT;
     client.watched.add(new WatchedKey(key, existed));
-    watchers.computeIfAbsent(key, unused -> new ArrayList<>()).add(client);
+    watchers.computeIfAbsent(key, unused -> new ArrayList<>(1)).add(client);
+    client.session.retain(bytes(1, length));
   }
 
   void unwatch(Client client) {
     for (WatchedKey watched : client.watched) {
+      client.session.retain(-bytes(1, watched.key().bytes().length));
       List<Client> clients = watchers.get(watched.key());
       if (clients != null && clients.remove(client) && clients.isEmpty()) {
         watchers.remove(watched.key());
       }
     }
     client.watched.clear();
+    client.watched.trimToSize();
   }
 
   void modified(Keyspace keys, byte[] array, int offset, int length) {

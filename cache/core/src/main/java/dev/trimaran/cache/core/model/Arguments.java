@@ -96,6 +96,11 @@ public final class Arguments {
     return count;
   }
 
+  /** Returns the number of arguments that fit without growing the tables of their positions. */
+  public int capacity() {
+    return offsets.length;
+  }
+
   public byte[] array() {
     return array;
   }

@@ -12,8 +12,6 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -46,10 +44,13 @@ import org.slf4j.LoggerFactory;
 public final class CacheListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(CacheListener.class);
-  private static final int READ_BYTES = 64 * 1024;
+
+  /** The heap that an idle connection uses for its channel, its buffers and its session. */
+  private static final int CONNECTION_BYTES = 3 << 10;
+
+  private static final int TLS_CONNECTION_BYTES = 16 << 10;
   private static final int BACKLOG = 511;
-  private static final WriteBufferWaterMark WRITE_BUFFER_WATER_MARK =
-      new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
+
   private static final int SWEEP_SECONDS = 1;
 
   /** How long a graceful stop waits for replies. A cluster answers within this time by default. */
@@ -71,6 +72,7 @@ public final class CacheListener {
   private final Set<Connection> connections = new LinkedHashSet<>();
   private final ArrayDeque<Connection> resumeQueue = new ArrayDeque<>();
   private final ArrayDeque<Connection> postponed = new ArrayDeque<>();
+  private final ArrayDeque<Connection> delayed = new ArrayDeque<>();
   private final Lookahead lookahead = new Lookahead();
   private boolean catchingUp;
   private boolean catchingUpSoon;
@@ -84,6 +86,7 @@ public final class CacheListener {
   private @Nullable Runnable onDrained;
 
   private long rejected;
+  private long rejectedForMemory;
   private long accepted;
 
   /**
@@ -181,10 +184,9 @@ public final class CacheListener {
         .childOption(ChannelOption.TCP_NODELAY, true)
         // Keep the socket open after a half-close. Connection closes it later.
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_WATER_MARK)
         .childOption(
             ChannelOption.RCVBUF_ALLOCATOR, // Netty 4.1 has only this name.
-            new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1))
+            new ReadSizes(heap))
         .childHandler(
             new ChannelInitializer<Channel>() {
               @Override
@@ -310,6 +312,30 @@ public final class CacheListener {
       next.catchUp();
     }
     catchingUp = false;
+    endDelaysIfRoom();
+  }
+
+  /** Pauses a connection whose request has added output while memory is tight. */
+  void delay(Connection connection) {
+    delayed.add(connection);
+  }
+
+  void endDelaysIfRoom() {
+    if (!delayed.isEmpty() && !heap.isTight()) {
+      endDelays();
+    }
+  }
+
+  /** Lets every delayed connection continue. Call this periodically, to limit the delay. */
+  public void endDelays() {
+    while (!delayed.isEmpty()) {
+      delayed.remove().endDelay();
+    }
+  }
+
+  /** Returns the direct memory of the replies that sockets have not accepted yet. */
+  public long directBytes() {
+    return unsent.directBytes();
   }
 
   /**
@@ -384,7 +410,9 @@ public final class CacheListener {
     if (tls != null) {
       TlsAcceptor.install(channel, tls, RESP, Tls.HANDSHAKE_TIMEOUT);
     }
-    channel.pipeline().addLast(new Connection(this));
+    channel
+        .pipeline()
+        .addLast(new Connection(this, tls == null ? CONNECTION_BYTES : TLS_CONNECTION_BYTES));
   }
 
   boolean admit(Connection connection) {
@@ -392,6 +420,12 @@ public final class CacheListener {
       rejected++;
       return false;
     }
+    if (!heap.mayConnect(connection.idleBytes())) {
+      rejected++;
+      rejectedForMemory++;
+      return false;
+    }
+    heap.countConnection(connection.idleBytes());
     accepted++;
     connections.add(connection);
     commands.opened(connection);
@@ -404,6 +438,7 @@ public final class CacheListener {
 
   void disconnected(Connection connection) {
     if (connections.remove(connection)) {
+      heap.countConnection(-connection.idleBytes());
       commands.closed(connection);
       catchUp();
       if (connections.isEmpty()) {
@@ -417,8 +452,8 @@ public final class CacheListener {
   }
 
   /** Creates the output tracker for a new connection. */
-  UnsentReplies unsent(Channel channel) {
-    return new UnsentReplies(this, unsent, channel);
+  UnsentReplies unsent(Channel channel, Runnable onProgress) {
+    return new UnsentReplies(this, unsent, channel, onProgress);
   }
 
   RequestHandler commands() {
@@ -476,6 +511,14 @@ public final class CacheListener {
     }
     overdue.forEach(Connection::kill);
     inputs.trim();
+    if (rejectedForMemory > 0) {
+      LOG.warn(
+          "rejected {} cache clients because the heap has no room for more than {} connections;"
+              + " give the node a larger heap",
+          rejectedForMemory,
+          connections.size());
+      rejectedForMemory = 0;
+    }
     catchUpSoon();
     sweepLater();
   }

@@ -33,19 +33,17 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private static final int SEND_THRESHOLD_BYTES = 64 * 1024;
   private static final int MAX_PAUSED_INPUT_BYTES = 64 * 1024;
 
+  /** A client that holds buffers makes progress whenever it transfers this many bytes. */
+  private static final int PROGRESS_BYTES = 64 * 1024;
+
   private final CacheListener listener;
+  private final int idleBytes;
   private final RequestParser parser;
   private final Reply reply;
   private @Nullable ChannelHandlerContext context;
   private @Nullable UnsentReplies unsent;
-  private @Nullable Input input;
+  private final ReceivedRequests received;
   private @Nullable Object attachment;
-
-  /**
-   * A potentially long-running request, such as a script, that is postponed until the event loop
-   * has read all ready sockets. Null if there is none.
-   */
-  private @Nullable Arguments postponed;
 
   /**
    * The data that was read while the connection was {@linkplain #freeze frozen}, or null if the
@@ -56,6 +54,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private boolean blocked;
   private boolean repliesHeld;
   private boolean running;
+
+  /** Whether the next request waits until the recipients of earlier output have read some of it. */
+  private boolean delayed;
 
   /**
    * Whether input is being delivered by a task, which happens when a TLS handshake ends. A
@@ -68,14 +69,23 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private boolean closing;
   private boolean resumeScheduled;
   private boolean closeSent;
+
+  /** Whether unsent output was discarded, after which nothing more may be sent. */
+  private boolean killed;
+
   private boolean listening;
   private long lastReadNanos;
   private long partialSinceNanos;
+  private long readBytes;
+  private long progressMark;
+  private int checksWithoutProgress;
 
-  Connection(CacheListener listener) {
+  Connection(CacheListener listener, int idleBytes) {
+    this.idleBytes = idleBytes;
     this.listener = listener;
     parser = new RequestParser(listener.limits().request());
-    reply = new Reply(listener.heap().forClient(), listener.heap()::hasRoom);
+    reply = listener.heap().newReply();
+    received = new ReceivedRequests(listener.inputs(), listener.heap(), parser);
   }
 
   /**
@@ -119,7 +129,31 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
   /** Returns the number of bytes received but not yet executed. */
   public int queryBytes() {
-    return input == null ? 0 : input.length();
+    return received.length();
+  }
+
+  /** Returns the size of the buffers that {@link #kill} frees at once. */
+  public long bufferedBytes() {
+    return unsent().bytes() + (running ? 0 : received.length());
+  }
+
+  /** Returns for how many consecutive calls the client has held buffers without making progress. */
+  public int checkProgress(long otherBytes) {
+    long transferred = readBytes + unsent().writtenBytes();
+    checksWithoutProgress++;
+    if (transferred - progressMark >= PROGRESS_BYTES
+        || delayed
+        || repliesHeld
+        || unsent().bytes() + queryBytes() + otherBytes <= ReceivedRequests.MIN_BYTES) {
+      progressMark = transferred;
+      checksWithoutProgress = 0;
+    }
+    return checksWithoutProgress;
+  }
+
+  void endDelay() {
+    delayed = false;
+    listener.postpone(this);
   }
 
   /** Returns the number of reply bytes that have not been sent yet. */
@@ -224,18 +258,24 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   /** Closes the connection immediately. */
   public void kill() {
     closing = true;
+    dropBuffers();
     channel().close();
   }
 
-  /** Returns whether the connection is being closed. With TLS, closing takes some time. */
-  public boolean isClosing() {
-    return closing;
+  /** Returns whether the connection has been killed. With TLS, closing takes some time. */
+  public boolean isKilled() {
+    return killed;
+  }
+
+  /** Returns the memory that the connection uses while it is idle. */
+  public int idleBytes() {
+    return idleBytes;
   }
 
   @Override
   public void channelActive(ChannelHandlerContext ctx) {
     context = ctx;
-    unsent = listener.unsent(ctx.channel());
+    unsent = listener.unsent(ctx.channel(), this::onWritten);
     lastReadNanos = listener.nanoTime();
     if (!listener.admit(this)) {
       closing = true;
@@ -247,10 +287,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     closing = true;
-    if (!running) {
-      dropInput();
-    }
-    unsent().closed();
+    dropBuffers();
+    reply.close();
     listener.disconnected(this);
   }
 
@@ -277,26 +315,16 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       int length = read.readableBytes();
       listener.traffic().read(length);
       if ((long) queryBytes() + length > listener.limits().queryBytes()) {
-        closeForQueryLimit("closing a client that exceeded its query buffer limit");
+        listener.log().info("closing a client that exceeded its query buffer limit");
+        listener.traffic().countQueryLimitDisconnect();
+        kill();
         return;
       }
-      Input into = input == null ? listener.inputs().borrow() : input;
-      input = into;
-      if (!listener.inputs().reserve(into, length, parser.expectedBytes())) {
-        closeForQueryLimit("closing a client because there is no memory for its request");
-        return;
-      }
-      read.readBytes(into.array(), into.end(), length);
-      into.added(length);
+      readBytes += length;
+      received.add(read);
     } finally {
       read.release();
     }
-  }
-
-  private void closeForQueryLimit(String reason) {
-    listener.log().info(reason);
-    listener.traffic().countQueryLimitDisconnect();
-    kill();
   }
 
   @Override
@@ -312,17 +340,17 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
       inputClosed = true;
-      finishBurst();
+      listener.postpone(this);
     }
   }
 
-  @Override
-  public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-    unsent().updateTotal();
-    if (ctx.channel().isWritable() && !closing) {
-      run();
-      finishBurst();
+  /** Called when a socket that was full has accepted more output. */
+  private void onWritten() {
+    boolean mayContinue = closing ? unsent().isDrained() : unsent().hasRoom();
+    if (mayContinue && (closing || inputClosed || !received.isEmpty())) {
+      listener.postpone(this);
     }
+    listener.endDelaysIfRoom();
   }
 
   @Override
@@ -340,30 +368,34 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       return;
     }
     running = true;
-    Arguments first = postponed;
+    Arguments first = received.postponed();
     if (first != null && mayRun() && !inputFromTask && !listener.isReading()) {
-      postponed = null;
+      received.removePostponed();
       execute(first);
     }
-    Input from = input;
+    Input from = received.input();
     if (from != null) {
       runAll(from);
       trackPartialRequest(from);
-      if (from.isEmpty() || closing) {
-        dropInput();
-      }
+    }
+    if (closing) {
+      received.clear();
+    } else if (from != null || first != null) {
+      received.settle();
+    }
+    if (from != null) {
       throttle();
     }
     running = false;
   }
 
   private boolean mayRun() {
-    return !blocked && !repliesHeld && !closing && frozen == null && unsent().hasRoom();
+    return !blocked && !repliesHeld && !delayed && !closing && frozen == null && unsent().hasRoom();
   }
 
   private void runAll(Input from) {
     int ahead = 0;
-    while (postponed == null && mayRun()) {
+    while (received.postponed() == null && mayRun()) {
       if (ahead-- == 0) {
         ahead = listener.lookAhead(this, from) - 1;
       }
@@ -379,7 +411,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       Arguments request = parser.arguments();
       if ((inputFromTask || listener.isReading())
           && listener.commands().mayTakeLong(this, request)) {
-        postponed = request.detached();
+        received.postpone(request);
         listener.postpone(this);
       } else {
         execute(request);
@@ -388,14 +420,22 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void execute(Arguments request) {
+    HeapShare heap = listener.heap();
+    long chunkBytes = heap.chunkBytes();
     blocked = !listener.commands().request(this, request);
-    if (reply.length() >= SEND_THRESHOLD_BYTES || reply.hasOverflowed()) {
+    if (reply.length() >= SEND_THRESHOLD_BYTES
+        || reply.hasOverflowed()
+        || (reply.length() > Reply.INITIAL_BYTES / 2 && heap.isTight())) {
       sendBurst();
+    }
+    if (heap.chunkBytes() > chunkBytes && heap.isTight()) {
+      delayed = true;
+      listener.delay(this);
     }
   }
 
   private void trackPartialRequest(Input from) {
-    if (!mayRun() || postponed != null || from.isEmpty()) {
+    if (!mayRun() || received.postponed() != null || from.isEmpty()) {
       partialSinceNanos = 0;
     } else if (partialSinceNanos == 0) {
       partialSinceNanos = lastReadNanos;
@@ -404,8 +444,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
   /** Applies backpressure: stops reading while the buffered input cannot be executed. */
   private void throttle() {
-    boolean stuck = blocked || repliesHeld || !unsent().hasRoom();
-    boolean read = frozen == null && (!stuck || queryBytes() < MAX_PAUSED_INPUT_BYTES);
+    boolean stuck = blocked || delayed || repliesHeld || !unsent().hasRoom();
+    int maxBytes = listener.heap().isTight() ? ReceivedRequests.MIN_BYTES : MAX_PAUSED_INPUT_BYTES;
+    boolean read = frozen == null && (!stuck || queryBytes() < maxBytes);
     // Netty fails if reading is re-enabled on a socket whose input has been shut down.
     if (!inputClosed && channel().config().isAutoRead() != read) {
       channel().config().setAutoRead(read);
@@ -425,7 +466,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
     repliesHeld = !listener.commands().burstEnds(this);
     if (!repliesHeld) {
-      boolean hasMore = running || postponed != null || !unsent().hasRoom();
+      boolean hasMore = running || delayed || received.postponed() != null || !unsent().isDrained();
       closing |= inputClosed && !hasMore && !listener.commands().owesReplies(this);
       send();
     }
@@ -435,7 +476,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   void send() {
     ChannelHandlerContext ctx = context;
     int length = reply.length();
-    if (ctx == null || !ctx.channel().isActive()) {
+    if (ctx == null || !ctx.channel().isActive() || killed) {
       reply.clear();
       return;
     }
@@ -447,11 +488,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       return;
     }
     unsent().updateSoftLimit();
-    if (length > 0 && !unsent().write(ctx, reply)) {
-      kill();
-      return;
+    if (length > 0) {
+      unsent().write(reply);
     }
-    if (closing && !closeSent) {
+    if (closing && !closeSent && unsent().isDrained()) {
       closeSent = true;
       ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     } else if (!closing && length > 0 && exceedsOutputLimit(listener.nanoTime())) {
@@ -474,7 +514,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
             && !listening
             && nowNanos - lastReadNanos > limits.idleSeconds() * 1_000_000_000L;
     boolean stuck =
-        !closing && unsent().isStuck(input != null && !blocked && !repliesHeld, nowNanos);
+        !closing
+            && unsent().isStuck(received.input() != null && !blocked && !repliesHeld, nowNanos);
     return idle
         || stuck
         || hasPartialRequestTimedOut(nowNanos, limits)
@@ -487,7 +528,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
    */
   void trim() {
     reply.trim();
-    if (input != null || postponed != null) {
+    if (!received.isEmpty()) {
       scheduleResume(); // Other clients may have drained their replies and freed space.
     }
   }
@@ -512,11 +553,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     return exceeds;
   }
 
-  private void dropInput() {
-    Input object = input;
-    if (object != null) {
-      input = null;
-      listener.inputs().release(object);
+  private void dropBuffers() {
+    killed = true;
+    if (unsent != null) {
+      unsent.discard();
+    }
+    if (!running) {
+      received.clear();
     }
   }
 

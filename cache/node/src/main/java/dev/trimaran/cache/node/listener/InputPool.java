@@ -12,12 +12,11 @@ final class InputPool {
 
   private static final int MAX_SPARE = 64;
 
-  /** A buffer may grow to this size without a check of the available heap memory. */
-  private static final int MAX_UNCHECKED_BYTES = 256 * 1024;
-
   private final HeapShare heap;
   private final ArrayDeque<Input> spare = new ArrayDeque<>();
   private int minSpare;
+  private long spareBytes;
+  private long lentBytes;
 
   InputPool(HeapShare heap) {
     this.heap = heap;
@@ -27,31 +26,25 @@ final class InputPool {
     Input pooled = spare.pollLast();
     minSpare = Math.min(minSpare, spare.size());
     Input buffer = pooled == null ? new Input() : pooled;
-    heap.add(buffer.capacity());
+    spareBytes -= pooled == null ? 0 : pooled.capacity();
     return buffer;
   }
 
-  /**
-   * Makes room in a buffer for the given number of additional bytes. Returns false if the buffer
-   * would have to grow and the heap has no room.
-   *
-   * @param expected see {@link Input#reserve(int, int)}
-   */
-  boolean reserve(Input input, int bytes, int expected) {
-    int before = input.capacity();
-    int after = input.capacityWith(bytes, expected);
-    if (after > MAX_UNCHECKED_BYTES && after > before && !heap.hasRoom(after)) {
-      return false;
-    }
-    input.reserve(bytes, expected);
-    heap.add(after - before);
-    return true;
+  /** Counts the memory of buffers that connections hold. A negative argument releases it. */
+  void count(long bytes) {
+    lentBytes += bytes;
+    heap.add(bytes);
+  }
+
+  /** Returns whether connections hold so much that they must not keep unused capacity. */
+  boolean isCrowded() {
+    return lentBytes > heap.spareBytes();
   }
 
   void release(Input input) {
-    heap.add(-input.capacity());
-    if (spare.size() < MAX_SPARE) {
-      input.reset();
+    input.reset();
+    if (spare.size() < MAX_SPARE && spareBytes < heap.spareBytes() / 2) {
+      spareBytes += input.capacity();
       spare.addLast(input);
     }
   }
@@ -59,7 +52,7 @@ final class InputPool {
   /** Frees the buffers that were not needed since the last call. */
   void trim() {
     for (; minSpare > 0; minSpare--) {
-      spare.pollFirst();
+      spareBytes -= spare.removeFirst().capacity();
     }
     minSpare = spare.size();
   }

@@ -1,92 +1,176 @@
 package dev.trimaran.cache.node.listener;
 
+import dev.trimaran.cache.core.protocol.reply.Chunks.Chunk;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelFuture;
+import java.util.ArrayDeque;
 
 /**
  * Tracks the replies that a client has not read yet. The server keeps executing the client's
  * requests even if replies are waiting, because a client may send a whole pipeline before it reads
  * anything. The replies are buffered, up to a limit on the total across all clients. Above that
  * limit, a client with many unsent replies is paused until it reads some of them.
+ *
+ * <p>The replies wait on the heap, in chunks that clients share. Only the piece that is being
+ * written to the socket is in direct memory.
  */
 final class UnsentReplies {
 
   /** The total size of the unsent replies of all of a listener's clients. */
   static final class Total {
     private long bytes;
+    private int pendingWrites;
+    private long directBytes;
+
+    long directBytes() {
+      return directBytes;
+    }
   }
+
+  /** The unsent bytes from which a client is paused if the total is above its limit. */
+  private static final int MANY_BYTES = 1 << 20;
+
+  private static final int MIN_PIECE_BYTES = 1 << 10;
+  private static final int MAX_PIECE_BYTES = 256 << 10;
 
   private final CacheListener listener;
   private final Total total;
   private final Channel channel;
   private final OutputLimitCheck backlog = new OutputLimitCheck();
   private boolean listening;
-  private long counted;
+  private final Runnable onProgress;
+  private ArrayDeque<Chunk> queue = new ArrayDeque<>(0);
+
+  /** The number of bytes of the first chunk that have been written. */
+  private int offset;
+
+  private long queuedBytes;
+
+  /** The size of the piece that the socket has not accepted completely, or 0. */
+  private int pendingBytes;
+
+  private long writtenBytes;
   private long stuckBytes;
   private long stuckSinceNanos;
 
-  UnsentReplies(CacheListener listener, Total total, Channel channel) {
+  UnsentReplies(CacheListener listener, Total total, Channel channel, Runnable onProgress) {
+    this.onProgress = onProgress;
     this.listener = listener;
     this.total = total;
     this.channel = channel;
   }
 
   long bytes() {
-    ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
-    return waiting == null ? 0 : waiting.totalPendingWriteBytes();
+    return queuedBytes + pendingBytes;
+  }
+
+  /** Returns the number of bytes ever passed to the socket. */
+  long writtenBytes() {
+    return writtenBytes;
+  }
+
+  /** Returns whether all replies have been passed to the socket. */
+  boolean isDrained() {
+    return queuedBytes == 0;
+  }
+
+  /** Writes or queues the replies, and clears the buffer. */
+  void write(Reply reply) {
+    int length = reply.length();
+    listener.traffic().wrote(length);
+    if (bytes() == 0
+        && reply.isContiguous()
+        && (length <= MIN_PIECE_BYTES || length <= pieceBytes())) {
+      ByteBuf piece = channel.alloc().directBuffer(length).writeBytes(reply.array(), 0, length);
+      reply.clear();
+      writePiece(piece);
+    } else {
+      reply.drainTo(queue::add);
+      countQueued(length);
+      drain();
+    }
   }
 
   /**
-   * Writes the replies to the channel and clears the buffer. Returns false if there is no memory to
-   * buffer them.
+   * Pieces shrink as more sockets are full. Their sum is then a harmonic series, which stays near a
+   * quarter of the direct memory even if 10,000 clients stop reading.
    */
-  boolean write(ChannelHandlerContext ctx, Reply reply) {
-    ByteBuf out;
-    try {
-      out = ctx.alloc().directBuffer(reply.length());
-    } catch (OutOfMemoryError e) { // Direct memory is exhausted. Nothing has been written.
-      listener
-          .log()
-          .warn("closing a client because there is no memory for its reply: {}", e.toString());
-      listener.traffic().countOutputLimitDisconnect();
-      reply.clear();
-      return false;
-    }
-    out.writeBytes(reply.array(), 0, reply.length());
-    listener.traffic().wrote(reply.length());
-    // Clear the buffer before writing. The write can trigger a writability event whose handler uses
-    // the same buffer.
-    reply.clear();
-    ctx.writeAndFlush(out, ctx.voidPromise());
-    return true;
+  private int pieceBytes() {
+    long share = listener.heap().account().plan().directBytes() / 32;
+    return Math.clamp(share / (total.pendingWrites + 8), MIN_PIECE_BYTES, MAX_PIECE_BYTES);
   }
 
-  /** Returns the number of pending socket writes. */
+  private void drain() {
+    while (queuedBytes > 0 && pendingBytes == 0) {
+      int size = (int) Math.min(queuedBytes, pieceBytes());
+      ByteBuf piece = channel.alloc().directBuffer(size);
+      while (piece.readableBytes() < size) {
+        byte[] first = queue.getFirst().bytes();
+        int length = Math.min(first.length - offset, size - piece.readableBytes());
+        piece.writeBytes(first, offset, length);
+        offset += length;
+        if (offset == first.length) {
+          offset = 0;
+          queue.removeFirst().release();
+        }
+      }
+      countQueued(-size);
+      if (queuedBytes == 0) {
+        discard();
+      }
+      writePiece(piece);
+    }
+  }
+
+  private void writePiece(ByteBuf piece) {
+    int size = piece.readableBytes();
+    writtenBytes += size;
+    ChannelFuture write = channel.writeAndFlush(piece);
+    if (write.isSuccess()) {
+      return;
+    }
+    pendingBytes = size;
+    total.pendingWrites++;
+    total.directBytes += size;
+    write.addListener(done -> {
+      pendingBytes = 0;
+      total.pendingWrites--;
+      total.directBytes -= size;
+      if (done.isSuccess()) {
+        drain();
+        onProgress.run();
+      } else {
+        discard();
+        channel.close();
+      }
+    });
+  }
+
+  private void countQueued(long bytes) {
+    queuedBytes += bytes;
+    total.bytes += bytes;
+  }
+
+  /** Returns the number of pending socket writes and queued chunks. */
   int writes() {
-    ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
-    return waiting == null ? 0 : waiting.size();
+    return queue.size() + (pendingBytes > 0 ? 1 : 0);
   }
 
   /** Returns whether another request may be executed. */
   boolean hasRoom() {
-    return channel.isWritable() || updateTotal() < listener.limits().waitingBytes();
+    return queuedBytes == 0
+        || (!listener.heap().isTight()
+            && (queuedBytes < MANY_BYTES || total.bytes < listener.limits().waitingBytes()));
   }
 
-  /** Updates this client's contribution to the total, and returns the total for all clients. */
-  long updateTotal() {
-    long now = bytes();
-    total.bytes += now - counted;
-    counted = now;
-    return total.bytes;
-  }
-
-  /** Removes a disconnected client from the total. */
-  void closed() {
-    total.bytes -= counted;
-    counted = 0;
+  /** Frees the queue. */
+  void discard() {
+    queue.forEach(Chunk::release);
+    queue = new ArrayDeque<>(0);
+    offset = 0;
+    countQueued(-queuedBytes);
   }
 
   /**

@@ -31,7 +31,6 @@ import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.cluster.TableGroup;
 import dev.trimaran.cache.node.listener.Connection;
-import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.persistence.ClusterSource;
 import dev.trimaran.cache.node.persistence.DamagedFiles;
 import dev.trimaran.cache.node.persistence.Persistence;
@@ -475,8 +474,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   @Override
   public Reply newReply() {
-    HeapShare heap = context.process().heap();
-    return new Reply(heap.forClient(), heap::hasRoom);
+    return context.process().heap().newReply();
   }
 
   private void removed() {

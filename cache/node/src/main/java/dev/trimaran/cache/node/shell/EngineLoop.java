@@ -246,7 +246,7 @@ public final class EngineLoop implements RequestHandler {
       parameters.password(config);
     }
     repeat(this::everySecond, 0, 1000);
-    ClientMemory clients = new ClientMemory(engine.settings(), serving, heap);
+    ClientMemory clients = new ClientMemory(engine, serving, heap);
     repeat(() -> checkClients(clients), CLIENT_CHECK_MS, CLIENT_CHECK_MS);
     alarm.wakeAt(deadline(), clock.currentTimeMillis());
     role.loaded(persistence);
@@ -254,7 +254,9 @@ public final class EngineLoop implements RequestHandler {
   }
 
   private void checkClients(ClientMemory clients) {
-    clients.enforce();
+    if (clients.enforce()) {
+      tick(); // Sends the invalidation messages.
+    }
     restrictsAccess =
         (role instanceof ClusterLoop cluster && !cluster.node().router().hasClusterSettings())
             || new EngineAccess(engine).restrictsAccess();

@@ -115,7 +115,7 @@ final class CacheListenerTest {
     CacheListener embedded =
         new CacheListener(
             channel.eventLoop(), Transport.NIO, HeapShare.whole(), commands, failure::complete);
-    channel.pipeline().addLast(new Connection(embedded));
+    channel.pipeline().addLast(new Connection(embedded, 0));
     channel.pipeline().fireChannelActive();
     channel.writeInbound(Unpooled.copiedBuffer("ECHO 0123456789\r\nPING\r\n", US_ASCII));
     StringBuilder sent = new StringBuilder();

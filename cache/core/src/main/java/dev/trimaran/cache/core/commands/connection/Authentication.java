@@ -101,6 +101,7 @@ final class Authentication {
         identity = identify(call, call.arguments().text(i + 1), i + 2);
         i += 2;
       } else if (call.arguments().is(i, SETNAME) && i + 1 < call.count()) {
+        call.session().checkName(call.arguments().length(i + 1));
         name = ClientCommands.validateName(call.arguments().text(i + 1));
         i++;
       } else {

@@ -160,6 +160,7 @@ final class ClientCommands {
   }
 
   private void setName(Call call) {
+    call.session().checkName(call.arguments().length(2));
     call.session().name(validateName(call.arguments().text(2)));
     call.reply().ok();
   }
@@ -169,6 +170,7 @@ final class ClientCommands {
     if (!name && !call.arguments().is(2, LIBRARY_VERSION)) {
       throw new CommandException("ERR Unrecognized option '" + call.arguments().text(2) + "'");
     }
+    call.session().checkName(call.arguments().length(3));
     String value = call.arguments().text(3);
     if (!isPrintable(value)) {
       throw new CommandException(

@@ -4,8 +4,10 @@ import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.protocol.session.Sessions;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,11 +37,12 @@ final class ClientFilters {
     } else if (call.count() != 2) {
       throw CommandErrors.SYNTAX;
     }
-    StringBuilder lines = new StringBuilder();
-    for (Session session : listed) {
-      lines.append(ClientLine.of(session, call.now())).append('\n');
+    Reply reply = call.reply();
+    int mark = reply.length();
+    for (int i = 0; i < listed.size() && !reply.hasOverflowed(); i++) {
+      reply.raw((ClientLine.of(listed.get(i), call.now()) + "\n").getBytes(StandardCharsets.UTF_8));
     }
-    call.reply().verbatim(lines.toString());
+    reply.verbatimFrom(mark);
   }
 
   /** Returns the sessions in the order of the ID arguments, including duplicates. */

@@ -40,7 +40,7 @@ public final class ClientLine {
         written,
         outbox.outputWrites(),
         waiting - written,
-        session.heldBytes(),
+        session.heldBytes() + outbox.reply().array().length,
         session.lastCommand(),
         session.identity().name(),
         clientState.redirection(),

@@ -3,7 +3,9 @@ package dev.trimaran.cache.core.commands.pubsub;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.commands.scan.Pattern;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.Name;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.packed.View;
@@ -41,6 +43,9 @@ public final class PubSub {
   /** Forwards messages to the other nodes of a cluster. */
   public interface Relay {
     void published(Audience audience, byte[] channel, byte[] message);
+
+    /** Returns whether there is memory to send a message of this size to all other nodes. */
+    boolean hasRoom(long bytes);
 
     /** Returns whether a subscriber on another node may want keyspace events. */
     boolean wantsEvents();
@@ -106,7 +111,8 @@ public final class PubSub {
 
   void subscribe(SubscriptionKind kind, Subscriber listener, Name name) {
     if (kind.namesIn(listener.subscriptions()).add(name)) {
-      subscribers(kind).computeIfAbsent(name, unused -> new LinkedHashSet<>()).add(listener);
+      subscribers(kind).computeIfAbsent(name, unused -> new LinkedHashSet<>(2)).add(listener);
+      listener.session().retain(Subscriptions.bytes(1, name.bytes().length));
       reportSubscribers(kind, name);
     }
     confirm(kind, kind.subscribed, listener, name.bytes());
@@ -148,6 +154,8 @@ public final class PubSub {
     kind.namesIn(listener.subscriptions()).remove(name);
     Set<Subscriber> subscribers = subscribers(kind).get(name);
     if (subscribers != null && subscribers.remove(listener)) {
+      listener.subscriptions().removed();
+      listener.session().retain(-Subscriptions.bytes(1, name.bytes().length));
       if (subscribers.isEmpty()) {
         subscribers(kind).remove(name);
       }
@@ -185,6 +193,15 @@ public final class PubSub {
     reply.bulk(type);
     reply.bulk(name);
     reply.integer(kind.count(listener.subscriptions()));
+  }
+
+  /** Throws the error reply unless a message fits, so that no subscriber is disconnected for it. */
+  void checkRoom(Session publisher, long bytes) {
+    // One copy is taken from the request, and the subscribers share another.
+    if ((bytes > ClientBudget.SMALL_BYTES && !publisher.budget().hasRoom(2 * bytes))
+        || (relay != null && !relay.hasRoom(bytes))) {
+      throw ClientMemoryErrors.REQUEST;
+    }
   }
 
   /**

@@ -69,6 +69,8 @@ public final class PubSubCommands {
             .keys(keys)
             .docs("Subscribes to " + noun + "s.", noun + " [" + noun + " ...]")
             .build(call -> {
+              call.session()
+                  .checkRetain(Subscriptions.bytes(call.count() - 1, call.arguments().span()));
               for (int i = 1; i < call.count(); i++) {
                 pubSub.subscribe(kind, current.get(), Name.of(call.arguments(), i));
               }
@@ -127,6 +129,7 @@ public final class PubSubCommands {
   }
 
   private void publish(Call call, PubSub.Audience audience) {
+    pubSub.checkRoom(call.session(), call.arguments().span());
     byte[] channel = call.arguments().copy(1);
     long deliveries = pubSub.publish(audience, channel, call.arguments().copy(2));
     for (SubscriberCounts node : pubSub.remoteCounts(call.session())) {

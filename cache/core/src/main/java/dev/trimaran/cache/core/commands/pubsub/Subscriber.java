@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.commands.pubsub;
 
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.protocol.session.Session;
 
 /** A client in its role as a pub/sub subscriber. */
 public interface Subscriber {
@@ -9,6 +10,8 @@ public interface Subscriber {
   Reply reply();
 
   void wrote();
+
+  Session session();
 
   /** Returns the client's subscriptions. */
   Subscriptions subscriptions();

@@ -10,18 +10,29 @@ import java.util.Map;
 /** The number of subscribers that one other node has for each channel and pattern. */
 public final class SubscriberCounts {
 
+  private static final long BYTES_PER_NAME = 100;
+
   /** Every count is positive. */
   private final Map<SubscriptionKind, Map<Name, Integer>> counts =
       new EnumMap<>(SubscriptionKind.class);
 
+  private long bytes;
+
   /** Sets the number of subscribers. A count of 0 removes the channel or pattern. */
   public void set(SubscriptionKind kind, Name name, int subscribers) {
     Map<Name, Integer> byName = counts.computeIfAbsent(kind, unused -> new LinkedHashMap<>());
+    int before = byName.size();
     if (subscribers == 0) {
       byName.remove(name);
     } else {
       byName.put(name, subscribers);
     }
+    bytes += (byName.size() - before) * (BYTES_PER_NAME + name.bytes().length);
+  }
+
+  /** Returns the estimated memory of the counts. */
+  public long bytes() {
+    return bytes;
   }
 
   public boolean isEmpty() {

@@ -9,9 +9,31 @@ import java.util.stream.Stream;
 /** The subscriptions of one client. */
 public final class Subscriptions {
 
-  final Set<Name> channels = new LinkedHashSet<>();
-  final Set<Name> patterns = new LinkedHashSet<>();
-  final Set<Name> shards = new LinkedHashSet<>();
+  private static final long BYTES_PER_SUBSCRIPTION = 320;
+
+  Set<Name> channels = new LinkedHashSet<>();
+  Set<Name> patterns = new LinkedHashSet<>();
+  Set<Name> shards = new LinkedHashSet<>();
+
+  private int removals;
+
+  /**
+   * Estimates the memory of subscriptions. The registry may hold another client's copy of a name.
+   */
+  static long bytes(int subscriptions, long nameBytes) {
+    return BYTES_PER_SUBSCRIPTION * subscriptions + 2 * nameBytes;
+  }
+
+  /** Rebuilds the sets after many removals, because a hash table never shrinks. */
+  void removed() {
+    removals++;
+    if (removals > channels() + patterns() + shards()) {
+      removals = 0;
+      channels = new LinkedHashSet<>(channels);
+      patterns = new LinkedHashSet<>(patterns);
+      shards = new LinkedHashSet<>(shards);
+    }
+  }
 
   /** Returns the number of subscribed channels. */
   public int channels() {

@@ -3,11 +3,13 @@ package dev.trimaran.cache.core.commands.server;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.protocol.text.Quoted;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
@@ -32,9 +34,15 @@ public final class Monitors {
     boolean isRepeated(Session from, CommandSpec spec);
   }
 
+  /** A byte becomes up to four characters, and the line is copied several times. */
+  private static final long MEMORY_PER_BYTE = 16;
+
+  /** The number of bytes that a line shows of a request that is too large to show completely. */
+  private static final int ABBREVIATED_BYTES = 1024;
+
   private final LongUnaryOperator micros;
   private final Set<Session> sessions = new LinkedHashSet<>();
-  private final List<String> deferredLines = new ArrayList<>();
+  private final Reply deferredLines = new Reply(Long.MAX_VALUE, this::hasRoomToDefer);
   private @Nullable Session requester;
   private @Nullable Relay relay;
 
@@ -68,7 +76,8 @@ public final class Monitors {
 
   /** Delivers the line for a request that has run on another node. */
   public void deliver(String line) {
-    sessions.stream().filter(Monitors::receivesRemoteLines).forEach(each -> send(each, line));
+    byte[] encoded = encode(line);
+    sessions.stream().filter(Monitors::receivesRemoteLines).forEach(each -> send(each, encoded));
   }
 
   void add(Session session) {
@@ -109,27 +118,49 @@ public final class Monitors {
             now % 1_000_000,
             from.database(),
             from.inScript() ? "lua" : from.outbox().remoteAddress()));
-    for (int i = 0; i < request.count(); i++) {
-      line.append(' ').append(Quoted.of(request.copy(i)));
-    }
+    appendArguments(line, request, from.budget());
     if (relay != null && relay.hasMonitors()) {
       relay.send(line.toString());
     }
+    byte[] encoded = encode(line);
     for (Session session : sessions) {
       if (session.isClosing()) {
         continue; // The connection is closing, so it must not receive more output.
       }
       if (session == from) {
         requester = from;
-        deferredLines.add(line.toString());
+        deferredLines.raw(encoded);
       } else {
-        send(session, line.toString());
+        send(session, encoded);
       }
     }
   }
 
-  private static void send(Session session, String line) {
-    session.outbox().reply().simple(line);
+  private static void appendArguments(StringBuilder line, Arguments request, ClientBudget budget) {
+    long bytes = (long) request.span() + request.count();
+    boolean fits = bytes <= ClientBudget.SMALL_BYTES || budget.hasRoom(MEMORY_PER_BYTE * bytes);
+    int remaining = fits ? Integer.MAX_VALUE : ABBREVIATED_BYTES;
+    for (int i = 0; i < request.count() && remaining > 0; i++) {
+      int from = request.offset(i);
+      int shown = Math.min(remaining, request.length(i));
+      line.append(' ').append(Quoted.of(Arrays.copyOfRange(request.array(), from, from + shown)));
+      remaining -= shown + 1;
+    }
+    if (!fits) {
+      line.append(" \"... (truncated)\"");
+    }
+  }
+
+  private static byte[] encode(CharSequence line) {
+    return ("+" + line + "\r\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private boolean hasRoomToDefer(long bytes) {
+    return requester == null || requester.budget().hasRoom(2 * bytes);
+  }
+
+  private static void send(Session session, byte[] line) {
+    session.outbox().reply().raw(line);
     session.outbox().wrote();
   }
 
@@ -142,7 +173,8 @@ public final class Monitors {
     Session session = requester;
     if (session != null) {
       requester = null;
-      deferredLines.forEach(line -> send(session, line));
+      session.outbox().reply().append(deferredLines);
+      session.outbox().wrote();
       deferredLines.clear();
     }
   }

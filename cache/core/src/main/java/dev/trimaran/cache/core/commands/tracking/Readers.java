@@ -14,6 +14,11 @@ final class Readers {
   private long[] ids = new long[1];
   private int count;
 
+  /** Returns the memory of the IDs. */
+  long bytes() {
+    return (long) Long.BYTES * ids.length;
+  }
+
   int count() {
     return count;
   }

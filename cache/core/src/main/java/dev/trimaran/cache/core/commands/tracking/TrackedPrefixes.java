@@ -16,16 +16,38 @@ import java.util.function.Consumer;
 final class TrackedPrefixes {
 
   private static final long NO_CLIENT = 0;
+  private static final long BYTES_PER_PREFIX = 400;
+  private static final long BYTES_PER_CHANGE = 100;
 
   private static final class Prefix {
     final Set<ClientTracking> trackers = new LinkedHashSet<>();
 
     /** The changed keys in sorted order, each with the ID of the client that changed it last. */
     final TreeMap<Name, Long> changed = new TreeMap<>();
+
+    /** Whether the changed keys did not fit, so that all keys must be invalidated. */
+    boolean overflowed;
   }
 
   private final TreeMap<Name, Prefix> byPrefix = new TreeMap<>();
   private boolean pending;
+  private long pendingBytes;
+
+  /** Estimates the memory of tracked prefixes. */
+  static long bytes(int prefixes, long prefixBytes) {
+    return BYTES_PER_PREFIX * prefixes + 2 * prefixBytes;
+  }
+
+  /** Discards the changed keys if they use more than the given memory. */
+  void limitPending(long maxBytes) {
+    if (pendingBytes > maxBytes) {
+      pendingBytes = 0;
+      for (Prefix prefix : byPrefix.values()) {
+        prefix.overflowed |= !prefix.changed.isEmpty();
+        prefix.changed.clear();
+      }
+    }
+  }
 
   int prefixes() {
     return byPrefix.size();
@@ -38,11 +60,14 @@ final class TrackedPrefixes {
 
   void add(ClientTracking tracker, Name prefix) {
     byPrefix.computeIfAbsent(prefix, unused -> new Prefix()).trackers.add(tracker);
-    tracker.prefixes.add(prefix);
+    if (tracker.prefixes.add(prefix)) {
+      tracker.session.retain(bytes(1, prefix.bytes().length));
+    }
   }
 
   void remove(ClientTracking tracker) {
     for (Name name : tracker.prefixes) {
+      tracker.session.retain(-bytes(1, name.bytes().length));
       Prefix prefix = byPrefix.get(name);
       if (prefix != null && prefix.trackers.remove(tracker) && prefix.trackers.isEmpty()) {
         byPrefix.remove(name);
@@ -62,8 +87,9 @@ final class TrackedPrefixes {
 
   private void modified(Name key, long writer) {
     for (Map.Entry<Name, Prefix> each : byPrefix.entrySet()) {
-      if (key.startsWith(each.getKey())) {
-        each.getValue().changed.put(key, writer);
+      if (key.startsWith(each.getKey()) && !each.getValue().overflowed) {
+        Long earlier = each.getValue().changed.put(key, writer);
+        pendingBytes += earlier == null ? BYTES_PER_CHANGE + key.bytes().length : 0;
         pending = true;
       }
     }
@@ -75,7 +101,12 @@ final class TrackedPrefixes {
    */
   void send(BiConsumer<ClientTracking, Consumer<Reply>> send) {
     pending = false;
+    pendingBytes = 0;
     for (Prefix prefix : byPrefix.values()) {
+      if (prefix.overflowed) {
+        prefix.overflowed = false;
+        prefix.trackers.forEach(tracker -> send.accept(tracker, Reply::nil));
+      }
       if (prefix.changed.isEmpty()) {
         continue;
       }

@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +40,23 @@ public final class Tracking {
   private static final byte[] MESSAGE = "message".getBytes(US_ASCII);
   private static final byte[] CHANNEL = "__redis__:invalidate".getBytes(US_ASCII);
 
+  private static final long BYTES_PER_KEY = 150;
+  private static final long MIN_PENDING_BYTES = 256 << 10;
+
   private record Deferred(ClientTracking tracker, Consumer<Reply> keys) {}
 
   private final Sessions sessions;
   private final Map<Long, ClientTracking> trackers = new HashMap<>();
-  private final LinkedHashMap<Name, Readers> readers = new LinkedHashMap<>();
+  private LinkedHashMap<Name, Readers> readers = new LinkedHashMap<>();
   private final TrackedPrefixes broadcasts = new TrackedPrefixes();
   private final List<Deferred> deferred = new ArrayList<>();
+
+  /** The clients whose deferred messages did not fit. All of their keys are invalidated instead. */
+  private final Set<ClientTracking> deferredFlushes = new LinkedHashSet<>();
+
+  private long deferredBytes;
+  private long bytes;
+  private long limitBytes = Long.MAX_VALUE;
   private @Nullable ClientTracking running;
   private boolean active;
   private long limit = DEFAULT_LIMIT;
@@ -116,7 +128,10 @@ public final class Tracking {
     if (!deferred.isEmpty()) {
       List<Deferred> messages = List.copyOf(deferred);
       deferred.clear();
-      messages.forEach(each -> send(each.tracker, each.keys));
+      deferredBytes = 0;
+      messages.forEach(each -> send(each.tracker, each.keys, 0));
+      deferredFlushes.forEach(each -> send(each, Reply::nil, 0));
+      deferredFlushes.clear();
     }
   }
 
@@ -126,11 +141,20 @@ public final class Tracking {
       return;
     }
     for (KeyArgument key : KeyPositions.of(spec, request)) {
-      Readers keyReaders =
-          readers.computeIfAbsent(Name.of(request, key.index()), unused -> new Readers());
+      Name name = Name.of(request, key.index());
+      Readers keyReaders = readers.computeIfAbsent(name, unused -> new Readers());
+      long before = keyReaders.count() == 0 ? 0 : bytes(name, keyReaders);
       items += keyReaders.add(tracker.session.id(), trackers::containsKey);
+      bytes += bytes(name, keyReaders) - before;
+      if (bytes > limitBytes) {
+        shrink();
+      }
     }
     shrink();
+  }
+
+  private static long bytes(Name key, Readers keyReaders) {
+    return BYTES_PER_KEY + key.bytes().length + keyReaders.bytes();
   }
 
   /** Invalidates a key that was changed or deleted. */
@@ -145,6 +169,7 @@ public final class Tracking {
     } else {
       broadcasts.modified(key, writer);
     }
+    broadcasts.limitPending(maxPendingBytes());
     Readers keyReaders = readers.remove(key);
     if (keyReaders != null) {
       invalidate(key, keyReaders, writer);
@@ -153,6 +178,7 @@ public final class Tracking {
 
   private void invalidate(Name key, Readers keyReaders, @Nullable ClientTracking writer) {
     items -= keyReaders.count();
+    bytes -= bytes(key, keyReaders);
     keyReaders.forEach(id -> {
       ClientTracking tracker = trackers.get(id);
       boolean isOwnChange = tracker == writer && writer != null && writer.options.noLoop();
@@ -162,7 +188,8 @@ public final class Tracking {
             reply -> {
               reply.array(1);
               reply.bulk(key.bytes());
-            });
+            },
+            key.bytes().length);
       }
     });
   }
@@ -173,13 +200,14 @@ public final class Tracking {
    */
   public void flushed() {
     for (ClientTracking tracker : List.copyOf(trackers.values())) {
-      send(tracker, Reply::nil);
+      send(tracker, Reply::nil, 0);
     }
     clearReaders();
   }
 
   private void clearReaders() {
-    readers.clear();
+    readers = new LinkedHashMap<>();
+    bytes = 0;
     items = 0;
   }
 
@@ -189,7 +217,7 @@ public final class Tracking {
    */
   public void endBatch() {
     if (broadcasts.hasPending()) {
-      broadcasts.send(this::send);
+      broadcasts.send((tracker, keys) -> send(tracker, keys, 0));
     }
   }
 
@@ -204,12 +232,28 @@ public final class Tracking {
     shrink();
   }
 
+  /** Like {@link #limit}, but for the memory of the table. */
+  public void limitBytes(long max) {
+    limitBytes = max;
+    shrink();
+  }
+
+  /** Returns the estimated memory of the table. */
+  public long usedBytes() {
+    return bytes;
+  }
+
+  /** Returns the limit for the keys that wait for the end of a request or batch. */
+  private long maxPendingBytes() {
+    return Math.max(MIN_PENDING_BYTES, limitBytes / 4);
+  }
+
   /**
    * Drops the oldest keys from the table of tracked keys until the table is within its limit. The
    * clients that have read a dropped key receive an invalidation message.
    */
   private void shrink() {
-    while (limit > 0 && readers.size() > limit) {
+    while ((limit > 0 && readers.size() > limit) || bytes > limitBytes) {
       Iterator<Map.Entry<Name, Readers>> oldest = readers.entrySet().iterator();
       Map.Entry<Name, Readers> evicted = oldest.next();
       oldest.remove();
@@ -239,12 +283,17 @@ public final class Tracking {
 
   // Messages.
 
-  private void send(ClientTracking tracker, Consumer<Reply> keys) {
+  private void send(ClientTracking tracker, Consumer<Reply> keys, int keyBytes) {
     long redirect = tracker.options.redirect();
     Session recipient = redirect == 0 ? tracker.session : sessions.byId(redirect);
     ClientTracking writer = running;
     if (writer != null && (writer == tracker || writer.session == recipient)) {
-      deferred.add(new Deferred(tracker, keys));
+      if (deferredBytes > maxPendingBytes()) {
+        deferredFlushes.add(tracker);
+      } else {
+        deferred.add(new Deferred(tracker, keys));
+        deferredBytes += BYTES_PER_KEY + keyBytes;
+      }
       return;
     }
     if (recipient == null) {

@@ -78,6 +78,10 @@ public final class TrackingCommands {
   }
 
   private void tracking(Call call) {
+    if (call.count() > 4) {
+      call.session()
+          .checkRetain(TrackedPrefixes.bytes((call.count() - 3) / 2, call.arguments().span()));
+    }
     TrackingOptions options = TrackingOptions.of(call, sessions);
     if (call.arguments().is(2, ON)) {
       tracking.enable(current.get(), options);

@@ -3,25 +3,16 @@ package dev.trimaran.cache.core.protocol.reply;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.text.Numbers;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.function.LongPredicate;
 
 /**
- * The output buffer of one connection: a growable byte array of replies in the connection's
- * protocol, RESP2 or RESP3 (redis.io/docs/reference/protocol-spec). On a RESP2 connection, types
- * that exist only in RESP3 are converted as in Redis: a map is written as a flat array, a set as an
- * array, a double as a bulk string, and null as a null bulk string.
- *
- * <p>A command that has modified data must not fail while writing its reply, so the buffer does not
- * throw an exception when the output exceeds the size limit. Instead, the buffer <i>overflows</i>:
- * it discards its contents and all further output. The code that sends the replies detects an
- * overflow with {@link #hasOverflowed}.
+ * The output buffer of one connection: replies in the connection's protocol, RESP2 or RESP3
+ * (redis.io/docs/reference/protocol-spec). On a RESP2 connection, types that exist only in RESP3
+ * are converted as in Redis: a map is written as a flat array, a set as an array, a double as a
+ * bulk string, and null as a null bulk string.
  */
-public final class Reply {
+public final class Reply extends ReplyBuffer {
 
-  private static final int INITIAL_BYTES = 1024;
-  private static final int MAX_RETAINED_BYTES = 256 * 1024;
-  private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
   private static final double MAX_PLAIN_INTEGER = 1e17;
   private static final byte[] OK = ascii("+OK\r\n");
   private static final byte[] QUEUED = ascii("+QUEUED\r\n");
@@ -31,12 +22,6 @@ public final class Reply {
   private static final byte[] TRUE = ascii("#t\r\n");
   private static final byte[] FALSE = ascii("#f\r\n");
 
-  private final int maxBytes;
-  private final LongPredicate hasRoom;
-  private byte[] array = new byte[INITIAL_BYTES];
-  private int length;
-  private boolean overflowed;
-  private int peakLength;
   private boolean resp3;
 
   /** Creates a buffer limited only by the maximum array size. */
@@ -57,8 +42,12 @@ public final class Reply {
    *     for large arrays
    */
   public Reply(long maxBytes, LongPredicate hasRoom) {
-    this.maxBytes = (int) Math.min(maxBytes, MAX_ARRAY_BYTES);
-    this.hasRoom = hasRoom;
+    super(maxBytes, hasRoom, null);
+  }
+
+  /** Creates a client's buffer, which must be closed. */
+  public Reply(long maxBytes, Chunks store) {
+    super(maxBytes, store.budget()::hasRoom, store);
   }
 
   private static byte[] ascii(String text) {
@@ -72,51 +61,6 @@ public final class Reply {
 
   public boolean resp3() {
     return resp3;
-  }
-
-  /**
-   * Returns the backing array. Its first {@link #length} bytes are the output written since the
-   * last {@link #clear}.
-   */
-  public byte[] array() {
-    return array;
-  }
-
-  public int length() {
-    return length;
-  }
-
-  /**
-   * Returns whether the buffer has overflowed. If so, all output is discarded until {@link #clear}.
-   */
-  public boolean hasOverflowed() {
-    return overflowed;
-  }
-
-  /** Removes all replies, and frees the array if it has grown large. */
-  public void clear() {
-    peakLength = Math.max(peakLength, length);
-    length = 0;
-    overflowed = false;
-    if (array.length > MAX_RETAINED_BYTES) {
-      array = new byte[INITIAL_BYTES];
-    }
-  }
-
-  /** Shrinks the array if most of it has been unused since the previous call to this method. */
-  public void trim() {
-    if (array.length > INITIAL_BYTES && Math.max(peakLength, length) < array.length / 8) {
-      array = Arrays.copyOf(array, Math.max(INITIAL_BYTES, 2 * length));
-    }
-    peakLength = 0;
-  }
-
-  /**
-   * Discards everything written after {@code mark}, which must be a value previously returned by
-   * {@link #length}.
-   */
-  public void rewind(int mark) {
-    length = overflowed ? 0 : mark;
   }
 
   public void ok() {
@@ -175,8 +119,9 @@ public final class Reply {
   /** Writes the decimal digits of a number as a bulk string. */
   public void bulkInteger(long value) {
     header((byte) '$', Numbers.digits(value));
-    reserve(Numbers.MAX_DIGITS + 2);
-    length += Numbers.write(value, array, length);
+    if (reserve(Numbers.MAX_DIGITS)) {
+      tailLength += Numbers.write(value, tail, tailLength);
+    }
     end();
   }
 
@@ -188,8 +133,7 @@ public final class Reply {
     }
     byte[] text = Numbers.format(value);
     if (resp3) {
-      reserve(1);
-      array[length++] = ',';
+      type((byte) ',');
       raw(text);
       end();
     } else {
@@ -231,24 +175,31 @@ public final class Reply {
 
   /** Inserts an array header before the elements written since {@code mark}. */
   public void arrayFrom(int mark, int elements) {
-    int end = length;
+    int end = length();
     array(elements);
     moveHead(mark, end);
   }
 
   /** Inserts a map header before the keys and values written since {@code mark}. */
   public void mapFrom(int mark, int entries) {
-    int end = length;
+    int end = length();
     map(entries);
     moveHead(mark, end);
   }
 
-  private void moveHead(int mark, int headAt) {
-    if (!overflowed) {
-      byte[] head = Arrays.copyOfRange(array, headAt, length);
-      System.arraycopy(array, mark, array, mark + head.length, headAt - mark);
-      System.arraycopy(head, 0, array, mark, head.length);
+  /**
+   * Makes the text that was written since {@code mark} a {@linkplain #verbatim verbatim} string.
+   */
+  public void verbatimFrom(int mark) {
+    int end = length();
+    if (resp3) {
+      header((byte) '=', end - mark + 4L);
+      raw(ascii("txt:"));
+    } else {
+      header((byte) '$', (long) end - mark);
     }
+    moveHead(mark, end);
+    end();
   }
 
   /** Writes a set header. The caller then writes the members. */
@@ -261,84 +212,32 @@ public final class Reply {
     header((byte) (resp3 ? '>' : '*'), elements);
   }
 
-  /** Writes bytes that are already encoded as RESP. */
-  public void raw(byte[] bytes) {
-    raw(bytes, 0, bytes.length);
-  }
-
-  public void raw(byte[] bytes, int offset, int size) {
-    if (ensureCapacity(size)) {
-      System.arraycopy(bytes, offset, array, length, size);
-      length += size;
-    }
-  }
-
-  /**
-   * Appends the contents of another buffer. If that buffer has overflowed, this one overflows too.
-   */
-  public void append(Reply other) {
-    if (other.overflowed) {
-      overflow();
-    }
-    raw(other.array, 0, other.length);
-  }
-
   private void line(byte kind, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    reserve(1);
-    array[length++] = kind;
+    type(kind);
     raw(bytes);
     end();
   }
 
+  private void type(byte kind) {
+    if (reserve(1)) {
+      tail[tailLength++] = kind;
+    }
+  }
+
   private void header(byte kind, long value) {
-    reserve(Numbers.MAX_DIGITS + 3);
-    array[length++] = kind;
-    length += Numbers.write(value, array, length);
-    array[length++] = '\r';
-    array[length++] = '\n';
+    if (reserve(Numbers.MAX_DIGITS + 3)) {
+      tail[tailLength++] = kind;
+      tailLength += Numbers.write(value, tail, tailLength);
+      tail[tailLength++] = '\r';
+      tail[tailLength++] = '\n';
+    }
   }
 
   private void end() {
-    reserve(2);
-    array[length++] = '\r';
-    array[length++] = '\n';
-  }
-
-  /**
-   * Makes room for a few bytes. If the buffer has overflowed, this method resets the write position
-   * to 0 instead. The caller can therefore always write the bytes without checking for an overflow.
-   * Bytes written after an overflow are never sent.
-   */
-  private void reserve(int extraBytes) {
-    if (!ensureCapacity(extraBytes)) {
-      length = 0;
-    }
-  }
-
-  /** Makes room for {@code extraBytes} bytes. Returns false if the buffer has overflowed. */
-  private boolean ensureCapacity(int extraBytes) {
-    if (overflowed || extraBytes > maxBytes - length) {
-      overflow();
-      return false;
-    }
-    if (array.length - length < extraBytes) {
-      long wanted = Math.max(2L * array.length, (long) length + extraBytes);
-      int size = (int) Math.min(wanted, maxBytes);
-      if (size > MAX_RETAINED_BYTES && !hasRoom.test(size)) {
-        overflow();
-        return false;
-      }
-      array = Arrays.copyOf(array, size);
-    }
-    return true;
-  }
-
-  private void overflow() {
-    if (!overflowed) {
-      overflowed = true;
-      length = 0;
-      array = new byte[INITIAL_BYTES];
+    if (reserve(2)) {
+      tail[tailLength++] = '\r';
+      tail[tailLength++] = '\n';
     }
   }
 }

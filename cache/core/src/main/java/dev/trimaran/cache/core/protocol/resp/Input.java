@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.protocol.resp;
 
 import dev.trimaran.base.Checks;
+import java.util.Arrays;
 
 /**
  * The input buffer of one connection. The unconsumed bytes are {@code array[start, end)}. Bytes are
@@ -109,6 +110,13 @@ public final class Input {
       start = 0;
       end = 0;
     }
+  }
+
+  /** Frees the unused part of the array. */
+  public void shrink() {
+    array = Arrays.copyOfRange(array, start, end);
+    end -= start;
+    start = 0;
   }
 
   /** Discards all bytes, and frees the array if a large request has grown it. */

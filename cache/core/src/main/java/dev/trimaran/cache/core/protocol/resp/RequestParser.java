@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.protocol.resp;
 
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.protocol.text.Numbers;
 
 /**
@@ -31,6 +32,12 @@ public final class RequestParser {
   private static final int UNKNOWN = -1;
   private static final int MANY_ARGUMENTS = 1024;
 
+  /** The number of arguments for which an idle parser keeps room. */
+  private static final int MAX_IDLE_ARGUMENTS = 32;
+
+  private static final int BYTES_PER_ARGUMENT = 2 * Integer.BYTES;
+  private static final byte[] NO_INPUT = new byte[0];
+
   /** The length of a line such as {@code $1234\r\n}. */
   private static final int SHORT_LINE_BYTES = 7;
 
@@ -45,6 +52,9 @@ public final class RequestParser {
   private int remainingArgs;
   private int bulk = UNKNOWN;
   private int origin;
+
+  /** Whether the incomplete request is being skipped. {@link #bulk} then counts what remains. */
+  private boolean discards;
 
   public RequestParser(RequestLimits limits) {
     this.limits = limits;
@@ -71,10 +81,65 @@ public final class RequestParser {
    * that argument is longer than everything that precedes it in the request.
    */
   public int expectedBytes() {
-    boolean isLong = remainingArgs > 0 && bulk != UNKNOWN && bulk > position;
+    boolean isLong = !discards && remainingArgs > 0 && bulk != UNKNOWN && bulk > position;
     return isLong
         ? (int) Math.min(Integer.MAX_VALUE, (long) position + bulk + 2)
         : Integer.MAX_VALUE;
+  }
+
+  /** Returns the memory that the positions of an incomplete request's arguments use. */
+  public long heldBytes() {
+    return arguments.capacity() > MAX_IDLE_ARGUMENTS
+        ? (long) BYTES_PER_ARGUMENT * arguments.capacity()
+        : 0;
+  }
+
+  /** Returns the size of the next allocation for the incomplete request's arguments, or 0. */
+  public long nextGrowthBytes() {
+    return arguments.count() + remainingArgs > arguments.capacity() ? 2 * heldBytes() : 0;
+  }
+
+  /** Invalidates the last complete request, and drops all references to earlier input arrays. */
+  public void release(Input input) {
+    if (remainingArgs > 0 && !discards && !input.isEmpty()) {
+      resume(input);
+      return;
+    }
+    arguments.begin(NO_INPUT);
+    if (arguments.capacity() > MAX_IDLE_ARGUMENTS) {
+      arguments = new Arguments();
+    }
+  }
+
+  /**
+   * Skips the incomplete request, if there is one, without buffering it. Once all of it has
+   * arrived, the parser returns a {@linkplain ClientMemoryErrors#discardedRequest substitute}.
+   */
+  public void discard(Input input) {
+    if (remainingArgs > 0) {
+      discards = true;
+      skip(input);
+    }
+  }
+
+  private void skip(Input input) {
+    int skipped = bulk == UNKNOWN ? 0 : Math.min(bulk, input.length() - position);
+    input.consume(position + skipped);
+    bulk -= skipped;
+    position = 0;
+    searched = 0;
+    arguments.begin(NO_INPUT);
+  }
+
+  private Outcome skipBulks(Input input) {
+    Outcome outcome = readBulks(input);
+    if (outcome == Outcome.INCOMPLETE) {
+      skip(input);
+    } else if (outcome == Outcome.REQUEST) {
+      discards = false;
+      arguments = ClientMemoryErrors.discardedRequest();
+    }
+    return outcome;
   }
 
   /** Parses the next request. A complete request is consumed from the input. */
@@ -82,7 +147,7 @@ public final class RequestParser {
     while (true) {
       if (remainingArgs > 0) {
         resume(input);
-        return readBulks(input);
+        return discards ? skipBulks(input) : readBulks(input);
       }
       if (input.isEmpty()) {
         return Outcome.INCOMPLETE;
@@ -145,6 +210,7 @@ public final class RequestParser {
 
   private void begin(byte[] array) {
     if (arguments.count() > MANY_ARGUMENTS) {
+      arguments.begin(NO_INPUT);
       arguments = new Arguments();
     }
     arguments.begin(array);

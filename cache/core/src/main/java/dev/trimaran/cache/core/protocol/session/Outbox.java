@@ -57,7 +57,7 @@ public interface Outbox {
 
   /** Returns the memory used by the connection's requests and replies, in bytes. */
   default long heldBytes() {
-    return queryBytes() + outputBytes() - reply().length() + reply().array().length;
+    return queryBytes() + outputBytes();
   }
 
   /** Returns the number of pending socket writes. */

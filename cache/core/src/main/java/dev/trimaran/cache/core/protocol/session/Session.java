@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.protocol.session;
 
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +24,16 @@ public final class Session {
     CLUSTER
   }
 
+  /** The state that every client may retain, so that small requests work on a full node. */
+  private static final long MIN_RETAINED_BYTES = 2 << 10;
+
+  /** A name is also copied into forwarded requests and into the lines of {@code CLIENT LIST}. */
+  private static final long COPIES_OF_NAME = 4;
+
   private final long id;
   private final ClientState clientState;
   private final Outbox outbox;
+  private long retainedBytes;
   private int database;
   private String name = "";
   private String library = "";
@@ -67,9 +76,41 @@ public final class Session {
     return clientState;
   }
 
-  /** Returns the memory used by the session's requests, transaction queue and replies, in bytes. */
+  /** Returns the memory used by the session's requests, replies and retained state, in bytes. */
   public long heldBytes() {
-    return outbox.heldBytes() + clientState.queuedBytes();
+    return outbox.heldBytes() + clientState.queuedBytes() + retainedBytes;
+  }
+
+  public ClientBudget budget() {
+    return outbox.reply().budget();
+  }
+
+  /** Returns the memory of the names, subscriptions, prefixes, and watched and awaited keys. */
+  public long retainedBytes() {
+    return retainedBytes;
+  }
+
+  /** Throws the error reply unless the session may retain this many more bytes. */
+  public void checkRetain(long bytes) {
+    if (bytes > 0 && retainedBytes + bytes > MIN_RETAINED_BYTES && !budget().mayRetain(bytes)) {
+      throw ClientMemoryErrors.REQUEST;
+    }
+  }
+
+  /** Throws the error reply unless the session may retain a name of this length. */
+  public void checkName(int length) {
+    checkRetain(COPIES_OF_NAME * length);
+  }
+
+  /** Counts retained state. A negative argument releases it. */
+  public void retain(long bytes) {
+    retainedBytes += bytes;
+    budget().retain(bytes);
+  }
+
+  private String replace(String before, String after) {
+    retain(COPIES_OF_NAME * (after.length() - before.length()));
+    return after;
   }
 
   public Outbox outbox() {
@@ -99,7 +140,7 @@ public final class Session {
   }
 
   public void name(String name) {
-    this.name = name;
+    this.name = replace(this.name, name);
   }
 
   /** Returns whether the client has requested an RDB export ({@code REPLCONF RDB-ONLY}). */
@@ -117,7 +158,7 @@ public final class Session {
   }
 
   public void library(String name) {
-    library = name;
+    library = replace(library, name);
   }
 
   public String libraryVersion() {
@@ -125,7 +166,7 @@ public final class Session {
   }
 
   public void libraryVersion(String version) {
-    libraryVersion = version;
+    libraryVersion = replace(libraryVersion, version);
   }
 
   /**

@@ -30,7 +30,7 @@ final class ReplyMemoryTest {
     reply.trim();
     reply.raw(new byte[10]);
     reply.trim();
-    assertEquals(1024, reply.array().length);
+    assertEquals(Reply.INITIAL_BYTES, reply.array().length);
     assertEquals(10, reply.length());
   }
 
@@ -38,7 +38,7 @@ final class ReplyMemoryTest {
   void theArrayOfALargeReplyIsNotKept() {
     reply.raw(new byte[300_000]);
     reply.clear();
-    assertEquals(1024, reply.array().length);
+    assertEquals(Reply.INITIAL_BYTES, reply.array().length);
   }
 
   @Test
@@ -57,7 +57,7 @@ final class ReplyMemoryTest {
     }
     small.rewind(9_000);
     small.ok();
-    assertEquals(1024, small.array().length);
+    assertEquals(Reply.INITIAL_BYTES, small.array().length);
     small.clear();
     small.ok();
     assertFalse(small.hasOverflowed());

@@ -1,0 +1,135 @@
+package dev.trimaran.cache.node.listener;
+
+import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
+import dev.trimaran.cache.core.protocol.resp.Input;
+import dev.trimaran.cache.core.protocol.resp.RequestParser;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that one connection has received but not executed. A request for which there is no
+ * memory is skipped as it arrives, and is answered with an error.
+ */
+final class ReceivedRequests {
+
+  /** A buffer of this size is checked only after its complete requests have run. */
+  private static final int MAX_UNCHECKED_BYTES = 256 << 10;
+
+  /** The input that every connection may hold. */
+  static final int MIN_BYTES = 1 << 10;
+
+  private final InputPool pool;
+  private final HeapShare heap;
+  private final RequestParser parser;
+  private @Nullable Input input;
+
+  /** A potentially long-running request that waits until all ready sockets have been read. */
+  private @Nullable Arguments postponed;
+
+  private long heldBytes;
+
+  ReceivedRequests(InputPool pool, HeapShare heap, RequestParser parser) {
+    this.pool = pool;
+    this.heap = heap;
+    this.parser = parser;
+  }
+
+  @Nullable Input input() {
+    return input;
+  }
+
+  @Nullable Arguments postponed() {
+    return postponed;
+  }
+
+  boolean isEmpty() {
+    return input == null && postponed == null;
+  }
+
+  int length() {
+    return input == null ? 0 : input.length();
+  }
+
+  long heldBytes() {
+    return heldBytes;
+  }
+
+  void add(ByteBuf read) {
+    Input into = input == null ? pool.borrow() : input;
+    input = into;
+    int length = read.readableBytes();
+    int capacity = into.capacityWith(length, parser.expectedBytes());
+    long growth =
+        parser.nextGrowthBytes() + (capacity > into.capacity() ? HeapSizes.ofArray(capacity) : 0);
+    if (growth > MAX_UNCHECKED_BYTES && !heap.hasRoom(growth)) {
+      discard(into);
+    }
+    into.reserve(length, parser.expectedBytes());
+    read.readBytes(into.array(), into.end(), length);
+    into.added(length);
+    count();
+  }
+
+  void postpone(Arguments request) {
+    long bytes = request.span() + parser.heldBytes();
+    boolean fits = bytes <= ClientBudget.SMALL_BYTES || heap.hasRoom(bytes);
+    postponed = fits ? request.detached() : ClientMemoryErrors.discardedRequest();
+  }
+
+  /** Removes the postponed request. Its memory counts until the next {@link #settle}. */
+  void removePostponed() {
+    postponed = null;
+  }
+
+  /** Frees the memory that the remaining input does not need. No request may be running. */
+  void settle() {
+    Input rest = input;
+    if (rest != null) {
+      if (!fits(rest.length())) {
+        discard(rest);
+      } else if (!rest.isEmpty() && rest.length() < rest.capacity() / 3 && pool.isCrowded()) {
+        rest.shrink();
+      }
+      parser.release(rest);
+      if (rest.isEmpty()) {
+        input = null;
+        pool.release(rest);
+      }
+    }
+    count();
+  }
+
+  /** Discards everything. No request may be running. */
+  void clear() {
+    postponed = null;
+    if (input != null) {
+      input.consume(input.length());
+    }
+    settle();
+  }
+
+  /** The bytes are already counted, so they fit if any memory remains. */
+  private boolean fits(int length) {
+    if (length <= MIN_BYTES || length > MAX_UNCHECKED_BYTES || heap.availableBytes() > 0) {
+      return true;
+    }
+    return length <= ClientBudget.SMALL_BYTES ? heap.hasRoomForSmall(1) : heap.hasRoom(1);
+  }
+
+  private void discard(Input from) {
+    parser.discard(from);
+    from.shrink();
+  }
+
+  private void count() {
+    long now = input == null ? 0 : HeapSizes.ofArray(input.capacity()) + parser.heldBytes();
+    if (postponed != null) {
+      now += HeapSizes.ofArray(postponed.span()) + (long) Long.BYTES * postponed.count();
+    }
+    pool.count(now - heldBytes);
+    heldBytes = now;
+  }
+}
