@@ -26,8 +26,11 @@ final class RingConfigReader {
   private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
   private static final long MIN_BYTES = 64 << 10;
 
-  /** By default, the replication backlog may use at most 1/16 of the heap. */
-  private static final int DEFAULT_HEAP_DIVISOR = 16;
+  /**
+   * By default, the replication backlog may use at most 1/64 of the heap, which is about an eighth
+   * of the work share of a small node.
+   */
+  private static final int DEFAULT_HEAP_DIVISOR = 64;
 
   /** An explicitly configured replication backlog may use at most 1/4 of the heap. */
   private static final int MIN_HEAP_DIVISOR = 4;

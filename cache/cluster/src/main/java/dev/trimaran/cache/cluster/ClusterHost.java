@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster;
 
+import dev.trimaran.cache.cluster.model.ReplicationMemory;
 import dev.trimaran.cache.cluster.replication.Storage;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 
@@ -12,6 +13,8 @@ public interface ClusterHost {
   Storage storage();
 
   DataFiles files();
+
+  ReplicationMemory memory();
 
   /** Returns whether anyone can derive the configured hash seed, for lack of a cluster secret. */
   boolean isHashSeedPublic();

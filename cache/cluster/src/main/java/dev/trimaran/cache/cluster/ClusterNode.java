@@ -75,7 +75,8 @@ public final class ClusterNode {
     peers = new Peers(effects, settings.facts().bus(), settings.rules());
     RoutedEngine routed = engine.routed();
     replicaStore =
-        new ReplicaStore(store.vnodes(), routed, host.storage(), settings.rules().backlogBytes());
+        new ReplicaStore(
+            store.vnodes(), routed, host.storage(), host.memory(), settings.rules().backlogBytes());
 
     lifecycle = new NodeLifecycle(this, effects, peers, host, randomness.nextLong());
     primaries =
@@ -132,6 +133,11 @@ public final class ClusterNode {
 
   public ReplicaStore replicaStore() {
     return replicaStore;
+  }
+
+  /** Returns the heap that the backlog and the links use. */
+  public long bufferedBytes() {
+    return replicaStore.backlogBytes() + peers.heapBytes();
   }
 
   public Peers peers() {
@@ -267,6 +273,7 @@ public final class ClusterNode {
       case Message.Gossip(byte[] payload) -> receivedGossip(from, payload);
       case Message.Ping ignored -> {}
       case Message.Pong ignored -> {}
+      case Message.MemoryReport ignored -> {}
       case Message.Alive ignored -> {}
       case Message.Segment ignored -> {}
       case Message.Hello ignored -> {}
@@ -343,6 +350,7 @@ public final class ClusterNode {
   }
 
   private void tick() {
+    replicaStore.limitMemory(peers);
     peers.tick();
     advanceMembership(false);
     if (gossip != null) {

@@ -36,6 +36,11 @@ final class LateJournal implements Journal {
   }
 
   @Override
+  public void admit(CommandSpec spec, Arguments request) {
+    units().admit(spec, request);
+  }
+
+  @Override
   public void begin() {
     units().begin();
   }

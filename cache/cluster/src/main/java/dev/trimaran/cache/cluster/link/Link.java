@@ -1,16 +1,17 @@
 package dev.trimaran.cache.cluster.link;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.FrameKind;
 import dev.trimaran.cache.cluster.model.StreamCodec;
 import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
-import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayDeque;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reliable, ordered channel of messages to and from one peer. The link splits messages into
@@ -30,6 +31,13 @@ public final class Link {
 
     /** Signals that messages in flight, in either direction, were discarded and will not arrive. */
     void reset(Peer peer);
+
+    /**
+     * Decides whether a large message is received. Otherwise the link discards only that message.
+     */
+    default boolean admit(Peer from, int bytes) {
+      return true;
+    }
   }
 
   private static final int FRAME_BYTES = 128 << 10;
@@ -42,6 +50,14 @@ public final class Link {
 
   /** The most frames that are buffered behind a gap. Later ones are dropped and retransmitted. */
   private static final int MAX_OUT_OF_ORDER = 256;
+
+  private static final int MAX_OUT_OF_ORDER_BYTES = 2 << 20;
+
+  /** A large message is copied into frames only this far ahead of the acknowledgements. */
+  private static final int MAX_FRAMED_BYTES = 2 << 20;
+
+  /** The heap that a frame uses in addition to its data. */
+  private static final int FRAME_OVERHEAD_BYTES = 96;
 
   /** The most frames that are retransmitted for one report of a gap. */
   private static final int MAX_RETRANSMITTED = 64;
@@ -58,7 +74,14 @@ public final class Link {
   private final Listener listener;
   private final Wire out = new Wire();
   private final ArrayDeque<Sent> unacknowledged = new ArrayDeque<>();
-  private final Wire in = new Wire();
+  private final MessageAssembler in;
+
+  /** The rest of a large message, and everything that was written after it. */
+  private final ArrayDeque<View> unframed = new ArrayDeque<>();
+
+  private long unframedBytes;
+  private long unframedHeapBytes;
+  private long earlyBytes;
   private final TreeMap<Long, View> early = new TreeMap<>();
   private long generation;
   private int messageBegin;
@@ -74,6 +97,14 @@ public final class Link {
   private boolean asks;
   private boolean owesStatus;
 
+  /** The value of {@link #written} when congestion last caused a request for an acknowledgement. */
+  private long askedAt;
+
+  /** The last frame that this end has acknowledged: {@code lastAcknowledged <= lastReceived}. */
+  private long lastAcknowledged;
+
+  private boolean holdsAcknowledgements;
+
   /** Whether a gap was answered since the last flush. Delayed reports of it can arrive together. */
   private boolean hasRetransmitted;
 
@@ -81,6 +112,7 @@ public final class Link {
     this.peer = peer;
     this.kind = kind;
     this.listener = listener;
+    in = new MessageAssembler(peer, listener);
   }
 
   /** Begins a message of the given type. The caller writes its body and calls {@link #end}. */
@@ -103,6 +135,20 @@ public final class Link {
     end();
   }
 
+  /**
+   * Sends the contents of a buffer as one message. All links share the array of a large message, so
+   * the caller must clear the buffer before it writes to it again.
+   */
+  public void send(Wire message) {
+    if (message.length() <= Wire.KEPT_BYTES) {
+      send(message.array(), 0, message.length());
+      return;
+    }
+    out.i32(Integer.reverseBytes(message.length()));
+    sendFrames();
+    enqueue(message.array(), message.length());
+  }
+
   /** Sends a control message of the replication stream. */
   public void send(StreamMessage message) {
     messageBegin = out.beginMessage();
@@ -112,7 +158,7 @@ public final class Link {
 
   /** Returns the number of bytes ever written to this link. */
   public long written() {
-    return sentBytes + out.length();
+    return sentBytes + unframedBytes + out.length();
   }
 
   /** Returns how many of the written bytes were acknowledged, or discarded by a reset. */
@@ -124,6 +170,29 @@ public final class Link {
     return written() - acknowledgedBytes;
   }
 
+  /** Returns whether senders should wait, because too many bytes are unacknowledged. */
+  public boolean isCongested() {
+    return inFlightBytes() > peer.windowBytes();
+  }
+
+  /** Sets whether received frames stay unacknowledged for now, which slows down the peer. */
+  public void holdAcknowledgements(boolean holds) {
+    owesStatus |= holdsAcknowledgements && !holds;
+    holdsAcknowledgements = holds;
+  }
+
+  long heapBytes() {
+    long frames =
+        sentBytes - acknowledgedBytes + (long) FRAME_OVERHEAD_BYTES * unacknowledged.size();
+    return frames + unframedHeapBytes + earlyBytes + out.heapBytes() + in.heapBytes();
+  }
+
+  /** Releases the buffers that are empty. */
+  void trim() {
+    out.trim();
+    in.trim();
+  }
+
   /** Asks the peer to acknowledge immediately everything written so far. */
   public void ask() {
     asks = true;
@@ -132,25 +201,55 @@ public final class Link {
   /** Sends the messages that were written since the last flush. */
   void flush() {
     sendFrames();
+    if (isCongested() && askedAt != written()) {
+      askedAt = written();
+      ask();
+    }
     sendStatus();
     hasRetransmitted = false;
   }
 
   private void sendFrames() {
-    for (int at = 0; at < out.length(); at += FRAME_BYTES) {
-      int size = Math.min(FRAME_BYTES, out.length() - at);
-      lastSent++;
-      byte[] frame = header(DATA).raw(out.array(), at, size).copy();
-      unacknowledged.add(new Sent(lastSent, size, frame));
-      sentBytes += size;
-      transmit(frame);
+    if (out.length() > Wire.KEPT_BYTES) {
+      enqueue(out.array(), out.length());
+    } else if (unframed.isEmpty()) {
+      for (int at = 0; at < out.length(); at += FRAME_BYTES) {
+        sendFrame(out.array(), at, Math.min(FRAME_BYTES, out.length() - at));
+      }
+    } else if (out.length() > 0) {
+      enqueue(out.copy(), out.length());
     }
     out.clear();
+    while (!unframed.isEmpty() && sentBytes - acknowledgedBytes < MAX_FRAMED_BYTES) {
+      View rest = unframed.getFirst();
+      int size = Math.min(FRAME_BYTES, rest.length());
+      sendFrame(rest.array(), rest.offset(), size);
+      unframedBytes -= size;
+      rest.of(rest.array(), rest.offset() + size, rest.length() - size);
+      if (rest.length() == 0) {
+        unframedHeapBytes -= HeapSizes.ofArray(unframed.removeFirst().array().length);
+        ask(); // An earlier request did not cover these frames.
+      }
+    }
+  }
+
+  private void enqueue(byte[] array, int length) {
+    unframed.add(new View().of(array, 0, length));
+    unframedBytes += length;
+    unframedHeapBytes += HeapSizes.ofArray(array.length);
+  }
+
+  private void sendFrame(byte[] array, int offset, int size) {
+    lastSent++;
+    byte[] frame = header(DATA).raw(array, offset, size).copy();
+    unacknowledged.add(new Sent(lastSent, size, frame));
+    sentBytes += size;
+    transmit(frame);
   }
 
   private void sendStatus() {
     if (asks || owesStatus) {
-      boolean gap = owesStatus && lastKnown > lastReceived;
+      boolean gap = owesStatus && lastKnown > lastReceived && !holdsAcknowledgements;
       transmit(header((asks ? ASKS : 0) | (gap ? GAP : 0)).copy());
       asks = false;
       owesStatus = false;
@@ -185,7 +284,14 @@ public final class Link {
 
   private Wire header(int flags) {
     bytesToAcknowledge = 0;
-    return peer.frame(kind).number(generation).number(flags).number(lastSent).number(lastReceived);
+    if (!holdsAcknowledgements) {
+      lastAcknowledged = lastReceived;
+    }
+    return peer.frame(kind)
+        .number(generation)
+        .number(flags)
+        .number(lastSent)
+        .number(lastAcknowledged);
   }
 
   private void transmit(byte[] frame) {
@@ -209,8 +315,10 @@ public final class Link {
     if ((flags & DATA) != 0 && number > lastReceived && number <= lastReceived + MAX_OUT_OF_ORDER) {
       if (number == lastReceived + 1) {
         deliver(frame.rest());
-      } else {
-        early.put(number, frame.rest());
+      } else if (earlyBytes < MAX_OUT_OF_ORDER_BYTES && !early.containsKey(number)) {
+        View data = frame.rest();
+        early.put(number, data);
+        earlyBytes += data.length();
       }
     }
   }
@@ -227,32 +335,20 @@ public final class Link {
 
   /** Delivers the next frame, and the buffered frames that follow it without a gap. */
   private void deliver(View first) {
-    for (View next = first; next != null; next = early.remove(lastReceived + 1)) {
+    for (View next = first; next != null; next = takeEarly()) {
       lastReceived++;
       bytesToAcknowledge += next.length();
       owesStatus |= bytesToAcknowledge >= ACKNOWLEDGE_BYTES;
-      if (in.length() == 0) {
-        int used = messages(next.array(), next.offset(), next.length());
-        in.raw(next.array(), next.offset() + used, next.length() - used);
-      } else {
-        in.raw(next.array(), next.offset(), next.length());
-        in.drop(messages(in.array(), 0, in.length()));
-      }
+      in.add(next);
     }
   }
 
-  /** Delivers the complete messages in a buffer, and returns their total length. */
-  private int messages(byte[] array, int offset, int length) {
-    int used = 0;
-    while (length - used >= Integer.BYTES) {
-      int size = LittleEndian.getInt(array, offset + used);
-      if (size > length - used - Integer.BYTES) {
-        break;
-      }
-      listener.received(peer, new WireReader(array, offset + used + Integer.BYTES, size));
-      used += Integer.BYTES + size;
+  private @Nullable View takeEarly() {
+    View next = early.remove(lastReceived + 1);
+    if (next != null) {
+      earlyBytes -= next.length();
     }
-    return used;
+    return next;
   }
 
   /** Discards everything in flight, and starts a new generation. */
@@ -268,6 +364,11 @@ public final class Link {
     in.clear();
     unacknowledged.clear();
     early.clear();
+    unframed.clear();
+    unframedBytes = 0;
+    unframedHeapBytes = 0;
+    earlyBytes = 0;
+    lastAcknowledged = 0;
     lastSent = 0;
     lastReceived = 0;
     lastKnown = 0;

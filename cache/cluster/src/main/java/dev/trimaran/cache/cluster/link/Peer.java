@@ -36,6 +36,8 @@ public final class Peer {
   private DiskState reportedDisk = DiskState.WRITABLE;
   private long diskReportedMs;
   private long unwritableSinceMs;
+  private long roomBytes = Long.MAX_VALUE;
+  private long trimmedMs;
 
   Peer(Peers peers, RingNode node, Link.Listener streamListener, Link.Listener clientsListener) {
     this.peers = peers;
@@ -106,6 +108,22 @@ public final class Peer {
     diskReportedMs = peers.now();
   }
 
+  /**
+   * Returns how much memory the peer had for one write at its last answer. The result is {@link
+   * Long#MAX_VALUE} without a report, which release 0.5.0 and earlier never send.
+   */
+  public long roomBytes() {
+    return roomBytes;
+  }
+
+  void roomReported(long bytes) {
+    roomBytes = bytes;
+  }
+
+  long windowBytes() {
+    return peers.windowBytes();
+  }
+
   /** Keeps monitoring the peer. Code that depends on the peer calls this at every tick. */
   public void need() {
     if (!isNeeded()) {
@@ -143,6 +161,11 @@ public final class Peer {
     }
     stream.tick();
     clients.tick();
+    if (peers.now() - trimmedMs >= peers.rules().timeoutMs()) {
+      trimmedMs = peers.now();
+      stream.trim();
+      clients.trim();
+    }
     if (!isNeeded()) {
       return;
     }

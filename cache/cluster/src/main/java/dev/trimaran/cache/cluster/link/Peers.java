@@ -78,6 +78,8 @@ public final class Peers {
   private long tickedMs;
   private long pausedUntilMs;
   private long changes;
+  private long windowBytes = Long.MAX_VALUE;
+  private long roomBytes = Long.MAX_VALUE;
 
   /**
    * @param address the address of this node's bus
@@ -110,6 +112,30 @@ public final class Peers {
       byRun.values().forEach(Peer::restartTimeout);
       toldMs.clear();
     }
+  }
+
+  /**
+   * Sets the memory limits.
+   *
+   * @param inFlightBytes the limit for the unacknowledged bytes of all replication streams together
+   * @param room the value to report as {@link Peer#roomBytes}
+   */
+  public void limitMemory(long inFlightBytes, long room) {
+    windowBytes = Math.min(rules.backlogBytes(), inFlightBytes / Math.max(1, byRun.size() - 1));
+    roomBytes = room;
+  }
+
+  long windowBytes() {
+    return windowBytes;
+  }
+
+  /** Returns the heap that all links use. */
+  public long heapBytes() {
+    long bytes = frame.heapBytes();
+    for (Peer peer : byRun.values()) {
+      bytes += peer.stream().heapBytes() + peer.clients().heapBytes();
+    }
+    return bytes;
   }
 
   /** Returns the monotonic time in milliseconds. */
@@ -264,7 +290,11 @@ public final class Peers {
 
   private void dispatch(@Nullable Peer from, Message message) {
     switch (message) {
-      case Message.Ping ignored when from != null -> from.send(new Message.Pong(wallMs));
+      case Message.Ping ignored when from != null -> {
+        from.send(new Message.Pong(wallMs));
+        from.send(new Message.MemoryReport(roomBytes));
+      }
+      case Message.MemoryReport(long bytes) when from != null -> from.roomReported(bytes);
       case Message.Pong pong when from != null -> from.answered(pong.wallMs());
       case Message.Alive ignored when from != null -> from.restartTimeout();
       case Message.Segment(FrameKind link, WireReader body) when from != null ->

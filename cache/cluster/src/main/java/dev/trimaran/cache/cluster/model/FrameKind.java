@@ -36,7 +36,8 @@ public enum FrameKind {
    * The acknowledgement of a node that cannot write. A primary of release 0.3.0 or earlier ignores
    * it, and therefore removes the node from its in-sync replica sets.
    */
-  UNWRITABLE_ACKNOWLEDGEMENT;
+  UNWRITABLE_ACKNOWLEDGEMENT,
+  MEMORY_REPORT;
 
   private static final List<FrameKind> ALL = List.of(values());
 

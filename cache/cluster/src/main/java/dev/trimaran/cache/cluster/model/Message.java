@@ -53,6 +53,9 @@ public sealed interface Message {
   /** Says that the sender cannot write. It is repeated at each heartbeat while that lasts. */
   record DiskReport(DiskState disk) implements Message {}
 
+  /** States how much memory the sender has for one write. It accompanies each {@link Pong}. */
+  record MemoryReport(long roomBytes) implements Message {}
+
   /** Asks the controller for a failover, because the sender cannot reach these primaries. */
   record Missing(List<MissingPrimary> primaries) implements Message {}
 

@@ -47,6 +47,8 @@ public final class MessageCodec {
       case Message.Acknowledgements all -> writeAcknowledgements(header, all, out);
       case Message.DiskReport(DiskState disk) ->
           writeHeader(FrameKind.DISK_REPORT, header, out).number(disk.ordinal());
+      case Message.MemoryReport(long bytes) ->
+          writeHeader(FrameKind.MEMORY_REPORT, header, out).number(bytes);
       case Message.Missing missing -> {
         writeHeader(FrameKind.MISSING, header, out);
         missing.primaries().forEach(each -> out.number(each.vnode()).number(each.rowVersion()));
@@ -116,6 +118,7 @@ public final class MessageCodec {
       case ACKNOWLEDGEMENT -> readAcknowledgements(DiskState.WRITABLE, in);
       case UNWRITABLE_ACKNOWLEDGEMENT -> readAcknowledgements(diskState(in.small()), in);
       case DISK_REPORT -> new Message.DiskReport(diskState(in.small()));
+      case MEMORY_REPORT -> new Message.MemoryReport(in.number());
       case MISSING ->
           new Message.Missing(list(in, () -> new Message.MissingPrimary(in.small(), in.number())));
       case FENCE ->

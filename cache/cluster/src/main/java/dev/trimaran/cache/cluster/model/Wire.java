@@ -3,9 +3,11 @@ package dev.trimaran.cache.cluster.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.LittleEndian;
+import java.util.Arrays;
 
 /**
  * A reusable {@link Encoder} for the messages of the cache cluster, which {@link WireReader} reads.
@@ -14,7 +16,15 @@ import dev.trimaran.cache.core.model.LittleEndian;
 public final class Wire extends Encoder implements EntryRequests.Sink {
 
   private static final int FIRST_BYTES = 256;
-  private static final int KEPT_BYTES = 1 << 20;
+
+  /** {@link #clear} never reuses a larger array, so its contents stay valid for other holders. */
+  public static final int KEPT_BYTES = 1 << 20;
+
+  /** The space for the numbers that follow a value, which would otherwise double a large array. */
+  private static final int SLACK_BYTES = 128;
+
+  private static final int MAX_VARINT_BYTES = 5;
+  private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
   public Wire() {
     super(FIRST_BYTES);
@@ -37,6 +47,26 @@ public final class Wire extends Encoder implements EntryRequests.Sink {
     return this;
   }
 
+  /** Makes room for more bytes. A large array grows by half, or else by just what is needed. */
+  public void makeRoom(long count) {
+    long needed = size + count + SLACK_BYTES;
+    if (needed > bytes.length) {
+      long grown = size < KEPT_BYTES ? Math.min(2L * size, KEPT_BYTES) : size + size / 2L;
+      bytes = Arrays.copyOf(bytes, (int) Math.min(MAX_BYTES, Math.max(needed, grown)));
+    }
+  }
+
+  /** Releases the array if the buffer is empty. */
+  public void trim() {
+    if (size == 0 && bytes.length > FIRST_BYTES) {
+      bytes = new byte[FIRST_BYTES];
+    }
+  }
+
+  public long heapBytes() {
+    return HeapSizes.ofArray(bytes.length);
+  }
+
   @Override
   public Wire flag(boolean is) {
     return number(is ? 1 : 0);
@@ -55,6 +85,7 @@ public final class Wire extends Encoder implements EntryRequests.Sink {
 
   @Override
   public Wire raw(byte[] data, int offset, int count) {
+    makeRoom(count);
     super.raw(data, offset, count);
     return this;
   }
@@ -72,6 +103,11 @@ public final class Wire extends Encoder implements EntryRequests.Sink {
   }
 
   public Wire request(int database, Arguments request) {
+    long total = 0;
+    for (int i = 0; i < request.count(); i++) {
+      total += MAX_VARINT_BYTES + request.length(i);
+    }
+    makeRoom(total);
     begin(database, request.count());
     for (int i = 0; i < request.count(); i++) {
       bytes(request.array(), request.offset(i), request.length(i));
@@ -97,15 +133,5 @@ public final class Wire extends Encoder implements EntryRequests.Sink {
 
   public void endMessage(int begin) {
     LittleEndian.putInt(bytes, begin - Integer.BYTES, size - begin);
-  }
-
-  /** Removes bytes from the start of the buffer. */
-  public void drop(int count) {
-    if (count == size) {
-      clear();
-    } else if (count > 0) {
-      size -= count;
-      System.arraycopy(bytes, count, bytes, 0, size);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster.replication;
 
+import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.LittleEndian;
@@ -12,11 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Backlog {
 
-  private static final int CHUNK_BYTES = 256 << 10;
+  /** Leaves room for the array header, so that four chunks fit into a heap region of 1 MiB. */
+  private static final int CHUNK_BYTES = (256 << 10) - 64;
 
   private record Chunk(long number, byte[] bytes, int[] end) {}
 
-  private final long maxBytes;
+  private long maxBytes;
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
 
   /** For each virtual node, the position before which its units must not be sent. */
@@ -32,6 +34,18 @@ final class Backlog {
 
   long bytes() {
     return bytes;
+  }
+
+  /** Changes the maximum size, and discards the oldest units that no longer fit. */
+  void limit(long newMaxBytes) {
+    maxBytes = newMaxBytes;
+    while (bytes > maxBytes) {
+      bytes -= heapBytes(chunks.removeFirst().bytes().length);
+    }
+  }
+
+  private static long heapBytes(int size) {
+    return size <= CHUNK_BYTES ? size : HeapSizes.ofArray(size);
   }
 
   void add(byte[] unit, int offset, int length) {
@@ -52,14 +66,14 @@ final class Backlog {
   private @Nullable Chunk open(int minBytes) {
     int size = (int) Math.max(minBytes, Math.min(CHUNK_BYTES, maxBytes / 4));
     byte[] spare = null;
-    while (!chunks.isEmpty() && bytes + size > maxBytes) {
+    while (!chunks.isEmpty() && bytes + heapBytes(size) > maxBytes) {
       spare = chunks.removeFirst().bytes();
-      bytes -= spare.length;
+      bytes -= heapBytes(spare.length);
     }
-    if (size > maxBytes) {
+    if (heapBytes(size) > maxBytes) {
       return null;
     }
-    bytes += size;
+    bytes += heapBytes(size);
     chunks.add(
         new Chunk(
             nextNumber++,

@@ -91,8 +91,8 @@ public final class Primary {
   private final Replica localReplica;
   private final List<ReplicaProgress> replicas = new ArrayList<>();
 
-  /** The unit that the current request is writing; empty between requests. */
-  private final Wire unit = new Wire();
+  /** The unit that the current request is writing; null between requests. */
+  private @Nullable Wire unit;
 
   private long unitVersion;
   private Row row;
@@ -226,7 +226,7 @@ public final class Primary {
 
   /**
    * Returns whether writers must wait because a replica has too much unacknowledged data, or
-   * because this node has just become unable to write.
+   * because this node's log is behind or has just become unwritable.
    */
   public boolean isCongested() {
     if (storage.diskState() != DiskState.WRITABLE) {
@@ -238,12 +238,21 @@ public final class Primary {
       if (resync != null && resync.holdsWriters() && !replica.peer().isLost()) {
         return true;
       }
-      if (replica.receivesWrites()
-          && replica.peer().stream().inFlightBytes() > peers.rules().backlogBytes()) {
+      if (replica.receivesWrites() && replica.peer().stream().isCongested()) {
         return true;
       }
     }
-    return false;
+    return storage.isBehind();
+  }
+
+  /** Returns an in-sync replica that has reported less free memory than this, if there is one. */
+  @Nullable Peer replicaWithoutRoom(long bytes) {
+    for (ReplicaProgress replica : replicas) {
+      if (replica.peer().roomBytes() < bytes && counts(replica.peer().member())) {
+        return replica.peer();
+      }
+    }
+    return null;
   }
 
   Replica localReplica() {
@@ -332,16 +341,18 @@ public final class Primary {
 
   // Writes.
 
-  Wire unit() {
+  @Nullable Wire unit() {
     return unit;
   }
 
-  void openUnit(long version) {
+  void openUnit(Wire buffer, long version) {
+    unit = buffer;
     unitVersion = version;
   }
 
   /** Makes the open unit the last version of this node's replica. */
   void commitUnit(boolean hasRemovedEntries) {
+    unit = null;
     localReplica.advanceTo(unitVersion);
     if (hasRemovedEntries) {
       lastRemoval = unitVersion;

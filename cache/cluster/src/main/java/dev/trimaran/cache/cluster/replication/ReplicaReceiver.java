@@ -34,13 +34,18 @@ import java.util.SequencedSet;
  *       has skipped a unit or an entry would otherwise join the in-sync replica set.
  *   <li><b>A node that is far above its memory limit accepts no data.</b> A replica cannot evict,
  *       so it would run out of memory. It falls behind and leaves the in-sync replica set instead.
- *       The same applies if too many records wait in memory for a full disk.
+ *       The same applies if too many records wait in memory for the disk, or if one message exceeds
+ *       the free memory.
+ *   <li><b>A slow disk slows down the primaries, but only for one failure timeout at a time.</b>
+ *       Otherwise a resync would overrun the log, or a hung disk would stop all writers.
  * </ol>
  */
 public final class ReplicaReceiver implements Link.Listener {
 
   /** The number of entries whose checksums are computed in one turn of the event loop. */
   private static final int MAX_CHECKSUM_ENTRIES = 50_000;
+
+  private static final long WARNING_INTERVAL_MS = 10_000;
 
   private final Peers peers;
   private final ReplicaStore replicas;
@@ -52,6 +57,11 @@ public final class ReplicaReceiver implements Link.Listener {
   private final ResyncLog resyncLog;
   private final SequencedSet<Replica> comparing = new LinkedHashSet<>();
   private boolean loading = true;
+
+  /** When the log was last not behind (rule 6). */
+  private long logKeptUpMs;
+
+  private long nextWarningMs;
 
   public ReplicaReceiver(Peers peers, ReplicaStore replicas, Primaries primaries, Notices notices) {
     this.peers = peers;
@@ -99,6 +109,28 @@ public final class ReplicaReceiver implements Link.Listener {
         }
       }
     }
+  }
+
+  /** Rule 5. A missing unit shows at the next probe, but a missing entry would go unnoticed. */
+  @Override
+  public boolean admit(Peer from, int bytes) {
+    long needed = replicas.storage.isLogging() ? 2L * bytes : bytes;
+    // The budget has a minimum, so that this node's clients cannot lock out replication.
+    if (needed <= replicas.memory.freeBytes()
+        || peers.heapBytes() + needed <= replicas.memory.budgetBytes()) {
+      return true;
+    }
+    interruptResyncs(from);
+    if (peers.now() >= nextWarningMs) {
+      nextWarningMs = peers.now() + WARNING_INTERVAL_MS;
+      notices.warn(
+          "this node has no memory to receive a write of "
+              + Math.ceilDiv(bytes, 1 << 20)
+              + " MiB from "
+              + from.member().node()
+              + ", so its replica will be resynced; if this repeats, give it a larger heap");
+    }
+    return false;
   }
 
   private boolean follows(Replica replica, Peer sender) {
@@ -255,6 +287,10 @@ public final class ReplicaReceiver implements Link.Listener {
   @Override
   public void reset(Peer peer) {
     primaries.reset(peer);
+    interruptResyncs(peer);
+  }
+
+  private void interruptResyncs(Peer peer) {
     for (Replica replica : replicas.all()) {
       if (replica.primary() == peer) {
         replica.interrupt();
@@ -297,6 +333,19 @@ public final class ReplicaReceiver implements Link.Listener {
       comparing.removeFirst();
     }
     reports.sendAcknowledgements();
+    throttlePrimaries();
+  }
+
+  /** Rule 6. */
+  private void throttlePrimaries() {
+    boolean isBehind = replicas.storage.isBehind();
+    if (!isBehind) {
+      logKeptUpMs = peers.now();
+    }
+    boolean holds = isBehind && peers.now() - logKeptUpMs < peers.rules().timeoutMs();
+    for (Peer peer : peers.all()) {
+      peer.stream().holdAcknowledgements(holds);
+    }
   }
 
   public void tick() {

@@ -1,6 +1,8 @@
 package dev.trimaran.cache.cluster.replication;
 
+import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.RecordKind;
+import dev.trimaran.cache.cluster.model.ReplicationMemory;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.Version;
@@ -29,10 +31,11 @@ public final class ReplicaStore {
   final VNodeStore store;
   final RoutedEngine engine;
   final Storage storage;
+  final ReplicationMemory memory;
   final Backlog backlog;
   final ReplicationCounts counts = new ReplicationCounts();
   private final List<Replica> all;
-  private final Arguments effect = new Arguments();
+  private Arguments effect = new Arguments();
   private final Wire record = new Wire();
   private final ReplicaLoader loader = new ReplicaLoader(this);
   private long stamp = OWN_DATA;
@@ -41,7 +44,13 @@ public final class ReplicaStore {
   /** The cluster that the directory belongs to, or 0 if there is none. */
   private long clusterId;
 
-  public ReplicaStore(VNodeStore store, RoutedEngine engine, Storage storage, long backlogBytes) {
+  public ReplicaStore(
+      VNodeStore store,
+      RoutedEngine engine,
+      Storage storage,
+      ReplicationMemory memory,
+      long backlogBytes) {
+    this.memory = memory;
     this.store = store;
     this.engine = engine;
     this.storage = storage;
@@ -63,6 +72,16 @@ public final class ReplicaStore {
 
   public long backlogBytes() {
     return backlog.bytes();
+  }
+
+  /**
+   * Adapts the buffers to the node's memory. The backlog may use half of the budget, and the
+   * streams to all replicas a quarter.
+   */
+  public void limitMemory(Peers peers) {
+    long budget = memory.budgetBytes();
+    backlog.limit(Math.min(peers.rules().backlogBytes(), budget / 2));
+    peers.limitMemory(budget / 4, budget - backlog.bytes());
   }
 
   /** Returns the version that the store gives to an entry that changes now. */
@@ -178,6 +197,10 @@ public final class ReplicaStore {
       }
     } finally {
       applying = false;
+      if (in.length() > ReplicationMemory.SMALL_BYTES) {
+        effect.begin(record.array()); // The engine still refers to this instance.
+        effect = new Arguments();
+      }
       store.overrideTime(now);
       store.scope(VNodeStore.OWNED, false);
     }

@@ -181,7 +181,7 @@ final class Resync {
   /** Sends a unit without its effects on deferred keys (rule 3). */
   void sendUnit(Wire unit) {
     if (deferred.isEmpty() || !mayOmitEffects || rules.has(ClusterBug.EFFECT_ON_DEFERRED_KEY)) {
-      link.send(unit.array(), 0, unit.length());
+      link.send(unit);
       return;
     }
     WireReader in = new WireReader(unit.array(), 0, unit.length());
@@ -203,7 +203,7 @@ final class Resync {
         omit(keys, filtered);
       }
     }
-    link.send(filtered.array(), 0, filtered.length());
+    link.send(filtered);
   }
 
   private void omit(List<DatabaseKey> keys, Wire filtered) {

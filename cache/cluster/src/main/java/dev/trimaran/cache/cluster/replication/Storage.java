@@ -22,7 +22,16 @@ public interface Storage {
    */
   boolean isLogged(long records);
 
-  /** Returns whether the disk is full and the memory for records that wait for it is used up. */
+  /** Returns whether a log is kept. */
+  boolean isLogging();
+
+  /**
+   * Returns whether so many records wait for a slow disk that writers should wait too. If so, the
+   * node gets a flush when the log advances.
+   */
+  boolean isBehind();
+
+  /** Returns whether the memory for records that wait for a slow or full disk is used up. */
   boolean isOverflowing();
 
   /** Whether a snapshot is being taken. It sees only changes by effects, so no resync runs then. */

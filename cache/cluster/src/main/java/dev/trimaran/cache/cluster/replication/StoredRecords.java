@@ -21,9 +21,14 @@ public final class StoredRecords {
   private StoredRecords() {}
 
   public static void write(byte[] record, int offset, int length, EntryRequests.Sink sink) {
+    begin(sink);
+    sink.argument(record, offset, length);
+  }
+
+  /** Starts the request. Its next argument must be the record. */
+  public static void begin(EntryRequests.Sink sink) {
     sink.begin(0, 2);
     sink.argument(NAME);
-    sink.argument(record, offset, length);
   }
 
   /** Returns the record in a stored request, or null if the request is an ordinary one. */

@@ -1,8 +1,12 @@
 package dev.trimaran.cache.cluster.replication;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.base.Checks;
+import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.RecordKind;
+import dev.trimaran.cache.cluster.model.ReplicationMemory;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Version;
@@ -10,6 +14,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
@@ -29,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Units implements Journal {
 
+  /** On a replica, a write exists as a message, in the log buffer and in the store. */
+  private static final int COPIES_OF_A_WRITE = 3;
+
   private final Peers peers;
   private final ReplicaStore replicaStore;
   private final IntFunction<@Nullable Primary> primaries;
@@ -37,7 +45,15 @@ public final class Units implements Journal {
   private final List<Primary> open = new ArrayList<>();
   private final Set<Resync> touched = new LinkedHashSet<>();
   private final View key = new View();
+
+  /** The buffer of a request's first unit. A buffer for each virtual node would retain too much. */
+  private final Wire firstUnit = new Wire();
+
   private @Nullable Primary current;
+
+  /** Whether the current request has started a write command. */
+  private boolean isWriting;
+
   private long removals;
 
   /**
@@ -70,6 +86,37 @@ public final class Units implements Journal {
 
   private @Nullable Primary primaryOf(View of) {
     return primaries.apply(slots.vnode(of.array(), of.offset(), of.length()));
+  }
+
+  @Override
+  public void admit(CommandSpec spec, Arguments request) {
+    snapshots.admit(spec, request);
+    isWriting = true;
+    long bytes = (long) firstUnit.length() + request.span();
+    if (bytes <= ReplicationMemory.SMALL_BYTES || current == null) {
+      return;
+    }
+    long needed = COPIES_OF_A_WRITE * bytes;
+    Peer replica = current.replicaWithoutRoom(needed);
+    if (replica != null) {
+      throw new CommandException(
+          "OOM replicating this write needs "
+              + Math.ceilDiv(needed, 1 << 20)
+              + " MiB, which exceeds the free memory for cache_replication on "
+              + replica.member().node()
+              + "; retry later, write less at a time, or give that node a larger heap");
+    }
+  }
+
+  /**
+   * Returns whether the replicas can allocate as much as the running command is about to. They
+   * cannot reject the command later.
+   */
+  public boolean haveReplicasRoom(long bytes) {
+    return bytes <= ReplicationMemory.SMALL_BYTES
+        || !isWriting
+        || current == null
+        || current.replicaWithoutRoom(bytes) == null;
   }
 
   @Override
@@ -140,18 +187,21 @@ public final class Units implements Journal {
   private void add(@Nullable Primary primary, int database, Arguments request) {
     if (primary != null) {
       Checks.that(!primary.isClosed(), "a primary must not write after it has closed its epoch");
-      if (primary.unit().length() == 0) {
-        open(primary, primary.last() + 1);
+      Wire unit = primary.unit();
+      if (unit == null) {
+        unit = open(primary, primary.last() + 1);
       }
-      primary.unit().request(database, request);
+      unit.request(database, request);
     }
   }
 
-  private void open(Primary primary, long version) {
-    RecordKind.UNIT.begin(primary.unit(), primary.vnode()).fixed(primary.last()).fixed(version);
-    primary.unit().number(replicaStore.store.databases().now());
-    primary.openUnit(version);
+  private Wire open(Primary primary, long version) {
+    Wire unit = open.isEmpty() ? firstUnit : new Wire();
+    RecordKind.UNIT.begin(unit, primary.vnode()).fixed(primary.last()).fixed(version);
+    unit.number(replicaStore.store.databases().now());
+    primary.openUnit(unit, version);
     open.add(primary);
+    return unit;
   }
 
   /** A unit ends only with its request. */
@@ -173,6 +223,7 @@ public final class Units implements Journal {
   /** Ends the open units. Must be called after anything that may have changed an entry. */
   public void commit() {
     current = null;
+    isWriting = false;
     replicaStore.store.scope(VNodeStore.OWNED, false);
     if (!touched.isEmpty()) {
       touched.forEach(Resync::unitEnded);
@@ -186,7 +237,7 @@ public final class Units implements Journal {
   }
 
   private void commit(Primary primary) {
-    Wire unit = primary.unit();
+    Wire unit = requireNonNull(primary.unit());
     primary.commitUnit(replicaStore.store.removals() != removals);
     replicaStore.storage.append(unit.array(), 0, unit.length());
     if (!primary.replicas().isEmpty() || peers.table().shape().copies() > 1) {
@@ -198,7 +249,7 @@ public final class Units implements Journal {
       if (resync != null) {
         resync.sendUnit(unit);
       } else if (replica.receivesWrites()) {
-        replica.peer().stream().send(unit.array(), 0, unit.length());
+        replica.peer().stream().send(unit);
       }
     }
     unit.clear();

@@ -3,6 +3,7 @@ package dev.trimaran.cache.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
@@ -84,12 +85,33 @@ class LinkTest implements Link.Listener {
     }
   }
 
+  @Test
+  void aLargeMessageIsHeldOnceAtEachEndAndThenReleased() throws DecodeException {
+    Link link = Objects.requireNonNull(sender.of(2)).stream();
+    link.begin(7).bytes(new byte[9 << 20]).number(1);
+    link.end();
+    while (!inFlight.isEmpty()) {
+      assertThat(sender.heapBytes()).isLessThan(13 << 20);
+      assertThat(receiver.heapBytes()).isLessThan(11 << 20);
+      Frame frame = inFlight.removeFirst();
+      Peers to = frame.from().equals("a") ? receiver : sender;
+      to.received(frame.from(), frame.bytes());
+      to.flush();
+    }
+    assertThat(delivered).containsExactly(7);
+    assertThat(sender.heapBytes() + receiver.heapBytes()).isLessThan(1 << 19);
+  }
+
   private void exchange(Random random) throws DecodeException {
     Link link = Objects.requireNonNull(sender.of(2)).stream();
     for (int round = 0; round < 300; round++) {
       if (round < 100) {
-        link.begin(round).bytes(new byte[round % 10 == 0 ? 300_000 : 10]);
-        link.end();
+        if (round % 40 == 5) {
+          link.send(new Wire().number(round).bytes(new byte[3 << 20]));
+        } else {
+          link.begin(round).bytes(new byte[round % 10 == 0 ? 300_000 : 10]);
+          link.end();
+        }
       }
       for (Peers peers : List.of(sender, receiver)) {
         peers.time(1 + 20L * round, 0);

@@ -30,6 +30,12 @@ public interface Journal {
 
   void end();
 
+  /**
+   * Called before a client's write command runs. Throws the error reply if there is no memory to
+   * record the command.
+   */
+  default void admit(CommandSpec spec, Arguments request) {}
+
   /** Called before each execution of a write command, while its keys are still unchanged. */
   default void beforeChange(CommandSpec spec, int database, Arguments request) {}
 

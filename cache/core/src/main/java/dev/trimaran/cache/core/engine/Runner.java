@@ -75,6 +75,7 @@ final class Runner {
   void run(Client client, CommandSpec spec, Arguments request, Reply reply, boolean mayBlock) {
     Call call = calls[depth];
     if (spec.is(Flag.WRITE)) {
+      journal.admit(spec, request);
       journal.beforeChange(spec, client.session.database(), request);
     }
     int mark = beginReply(spec, reply);

@@ -2,13 +2,16 @@ package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.tls.Tls;
+import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.io.tls.TlsSession;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.WriteBufferWaterMark;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -45,6 +48,11 @@ final class Dialer {
   /** How long frames are dropped after a failed attempt, instead of causing another attempt. */
   private static final long RETRY_DELAY_MS = 50;
 
+  /** Further control frames and acknowledgements are dropped while this many bytes are queued. */
+  private static final long MAX_QUEUED_BYTES = 1 << 20;
+
+  private static final int FRAME_OVERHEAD_BYTES = 32;
+
   private enum State {
     IDLE,
     CONNECTING,
@@ -65,7 +73,13 @@ final class Dialer {
 
   private long failedMs = Long.MIN_VALUE / 2;
 
-  Dialer(TcpBus bus, String address) {
+  /** Whether a link also holds the queued frames, and therefore counts and limits them. */
+  private final boolean isForLink;
+
+  private long waitingBytes;
+
+  Dialer(TcpBus bus, String address, Bus.Channel kind) {
+    isForLink = kind == Bus.Channel.STREAM || kind == Bus.Channel.CLIENTS;
     this.bus = bus;
     this.address = address;
   }
@@ -79,16 +93,45 @@ final class Dialer {
       }
       dial();
     }
+    dropIfStalled(now);
+    if (ownBytes() < MAX_QUEUED_BYTES) {
+      waiting.add(frame);
+      waitingBytes += FRAME_OVERHEAD_BYTES + frame.length;
+    }
+  }
+
+  private void dropIfStalled(long now) {
     if (waiting.isEmpty()) {
       progressMs = now;
     } else if (now - progressMs > TcpBus.STALL_TIMEOUT_MS) {
       waiting.clear();
+      waitingBytes = 0;
       progressMs = now;
       if (channel != null) {
         channel.close();
       }
     }
-    waiting.add(frame);
+  }
+
+  /** Sets the size of the socket's buffer, and drops the frames of a stalled connection. */
+  void limit(WriteBufferWaterMark marks) {
+    if (!waiting.isEmpty()) {
+      dropIfStalled(bus.nowMs());
+    }
+    if (channel != null) {
+      channel.config().setWriteBufferWaterMark(marks);
+    }
+  }
+
+  /** Returns the size of the queued frames that nobody else counts. */
+  long ownBytes() {
+    return isForLink ? 0 : waitingBytes;
+  }
+
+  /** Returns the direct memory of the frames that the socket has not accepted yet. */
+  long socketBytes() {
+    ChannelOutboundBuffer unsent = channel == null ? null : channel.unsafe().outboundBuffer();
+    return unsent == null ? 0 : unsent.totalPendingWriteBytes();
   }
 
   void flush() {
@@ -96,6 +139,7 @@ final class Dialer {
     if (to != null && state == State.READY && !waiting.isEmpty() && to.isWritable()) {
       progressMs = bus.nowMs();
       while (!waiting.isEmpty() && to.isWritable()) {
+        waitingBytes -= FRAME_OVERHEAD_BYTES + waiting.element().length;
         BusFrames.write(to, waiting.remove());
       }
       to.flush();
@@ -138,6 +182,7 @@ final class Dialer {
     enter(State.IDLE, null);
     failedMs = bus.nowMs();
     waiting.clear();
+    waitingBytes = 0;
     if (isRefused) {
       bus.receiver.unreachable(address);
     }

@@ -1,6 +1,10 @@
 package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;
@@ -61,6 +65,8 @@ public final class TcpBus implements Bus {
   private static final long WARNING_INTERVAL_MS = 10_000;
   private static final WriteBufferWaterMark WATER_MARKS =
       new WriteBufferWaterMark(256 << 10, 1 << 20);
+  private static final WriteBufferWaterMark SMALL_WATER_MARKS =
+      new WriteBufferWaterMark(16 << 10, 64 << 10);
 
   /**
    * Receives the events of a bus. It is called on the event loop, possibly during a socket read.
@@ -122,6 +128,8 @@ public final class TcpBus implements Bus {
 
   private volatile Consumer<String> warnings = text -> LOG.warn("{}", text);
   private boolean open = true;
+  private @Nullable Reservation socketBuffers;
+  private @Nullable Reservation queues;
 
   /**
    * Creates a bus.
@@ -251,7 +259,7 @@ public final class TcpBus implements Bus {
 
   private Dialer[] newDialers(String address) {
     return Arrays.stream(Channel.values())
-        .map(unused -> new Dialer(this, address))
+        .map(channel -> new Dialer(this, address, channel))
         .toArray(Dialer[]::new);
   }
 
@@ -262,7 +270,33 @@ public final class TcpBus implements Bus {
     unflushed.clear();
   }
 
+  /** Counts the unsent frames, and keeps the socket buffers small while direct memory is short. */
+  public void limitMemory(MemoryAccount account) {
+    MemoryPool direct = account.pool(Purpose.PEER_BUFFERS);
+    if (socketBuffers == null || queues == null) {
+      socketBuffers = direct.newReservation();
+      queues = account.pool(Purpose.CACHE_REPLICATION).newReservation();
+    }
+    // Two channels to each node carry large frames.
+    boolean hasRoom = direct.allowanceBytes() >= 2L * dialers.size() * WATER_MARKS.high();
+    long socketBytes = 0;
+    long queuedBytes = 0;
+    for (Dialer[] toNode : dialers.values()) {
+      for (Dialer dialer : toNode) {
+        dialer.limit(hasRoom ? WATER_MARKS : SMALL_WATER_MARKS);
+        socketBytes += dialer.socketBytes();
+        queuedBytes += dialer.ownBytes();
+      }
+    }
+    socketBuffers.set(socketBytes);
+    queues.set(queuedBytes);
+  }
+
   public void close() {
+    if (socketBuffers != null && queues != null) {
+      socketBuffers.close();
+      queues.close();
+    }
     flush();
     open = false;
     channels.close();

@@ -12,8 +12,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppendLog {
 
-  private static final int MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
-
   private final Disk disk;
   private final ArrayDeque<Batch> free = new ArrayDeque<>();
   private final Steps steps;
+  private final WriteBuffers buffers;
   private SyncPolicy policy;
   private @Nullable LogFile file;
   private long generation;
@@ -69,19 +66,17 @@ final class AppendLog {
   /**
    * Creates the log writer.
    *
-   * @param loop runs tasks on the cache's event loop
-   * @param onFailure called if the disk fails, after which nothing more is written
-   * @param onProgress called when {@link #durable} may have increased, or the disk has become full
+   * @param context its {@code onFailure} is called if the disk fails, after which nothing more is
+   *     written. Its {@code onProgress} is called when {@link #durable} may have increased, or the
+   *     disk has become full.
    */
-  AppendLog(
-      Disk disk,
-      SyncPolicy policy,
-      Executor loop,
-      Consumer<IOException> onFailure,
-      Runnable onProgress) {
+  AppendLog(Disk disk, SyncPolicy policy, PersistenceContext context) {
     this.disk = disk;
     this.policy = policy;
-    steps = new Steps(loop, this::takeBatch, onFailure, onProgress);
+    buffers = context.buffers();
+    steps =
+        new Steps(
+            context.loop(), this::takeBatch, context.onFailure()::accept, context.onProgress());
   }
 
   /** Returns whether a log file is open. */
@@ -92,11 +87,6 @@ final class AppendLog {
   /** Returns whether the disk is full, so that requests are being held in memory. */
   boolean isFull() {
     return steps.isFull();
-  }
-
-  /** Returns whether the disk is full and the requests held in memory have reached their limit. */
-  boolean isOverflowing() {
-    return isFull() && currentBatch.length() >= MAX_BACKLOG_BYTES;
   }
 
   /** Returns whether the sync policy allows acknowledging the first {@code requests} requests. */
@@ -253,7 +243,7 @@ final class AppendLog {
     }
     takeBatch();
     long at = position;
-    ByteBuffer frame = new Batch().frame(Layout.SEAL, nowMs, durablePosition);
+    List<ByteBuffer> frame = new Batch().frame(Layout.SEAL, nowMs, durablePosition);
     steps.add(
         old,
         completion -> write(old, at, frame, true, completion),
@@ -265,14 +255,14 @@ final class AppendLog {
   }
 
   private static void write(
-      LogFile target, long at, ByteBuffer frame, boolean sync, Completion completion)
+      LogFile target, long at, List<ByteBuffer> frame, boolean sync, Completion completion)
       throws IOException {
     if (sync) {
       CombinedCompletion all = new CombinedCompletion(completion);
-      target.current().write(at, frame.duplicate(), all::onPart);
+      Batch.write(frame, target.current(), at, all::onPart);
       target.current().sync(all::onLastPart);
     } else {
-      target.current().write(at, frame.duplicate(), completion);
+      Batch.write(frame, target.current(), at, completion);
     }
   }
 
@@ -284,7 +274,9 @@ final class AppendLog {
 
   /** Discards the requests appended since {@link #mark}. Nothing may be appended afterward. */
   void rewind() {
+    int before = currentBatch.length();
     currentBatch.rewind();
+    buffers.addToLog(currentBatch.length() - before);
   }
 
   /**
@@ -296,6 +288,7 @@ final class AppendLog {
   }
 
   void append(long nowMs, int database, Arguments request) {
+    int before = currentBatch.length();
     if (currentBatch.isEmpty()) {
       firstTimeMs = nowMs;
       lastTimeMs = nowMs;
@@ -304,6 +297,7 @@ final class AppendLog {
       lastTimeMs = nowMs;
     }
     currentBatch.add(database, request);
+    buffers.addToLog(currentBatch.length() - before);
     appended++;
   }
 
@@ -312,7 +306,9 @@ final class AppendLog {
    * contains its own timestamp.
    */
   void appendRecord(byte[] record, int offset, int length) {
+    int before = currentBatch.length();
     StoredRecords.write(record, offset, length, currentBatch);
+    buffers.addToLog(currentBatch.length() - before);
     appended++;
   }
 
@@ -334,10 +330,7 @@ final class AppendLog {
 
   /** Returns whether replies may be sent now. */
   boolean isSettled() {
-    return isFull()
-        || (policy == SyncPolicy.ALWAYS
-            ? durable == appended
-            : currentBatch.length() < MAX_BACKLOG_BYTES);
+    return isFull() || (policy == SyncPolicy.ALWAYS ? durable == appended : !buffers.isLogBehind());
   }
 
   /**
@@ -423,7 +416,7 @@ final class AppendLog {
     long end = start + batch.length();
     position = end;
     boolean sync = policy == SyncPolicy.ALWAYS;
-    ByteBuffer frame = batch.frame(Layout.REQUESTS, firstTimeMs, durablePosition);
+    List<ByteBuffer> frame = batch.frame(Layout.REQUESTS, firstTimeMs, durablePosition);
     steps.add(
         target,
         completion -> write(target, start, frame, sync, completion),
@@ -434,6 +427,7 @@ final class AppendLog {
             dirty |= target == file;
           }
           markDurable(upTo);
+          buffers.addToLog(Layout.FRAME_HEADER_BYTES - batch.length());
           batch.clear();
           if (free.isEmpty()) {
             free.add(batch);

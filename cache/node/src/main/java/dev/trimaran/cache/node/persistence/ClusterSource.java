@@ -72,14 +72,11 @@ public final class ClusterSource implements SnapshotSource {
 
   @Override
   public void describePart(
-      DatabaseKey entry,
-      long version,
-      Consumer<EntryRequests.Sink> requests,
-      EntryRequests.Sink sink) {
+      DatabaseKey entry, long version, Consumer<EntryRequests.Sink> requests, Batch sink) {
     int vnode = store.slots().vnode(entry.bytes(), 0, entry.bytes().length);
     Wire record = records.entryRecord(vnode, version);
-    requests.accept(record);
-    write(record, sink);
+    StoredRecords.begin(sink);
+    sink.nestedArgument(record, requests);
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,9 @@ final class FrameReader {
         || length > size - position - Layout.FRAME_HEADER_BYTES) {
       return null;
     }
+    if (length > WINDOW_BYTES && !isIntact(position, length)) {
+      return null;
+    }
     at = load(position, Layout.FRAME_HEADER_BYTES + length);
     bytes = ByteBuffer.wrap(window).order(ByteOrder.BIG_ENDIAN);
     int end = at + Layout.FRAME_HEADER_BYTES + length;
@@ -65,6 +69,19 @@ final class FrameReader {
         bytes.getLong(at + Layout.FRAME_SYNCED_OFFSET),
         bytes.duplicate().position(at + Layout.FRAME_HEADER_BYTES).limit(end),
         position + Layout.FRAME_HEADER_BYTES + length);
+  }
+
+  /** Verifies a large frame in pieces, so that a damaged length cannot exhaust the heap. */
+  private boolean isIntact(long position, int length) throws IOException {
+    int header = load(position, Layout.FRAME_HEADER_BYTES);
+    int expected = ByteBuffer.wrap(window).getInt(header + Layout.FRAME_CRC_OFFSET);
+    CRC32C crc = Layout.beginFrameCrc(window, header);
+    for (long done = 0; done < length; done += WINDOW_BYTES) {
+      int count = (int) Math.min(WINDOW_BYTES, length - done);
+      int at = load(position + Layout.FRAME_HEADER_BYTES + done, count);
+      crc.update(window, at, count);
+    }
+    return (int) crc.getValue() == expected;
   }
 
   /**
@@ -98,8 +115,8 @@ final class FrameReader {
     if (position >= windowStart && position + length <= windowStart + windowLength) {
       return (int) (position - windowStart);
     }
-    if (window.length < length) {
-      window = new byte[length];
+    if (window.length != Math.max(length, WINDOW_BYTES)) {
+      window = new byte[Math.max(length, WINDOW_BYTES)];
     }
     int wanted = (int) Math.min(window.length, size - position);
     ByteBuffer into = ByteBuffer.wrap(window, 0, wanted);

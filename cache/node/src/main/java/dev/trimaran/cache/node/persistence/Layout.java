@@ -142,9 +142,16 @@ final class Layout {
 
   /** Computes the checksum of the frame whose header starts at {@code offset}. */
   static int frameCrc(byte[] array, int offset, int end) {
+    CRC32C crc = beginFrameCrc(array, offset);
+    crc.update(array, offset + FRAME_HEADER_BYTES, end - offset - FRAME_HEADER_BYTES);
+    return (int) crc.getValue();
+  }
+
+  /** Returns a checksum that covers a frame's header. The caller adds the requests. */
+  static CRC32C beginFrameCrc(byte[] array, int offset) {
     CRC32C crc = new CRC32C();
     crc.update(array, offset + FRAME_LENGTH_OFFSET, FRAME_CRC_OFFSET - FRAME_LENGTH_OFFSET);
-    crc.update(array, offset + FRAME_KIND_OFFSET, end - offset - FRAME_KIND_OFFSET);
-    return (int) crc.getValue();
+    crc.update(array, offset + FRAME_KIND_OFFSET, FRAME_HEADER_BYTES - FRAME_KIND_OFFSET);
+    return crc;
   }
 }

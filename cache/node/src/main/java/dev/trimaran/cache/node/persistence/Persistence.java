@@ -11,7 +11,6 @@ import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +31,7 @@ public final class Persistence {
   private final SnapshotSource source;
   private final Clock clock;
   private final AppendLog log;
+  private final WriteBuffers buffers;
   private final FileHistory history;
   private final FreeSpace freeSpace;
   private final SnapshotRun run;
@@ -68,12 +68,6 @@ public final class Persistence {
   private long savedRecords;
 
   /**
-   * The dependencies of {@link Persistence}: the cache's event loop, the clock and two callbacks.
-   */
-  public record PersistenceContext(
-      Executor loop, Clock clock, Consumer<Throwable> onFailure, Runnable onProgress) {}
-
-  /**
    * Creates the persistence layer.
    *
    * @param context the dependencies. Its {@code onFailure} callback is called if the log cannot be
@@ -88,14 +82,9 @@ public final class Persistence {
     this.history = new FileHistory(disk);
     this.freeSpace = new FreeSpace(disk);
     this.clock = context.clock();
-    this.log =
-        new AppendLog(
-            disk,
-            durability.sync(),
-            context.loop(),
-            context.onFailure()::accept,
-            context.onProgress());
-    this.run = new SnapshotRun(disk, source, context.loop(), clock, new Outcome());
+    this.log = new AppendLog(disk, durability.sync(), context);
+    this.buffers = context.buffers();
+    this.run = new SnapshotRun(disk, source, context, new Outcome());
     this.saved = SnapshotStats.initial(clock.currentTimeMillis(), 0, 0);
     this.obsoleteFiles = new ObsoleteFiles(disk, new AbandonedFiles(disk));
   }
@@ -443,9 +432,8 @@ public final class Persistence {
     return log.isFull();
   }
 
-  /** Returns whether the disk is full and the requests held in memory have reached their limit. */
-  public boolean isOverflowing() {
-    return log.isOverflowing();
+  public WriteBuffers buffers() {
+    return buffers;
   }
 
   /** Returns whether the sync policy allows acknowledging the first {@code requests} requests. */

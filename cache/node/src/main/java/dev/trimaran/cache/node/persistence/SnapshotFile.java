@@ -5,9 +5,10 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.cache.node.persistence.Layout.FileHeader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotFile {
 
   private static final int MAX_PENDING_WRITES = 8;
+
+  /** The snapshot fails if the event loop has to wait this long for one write. */
+  private static final int STALL_TIMEOUT_SECONDS = 4;
 
   private final Disk disk;
   private final Executor loop;
@@ -28,7 +32,12 @@ final class SnapshotFile {
   private final ArrayDeque<Batch> free = new ArrayDeque<>();
   private Batch currentBatch = new Batch();
   private long position = Layout.FILE_HEADER_BYTES;
-  private int writes;
+  private final WriteBuffers buffers;
+
+  /** The writes whose result the event loop has not handled. Disk threads open the latches. */
+  private final ArrayDeque<CountDownLatch> writes = new ArrayDeque<>();
+
+  private boolean isStalled;
   private boolean ended;
 
   /**
@@ -38,10 +47,16 @@ final class SnapshotFile {
    * @param done called on the event loop with the failure, or with null once the snapshot has been
    *     durably renamed
    */
-  SnapshotFile(Disk disk, Executor loop, Generation snapshot, Runnable onProgress, Completion done)
+  SnapshotFile(
+      Disk disk,
+      PersistenceContext context,
+      Generation snapshot,
+      Runnable onProgress,
+      Completion done)
       throws IOException {
     this.disk = disk;
-    this.loop = loop;
+    this.loop = context.loop();
+    this.buffers = context.buffers();
     this.generation = snapshot.number();
     this.nowMs = snapshot.nowMs();
     this.onProgress = onProgress;
@@ -77,7 +92,42 @@ final class SnapshotFile {
    * Returns whether so many writes are pending that the caller should stop adding entries for now.
    */
   boolean isFull() {
-    return writes >= MAX_PENDING_WRITES;
+    return isStalled
+        || writes.size() >= MAX_PENDING_WRITES
+        || (!writes.isEmpty() && buffers.isSnapshotBehind());
+  }
+
+  /**
+   * Blocks while too many bytes wait for the disk. The caller cannot pause instead, because a
+   * command is about to change the entry. Returns false if the disk has stalled, in which case the
+   * snapshot fails.
+   */
+  boolean awaitRoom() {
+    if (isStalled || !buffers.isSnapshotBehind()) {
+      return !isStalled;
+    }
+    disk.beforeBlocking();
+    for (CountDownLatch write : writes) {
+      if (buffers.isSnapshotBehind() && !await(write)) {
+        isStalled = true;
+        loop.execute(() ->
+            abandon(
+                "the disk has completed no write for "
+                    + STALL_TIMEOUT_SECONDS
+                    + " seconds, and the memory for the snapshot is used up; check the disk"));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean await(CountDownLatch write) {
+    try {
+      return write.await(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   long bytes() {
@@ -89,6 +139,9 @@ final class SnapshotFile {
    * file and gives it its final name.
    */
   void finish() {
+    if (isStalled) {
+      return; // Entries are missing, and the failure is about to be reported.
+    }
     if (!currentBatch.isEmpty()) {
       submit(Layout.REQUESTS);
     }
@@ -116,27 +169,27 @@ final class SnapshotFile {
     Batch batch = currentBatch;
     long start = position;
     position += batch.length();
-    ByteBuffer frame = batch.frame(kind, nowMs, 0);
-    if (isFull()) {
-      // A command is about to change a large value, which must be written without a pause. The
-      // callback does not refer to the copy, so its memory is free as soon as the disk has it.
-      ByteBuffer copy = ByteBuffer.allocate(frame.remaining()).put(frame).flip();
-      batch.clear();
-      write(start, copy, null);
-    } else {
-      Batch next = free.poll();
-      currentBatch = next == null ? new Batch() : next;
-      write(start, frame, batch);
-    }
-  }
-
-  private void write(long start, ByteBuffer frame, @Nullable Batch reusable) {
-    writes++;
-    file.write(start, frame, failure -> loop.execute(() -> written(reusable, failure)));
+    long bytes = batch.heapBytes();
+    // The callback does not refer to a surplus batch, whose memory is free once the disk has it.
+    Batch reusable = isFull() || bytes > 2 * Layout.TARGET_FRAME_BYTES ? null : batch;
+    Batch next = free.poll();
+    currentBatch = next == null ? new Batch() : next;
+    CountDownLatch write = new CountDownLatch(1);
+    writes.add(write);
+    buffers.snapshot.add(bytes);
+    Batch.write(
+        batch.frame(kind, nowMs, 0),
+        file,
+        start,
+        failure -> {
+          buffers.snapshot.release(bytes);
+          write.countDown();
+          loop.execute(() -> written(reusable, failure));
+        });
   }
 
   private void written(@Nullable Batch reusable, @Nullable IOException failure) {
-    writes--;
+    writes.removeFirst();
     if (failure != null) {
       end(failure);
       return;

@@ -1,10 +1,8 @@
 package dev.trimaran.cache.node.persistence;
 
-import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.io.IOException;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +15,7 @@ final class SnapshotRun {
 
   private final Disk disk;
   private final SnapshotSource source;
-  private final Executor loop;
-  private final Clock clock;
+  private final PersistenceContext context;
   private final Listener listener;
   private @Nullable SnapshotFile file;
   private @Nullable SnapshotWalk walk;
@@ -40,17 +37,16 @@ final class SnapshotRun {
     void ended(@Nullable IOException failure);
   }
 
-  SnapshotRun(Disk disk, SnapshotSource source, Executor loop, Clock clock, Listener listener) {
+  SnapshotRun(Disk disk, SnapshotSource source, PersistenceContext context, Listener listener) {
     this.disk = disk;
     this.source = source;
-    this.loop = loop;
-    this.clock = clock;
+    this.context = context;
     this.listener = listener;
   }
 
   void begin(SnapshotFile.Generation generation) throws IOException {
     SnapshotFile newFile =
-        new SnapshotFile(disk, loop, generation, this::scheduleSlice, this::ended);
+        new SnapshotFile(disk, context, generation, this::scheduleSlice, this::ended);
     file = newFile;
     walk = new SnapshotWalk(source, newFile);
     scheduleSlice();
@@ -120,7 +116,7 @@ final class SnapshotRun {
   private void scheduleSlice() {
     if (!sliceDue && walk != null) {
       sliceDue = true;
-      loop.execute(this::slice);
+      context.loop().execute(this::slice);
     }
   }
 
@@ -133,9 +129,9 @@ final class SnapshotRun {
     if (walking == null || writing == null) {
       return;
     }
-    long end = clock.nanoTime() + SLICE_NANOS;
+    long end = context.clock().nanoTime() + SLICE_NANOS;
     boolean more = true;
-    while (more && !writing.isFull() && clock.nanoTime() < end) {
+    while (more && !writing.isFull() && context.clock().nanoTime() < end) {
       more = walking.step();
     }
     if (!more) {

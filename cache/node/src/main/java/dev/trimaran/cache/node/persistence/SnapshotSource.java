@@ -61,10 +61,7 @@ public interface SnapshotSource {
    * @param requests writes the requests to the sink that it is given
    */
   default void describePart(
-      DatabaseKey key,
-      long version,
-      Consumer<EntryRequests.Sink> requests,
-      EntryRequests.Sink sink) {
+      DatabaseKey key, long version, Consumer<EntryRequests.Sink> requests, Batch sink) {
     requests.accept(sink);
   }
 

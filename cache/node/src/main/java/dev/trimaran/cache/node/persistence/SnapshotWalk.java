@@ -25,7 +25,8 @@ import java.util.Set;
  * is harmless because both copies are identical.
  *
  * <p>A large value is written one slice per step, so that it needs no buffer of its own size. If a
- * command is about to modify it, the remaining slices are written at once.
+ * command is about to modify it, the remaining slices are written at once, at the speed of the
+ * disk.
  */
 final class SnapshotWalk {
 
@@ -36,6 +37,9 @@ final class SnapshotWalk {
    * a large entry repeatedly.
    */
   private static final long LARGE_BYTES = 4096;
+
+  /** An entry must also be this many times larger than its key, which is copied. */
+  private static final long MIN_KEY_RATIO = 32;
 
   private final SnapshotSource source;
   private final SnapshotFile file;
@@ -90,7 +94,8 @@ final class SnapshotWalk {
     if (place == Keyspace.ABSENT || !moment.isUnchanged(keys, place)) {
       return;
     }
-    if (keys.bytes(place) <= LARGE_BYTES) {
+    if (keys.bytes(place) <= Math.max(LARGE_BYTES, MIN_KEY_RATIO * length)
+        && !ValueSlices.isLarge(keys, place)) {
       write(keys, place);
       return;
     }
@@ -99,13 +104,13 @@ final class SnapshotWalk {
       write(keys, place);
       writtenLargeKeys.add(name);
     }
-    while (unfinished.containsKey(name)) {
+    while (unfinished.containsKey(name) && file.awaitRoom()) {
       writeSlice(name);
     }
   }
 
   private void write(Keyspace keys, long place) {
-    if (!moment.isUnchanged(keys, place)) {
+    if (!moment.isUnchanged(keys, place) || !file.awaitRoom()) {
       return;
     }
     if (!ValueSlices.isLarge(keys, place)) {

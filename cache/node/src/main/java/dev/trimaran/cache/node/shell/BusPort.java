@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.shell;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.node.bus.TcpBus;
 import java.io.IOException;
@@ -29,6 +30,11 @@ public interface BusPort extends Bus {
    * frame} to the given addresses, so that a slow command is not mistaken for a crash.
    */
   void beat(byte[] frame, List<String> addresses);
+
+  /**
+   * Counts the queued frames, and adapts the socket buffers to the free memory. Called regularly.
+   */
+  default void limitMemory(MemoryAccount account) {}
 
   /** Closes all connections. */
   void close();

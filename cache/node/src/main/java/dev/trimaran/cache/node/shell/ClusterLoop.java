@@ -12,6 +12,7 @@ import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.DiskState;
 import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Input;
+import dev.trimaran.cache.cluster.model.ReplicationMemory;
 import dev.trimaran.cache.cluster.replication.Storage;
 import dev.trimaran.cache.cluster.routing.ConnectedClient;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
@@ -85,6 +86,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private final long startNanos;
   private final BusPort bus;
   private final ClusterNode node;
+  private final ClusterMemory memory;
   private final ClusterStorage storage = new ClusterStorage(() -> parts().engine());
   private final ArrayDeque<Input.Received> inbox = new ArrayDeque<>();
   private final Runnable flush = this::flush;
@@ -109,6 +111,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     clock = context.process().clock();
     startNanos = clock.nanoTime();
     bus = context.bus().open(this);
+    memory = new ClusterMemory(context.process().heap(), () -> node().bufferedBytes());
     StoreConfig shared =
         store.withSharing(
             new StoreConfig.Sharing(
@@ -309,10 +312,12 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     }
     bus.flush();
 
+    memory.publish();
     context.flushed().run();
   }
 
   private void sendNow(List<Effect.Send> frames, boolean wasFull) {
+    frames.forEach(memory::endWaiting);
     if (!wasFull && storage.diskState() == DiskState.FULL) {
       // These acknowledgements would confirm the records that the disk has just rejected.
       frames.removeIf(each -> each.channel() == Bus.Channel.ACKNOWLEDGEMENTS);
@@ -324,6 +329,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private void tick() {
     runOnNode(() -> step(new Input.Tick()));
     bus.beat(node.aliveFrame(), node.addresses());
+    bus.limitMemory(context.process().heap().account());
     long tableVersion = node.view().table().version();
     if (tableVersion != statusTableVersion
         || monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
@@ -376,6 +382,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     closed = true;
     leftCluster.complete(null);
     bus.close();
+    memory.close();
   }
 
   /**
@@ -447,7 +454,10 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   private void send(Effect.Send send) {
     if (send.channel() == Bus.Channel.ACKNOWLEDGEMENTS || send.channel() == Bus.Channel.CLIENTS) {
-      awaitingDurability.add(send);
+      if (memory.mayWait(send)) {
+        memory.startWaiting(send);
+        awaitingDurability.add(send);
+      }
     } else {
       bus.send(send.address(), send.channel(), send.frame());
     }
@@ -481,6 +491,16 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     LOG.info("this node has left its cluster and is shutting down");
     leftCluster.complete(null);
     context.process().onEnd().run();
+  }
+
+  @Override
+  public ReplicationMemory memory() {
+    return memory;
+  }
+
+  @Override
+  public boolean haveReplicasRoom(long bytes) {
+    return node.primaries().units().haveReplicasRoom(bytes);
   }
 
   @Override

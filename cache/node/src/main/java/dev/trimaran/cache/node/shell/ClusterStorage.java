@@ -68,7 +68,20 @@ final class ClusterStorage implements Storage, DataFiles {
 
   @Override
   public boolean isOverflowing() {
-    return persistence != null && persistence.isOverflowing();
+    return persistence != null && persistence.buffers().isLogOverflowing();
+  }
+
+  @Override
+  public boolean isLogging() {
+    return persistence != null && persistence.isLogging();
+  }
+
+  @Override
+  public boolean isBehind() {
+    boolean isBehind =
+        persistence != null && persistence.buffers().isLogBehind() && !persistence.isFull();
+    awaitsLog |= isBehind;
+    return isBehind;
   }
 
   @Override

@@ -37,6 +37,8 @@ import dev.trimaran.cache.node.lua.LuaInterpreter;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.cache.node.persistence.Persistence;
+import dev.trimaran.cache.node.persistence.PersistenceContext;
+import dev.trimaran.cache.node.persistence.WriteBuffers;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
@@ -211,8 +213,8 @@ public final class EngineLoop implements RequestHandler {
   public void load(@Nullable Disk disk) throws IOException {
     CacheListener serving = requireNonNull(listener, "start must be called before load");
     if (disk != null) {
-      Persistence.PersistenceContext context =
-          new Persistence.PersistenceContext(script, clock, onFailure, this::onDurable);
+      var buffers = new WriteBuffers(heap.account());
+      var context = new PersistenceContext(script, clock, buffers, onFailure, this::onDurable);
       Persistence active =
           new Persistence(disk, config.durability(), role.snapshotSource(), context);
       active.skipUnsupportedImports(config.skipsUnsupportedImports());
@@ -232,7 +234,8 @@ public final class EngineLoop implements RequestHandler {
     } else {
       Checks.argument(!config.durability().appendOnly(), "the append-only log requires a disk");
     }
-    limits.clientLimit(heap.forClient(), heap::hasRoom); // These limits do not apply to the replay.
+    // These limits do not apply to the replay.
+    limits.clientLimit(heap.forClient(), size -> heap.hasRoom(size) && role.haveReplicasRoom(size));
     memory.applyLimit();
     process.attach(serving);
     parameters.set(config);

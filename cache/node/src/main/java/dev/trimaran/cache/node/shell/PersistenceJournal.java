@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.shell;
 
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
+import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.keyspace.Databases;
@@ -23,6 +24,13 @@ final class PersistenceJournal implements Journal {
   void attach(Persistence active, Databases all) {
     persistence = active;
     databases = all;
+  }
+
+  @Override
+  public void admit(CommandSpec spec, Arguments request) {
+    if (persistence != null && persistence.isLogging()) {
+      persistence.buffers().admit(request.span(), spec.is(Flag.DENYOOM));
+    }
   }
 
   @Override

@@ -101,4 +101,9 @@ public sealed interface Role permits Standalone, ClusterLoop {
 
   /** Stops all communication with other nodes. May be called more than once. */
   void stop();
+
+  /** Returns whether the replicas, if any, have this much memory for the running command. */
+  default boolean haveReplicasRoom(long bytes) {
+    return true;
+  }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.shell;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.cache.node.bus.StallNotice;
 import dev.trimaran.cache.node.bus.TcpBus;
@@ -53,6 +54,11 @@ public final class TcpBusPort implements BusPort {
   @Override
   public void beat(byte[] frame, List<String> addresses) {
     stalls.beat(frame, addresses);
+  }
+
+  @Override
+  public void limitMemory(MemoryAccount account) {
+    bus.limitMemory(account);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.DiskFullException;
 import dev.trimaran.base.port.LinkFaults;
@@ -51,6 +52,7 @@ final class SimulatedCache {
   final String name;
   final ClusterNode node;
   final Store store;
+  final MemoryAccount memory;
   final SequencedSet<SimulatedClient> clients = new LinkedHashSet<>();
 
   /** The clients that have replies to read, or whose connection has been closed. */
@@ -82,7 +84,8 @@ final class SimulatedCache {
     scheduled = world.loops().start("cache", this::poll, this::failed);
     Clock clock = new BusyClock();
     loop = new SimulatedEventLoop(clock, scheduled::wake);
-    HeapShare heap = new HeapShare(HEAP_BYTES);
+    HeapShare heap = new HeapShare(cluster.heaps.getOrDefault(name, HEAP_BYTES));
+    memory = heap.account();
     execution =
         EngineLoop.clustered(
             loop,

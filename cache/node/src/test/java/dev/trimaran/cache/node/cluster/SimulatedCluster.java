@@ -144,6 +144,9 @@ final class SimulatedCluster {
   /** Memory limits that override the shape's, by node name. They apply from the next start. */
   final Map<String, Long> memoryLimits = new TreeMap<>();
 
+  /** Heap sizes that override the default, by node name. They apply from the next start. */
+  final Map<String, Long> heaps = new TreeMap<>();
+
   /** Protocol versions that override the current one, by node name, from the next start. */
   final Map<String, Integer> releases = new TreeMap<>();
 

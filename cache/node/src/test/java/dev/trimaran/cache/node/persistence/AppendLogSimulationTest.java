@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFullException;
 import dev.trimaran.base.port.Randomness;
@@ -35,7 +36,7 @@ final class AppendLogSimulationTest {
     final List<String> read = new ArrayList<>();
     final AppendLog log;
     final Disk disk;
-    final List<IOException> failures = new ArrayList<>();
+    final List<Throwable> failures = new ArrayList<>();
     long generation;
     long highest;
 
@@ -46,7 +47,16 @@ final class AppendLogSimulationTest {
       disk = simulation.world(NODE).disk();
       Recovery.Recovered found =
           Recovery.read(disk, (time, database, request) -> read.add(time + ":" + request.text(0)));
-      log = new AppendLog(disk, policy, Runnable::run, failures::add, () -> {});
+      log =
+          new AppendLog(
+              disk,
+              policy,
+              new PersistenceContext(
+                  Runnable::run,
+                  simulation.world(NODE).clock(),
+                  new WriteBuffers(MemoryAccount.forRoles()),
+                  failures::add,
+                  () -> {}));
       log.rewriteUnsynced(found.logs());
       old = log.appended();
       Recovery.Log last = found.log();

@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.port.World;
 import dev.trimaran.cache.core.model.Arguments;
@@ -49,8 +50,12 @@ final class PersistenceSimulationTest {
               world.disk(),
               durability,
               machine,
-              new Persistence.PersistenceContext(
-                  tasks::add, world.clock(), failures::add, () -> {}));
+              new PersistenceContext(
+                  tasks::add,
+                  world.clock(),
+                  new WriteBuffers(MemoryAccount.forRoles()),
+                  failures::add,
+                  () -> {}));
       persistence.start(machine::replay);
       machine.persist(persistence);
     }

@@ -1,0 +1,13 @@
+package dev.trimaran.cache.node.persistence;
+
+import dev.trimaran.base.port.Clock;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** The dependencies of {@link Persistence}: the cache's event loop, clock, memory and callbacks. */
+public record PersistenceContext(
+    Executor loop,
+    Clock clock,
+    WriteBuffers buffers,
+    Consumer<Throwable> onFailure,
+    Runnable onProgress) {}
