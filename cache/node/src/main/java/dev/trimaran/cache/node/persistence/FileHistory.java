@@ -4,7 +4,6 @@ import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.cluster.DataFiles;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
-import java.io.IOException;
 
 /**
  * Determines whether a cluster node's files contain every write that the node has acknowledged. The
@@ -43,7 +42,7 @@ public final class FileHistory {
   }
 
   /** Reads the markers, and maintains them from now on. A standalone node has no markers. */
-  public void track(Durability durability) throws IOException {
+  public void track(Durability durability) {
     isTracking = true;
     boolean wasStoppedCleanly = cleanStop.take();
     boolean wasSynced = log == DataFiles.Log.SYNCED && !unsynced.exists();
@@ -54,7 +53,7 @@ public final class FileHistory {
       isMarkedLagging = true;
       lagging.write(() -> {});
     }
-    configured(durability, durability.appendOnly());
+    configured(durability, durability.appendOnly() || log != DataFiles.Log.NONE);
     if (!isMarkedUnsynced) {
       unsynced.take();
     }

@@ -18,22 +18,23 @@ record Marker(Disk disk, String name) {
     return new Marker(disk, "stopped-cleanly");
   }
 
-  boolean exists() throws IOException {
-    return disk.exists(name);
+  boolean exists() {
+    try {
+      return disk.exists(name);
+    } catch (IOException e) {
+      LOG.warn("cannot read {}", disk.describe(name), e);
+      return false;
+    }
   }
 
   /** Removes the marker, and returns whether it existed. */
   boolean take() {
-    try {
-      if (exists()) {
-        disk.delete(name, Disk.IoQueue.LOG, failure -> {});
-        disk.syncDirectory("", Disk.IoQueue.LOG, failure -> {});
-        return true;
-      }
-    } catch (IOException e) {
-      LOG.warn("cannot read {}", disk.describe(name), e);
+    if (!exists()) {
+      return false;
     }
-    return false;
+    disk.delete(name, Disk.IoQueue.LOG, failure -> {});
+    disk.syncDirectory("", Disk.IoQueue.LOG, failure -> {});
+    return true;
   }
 
   /** Creates the marker, and then runs {@code done} on any thread. */

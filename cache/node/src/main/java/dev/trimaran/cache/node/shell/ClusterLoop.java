@@ -188,7 +188,6 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
       storage.discarded(damaged.exist() ? damaged : null);
     }
     from.start(replayer(check, share));
-    from.history().track(from.durability());
   }
 
   /** Returns an action that runs {@code yieldToLoop} at most once per tick. */

@@ -29,6 +29,9 @@ final class ClusterStorage implements Storage, DataFiles {
 
   void attach(@Nullable Persistence active) {
     persistence = active;
+    if (active != null) {
+      active.history().track(active.durability());
+    }
   }
 
   void discarded(@Nullable DamagedFiles files) {
