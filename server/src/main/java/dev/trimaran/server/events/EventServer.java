@@ -7,6 +7,7 @@ import dev.trimaran.events.node.api.ApiConfig;
 import dev.trimaran.events.node.api.BackupService;
 import dev.trimaran.events.node.api.EventServices;
 import dev.trimaran.events.node.api.PackMark;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
 import dev.trimaran.events.node.cluster.NodeAddress;
 import dev.trimaran.events.node.cluster.RaftBarrier;
@@ -110,6 +111,7 @@ public final class EventServer implements AutoCloseable {
   private final KurrentMetrics kurrent;
   private final Ports ports;
   private final EventWriter writer;
+  private final CallMemory calls;
   private final ServerConfig.Events config;
 
   /** The components that the dashboard uses. The reader does not decrypt personal data. */
@@ -128,6 +130,7 @@ public final class EventServer implements AutoCloseable {
       Map<String, Supplier<String>> checks)
       throws IOException {
     this.config = config.events();
+    this.calls = new CallMemory(host.memory(), host.world().clock());
     PortTls tls = new PortTls(host.tls().events());
     HostPort advertised = config.events().advertise();
     this.node =
@@ -159,7 +162,8 @@ public final class EventServer implements AutoCloseable {
             host.world().randomness(),
             config.events().limits(),
             loops,
-            ApiConfig.DEFAULT.withPackMark(packMark()));
+            ApiConfig.DEFAULT.withPackMark(packMark()),
+            calls);
     this.groups = PersistentGroups.start(ports(host));
     this.reports = new ProjectionReports(host.world().clock());
     this.kurrent = new KurrentMetrics(node, groups, reports, config.member().dataDir());
@@ -200,7 +204,8 @@ public final class EventServer implements AutoCloseable {
             node.raft()::readIndex,
             host.world().clock(),
             host.world().randomness(),
-            AdminPassword.configured(config));
+            AdminPassword.configured(config),
+            calls);
     return config.authentication()
         ? Access.guarded(outside, config.requiresPasswordChange())
         : Access.open(outside);
@@ -306,7 +311,8 @@ public final class EventServer implements AutoCloseable {
         host.world().clock(),
         host.world().randomness(),
         config.limits().eventBytes(),
-        node.raft()::fail);
+        node.raft()::fail,
+        calls);
   }
 
   private EventLogContext logContext(EventServices services) {
@@ -316,7 +322,8 @@ public final class EventServer implements AutoCloseable {
         services.writer(),
         new Truncation(node.reader(), services.randomness()),
         services.barrier(),
-        services.clock());
+        services.clock(),
+        calls);
   }
 
   private List<BindableService> others(RaftHost host, EventServices services, Access access) {
@@ -328,11 +335,7 @@ public final class EventServer implements AutoCloseable {
     others.add(host.memberService().on(MemberAccess.Port.EVENTS));
     others.add(
         new BackupService(
-            node.raft().log(),
-            node.index(),
-            node.heads(),
-            node.raft()::readIndex,
-            host.topology().clusterId()));
+            node.raft().log(), node.index(), node.heads(), services, host.topology().clusterId()));
     return others;
   }
 

@@ -5,6 +5,7 @@ import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.log.EventLogContext;
 import dev.trimaran.events.node.log.EventLogService;
 import dev.trimaran.events.node.vault.DecryptingReader;
@@ -147,7 +148,8 @@ final class EmbeddedNode implements AutoCloseable {
                 new UndeletingWriter(known, node.reader(), truncation), vault, node.reader()),
             truncation,
             node.raft()::readIndex,
-            world.clock());
+            world.clock(),
+            new CallMemory(node.memory(), world.clock()));
     return InProcessServerBuilder.forName(name)
         .directExecutor()
         .addService(new EventLogService(ports))

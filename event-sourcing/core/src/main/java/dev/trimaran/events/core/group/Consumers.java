@@ -28,7 +28,7 @@ final class Consumers {
 
   private final Map<String, Pin> pins = new HashMap<>();
   private int inFlight;
-  private int freeCapacity;
+  private long freeCapacity;
 
   Consumers(ConsumerStrategy strategy) {
     this.strategy = strategy;

@@ -24,11 +24,8 @@ import java.util.Set;
  */
 public final class Group {
 
-  /** The group stops reading while the messages it holds total at least this many bytes. */
-  public static final long MAX_BYTES = 64L << 20;
-
   /** Limits how many obsolete entries accumulate in {@link #deadlines} before they are purged. */
-  private static final int MAX_STALE_DEADLINES = 1_000;
+  private static final int MAX_STALE_DEADLINES = 8;
 
   private final GroupSettings settings;
   private final Consumers consumers;
@@ -50,6 +47,7 @@ public final class Group {
   private List<GroupEffect> effects = new ArrayList<>();
   private boolean reading;
   private boolean live;
+  private GroupInput.Limit limit = new GroupInput.Limit(Long.MAX_VALUE, true);
 
   /** The total size of the held messages, in bytes. */
   private long bytes;
@@ -98,11 +96,14 @@ public final class Group {
       case GroupInput.ParkFailed(EventId id) -> parkFailed(id);
       case GroupInput.CheckpointDone(boolean written) -> progress.checkpointDone(written);
       case GroupInput.TruncateDone(boolean written) -> parking.truncateDone(written);
+      case GroupInput.Limit changed -> limit = changed;
+      case GroupInput.Deferred(List<EventId> ids) -> ids.forEach(this::deferred);
+      case GroupInput.Sent(long consumer, EventId id) -> sent(consumer, id);
       case GroupInput.Tick ignored -> parkAgain();
     }
     expireDeliveries();
     dispatch();
-    parking.advance(effects);
+    parking.advance(hasDemand(), effects);
     readMore();
     progress.checkpoint(now, effects);
     check();
@@ -192,7 +193,7 @@ public final class Group {
         case RETRY -> retry(message, nack.reason());
         case SKIP -> settle(message);
         case STOP -> {
-          consumers.release(message);
+          release(message);
           queueRetry(message);
         }
       }
@@ -233,16 +234,29 @@ public final class Group {
   // ---- the phases of a message
 
   private void retry(Message message, String reason) {
+    if (message.unsent) {
+      release(message);
+      queueRetry(message);
+      return;
+    }
     if (message.retries >= settings.maxRetryCount()) {
       park(message, reason);
       return;
     }
-    consumers.release(message);
+    release(message);
     message.retries++;
     if (!message.event.replayed()) {
       progress.markRetriesChanged();
     }
     queueRetry(message);
+  }
+
+  private void release(Message message) {
+    if (message.unsent && message.consumer != null) {
+      effects.add(new GroupEffect.Recall(message.consumer.number, message.event.id()));
+    }
+    message.unsent = false;
+    consumers.release(message);
   }
 
   private void queueRetry(Message message) {
@@ -252,7 +266,7 @@ public final class Group {
   }
 
   private void park(Message message, String reason) {
-    consumers.release(message);
+    release(message);
     message.phase = Message.Phase.PARKING;
     message.reason = reason;
     effects.add(new GroupEffect.Park(message.event, reason));
@@ -281,7 +295,7 @@ public final class Group {
   }
 
   private void settle(Message message) {
-    consumers.release(message);
+    release(message);
     if (message.phase == Message.Phase.RETRYING) {
       retrying--; // removed from the queue lazily, by dispatch()
     }
@@ -327,10 +341,22 @@ public final class Group {
     parking.readTo(page.next());
   }
 
+  private boolean hasDemand() {
+    return consumers.size() > 0
+        && bytes < limit.bytes()
+        && (limit.readsAhead() || consumers.hasCapacity());
+  }
+
+  private int bufferSize() {
+    return live ? settings.liveBufferSize() : settings.historyBufferSize();
+  }
+
+  /** A group without consumers reads only its oldest message, whose age operators monitor. */
   private void readMore() {
-    int max = live ? settings.liveBufferSize() : settings.historyBufferSize();
-    int batch = Math.min(settings.readBatchSize(), max);
-    if (!reading && bytes < MAX_BYTES && fresh.size() + batch <= max) {
+    boolean isIdle = consumers.size() == 0;
+    int batch = isIdle ? 1 : Math.min(settings.readBatchSize(), bufferSize());
+    boolean wanted = isIdle ? progress.size() == 0 : hasDemand();
+    if (!reading && wanted && fresh.size() + batch <= bufferSize()) {
       reading = true;
       effects.add(new GroupEffect.Read(progress.next(), batch));
     }
@@ -371,6 +397,29 @@ public final class Group {
       unsettledById.put(message.event.id(), message);
     }
     consumers.assign(message, consumer);
+    startTimeout(message);
+    effects.add(new GroupEffect.Deliver(consumer.number, message.event, message.retries));
+  }
+
+  private void deferred(EventId id) {
+    Message message = unsettledById.get(id);
+    if (message != null && message.phase == Message.Phase.DELIVERED) {
+      message.unsent = true;
+    }
+  }
+
+  private void sent(long consumer, EventId id) {
+    Message message = unsettledById.get(id);
+    if (message != null && message.unsent && message.consumer == consumers.get(consumer)) {
+      // The message may have timed out and returned to this consumer while it waited.
+      effects.add(new GroupEffect.Recall(consumer, id));
+      message.unsent = false;
+      message.deliveries++;
+      startTimeout(message);
+    }
+  }
+
+  private void startTimeout(Message message) {
     message.deliveredAt = now;
     if (settings.messageTimeoutMs() > 0) {
       deadlines.addLast(
@@ -380,7 +429,6 @@ public final class Group {
         deadlines.removeIf(Group::isStale);
       }
     }
-    effects.add(new GroupEffect.Deliver(consumer.number, message.event, message.retries));
   }
 
   // ---- statistics
@@ -402,12 +450,22 @@ public final class Group {
 
   /**
    * Returns whether the source has events that the group has not read, either because it is still
-   * catching up or because its buffer is full.
+   * catching up or because its buffer is full. A group without consumers is behind if the events
+   * would not fit into its live buffer.
    *
    * @param last the last place in the source
    */
   public boolean isBehind(long last) {
-    return progress.next() <= last && !(live && reading);
+    long room =
+        consumers.size() == 0 && !reading
+            ? Math.max(0, settings.liveBufferSize() - fresh.size())
+            : 0;
+    return progress.next() <= last - room && !(live && reading);
+  }
+
+  /** Returns the total size of the held messages. */
+  public long bytes() {
+    return bytes;
   }
 
   /** Returns the number of parked messages. */

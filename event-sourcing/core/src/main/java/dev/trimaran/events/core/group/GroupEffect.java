@@ -1,5 +1,7 @@
 package dev.trimaran.events.core.group;
 
+import dev.trimaran.events.core.model.EventId;
+
 /** An action that the caller of {@link Group#step} must carry out for the group. */
 public sealed interface GroupEffect {
 
@@ -18,6 +20,9 @@ public sealed interface GroupEffect {
    * @param retries the number of previous deliveries
    */
   record Deliver(long consumer, GroupEvent event, int retries) implements GroupEffect {}
+
+  /** Do not send a {@link GroupInput.Deferred} message that is still waiting. */
+  record Recall(long consumer, EventId id) implements GroupEffect {}
 
   /**
    * Append an event to the group's stream of parked (dead-letter) messages. When the append is

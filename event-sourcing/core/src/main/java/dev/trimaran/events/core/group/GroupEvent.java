@@ -1,7 +1,10 @@
 package dev.trimaran.events.core.group;
 
+import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventId;
+import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,26 @@ public record GroupEvent(
     @Nullable RecordedEvent event,
     @Nullable RecordedEvent link) {
 
+  /** The objects that track the delivery of a message. */
+  private static final int MESSAGE_BYTES = 400;
+
+  private static final byte[] NO_BYTES = {};
+
+  /** Returns a copy with only what is needed to route the event, park it and read it again. */
+  public GroupEvent header() {
+    return new GroupEvent(id, place, replayed, pin, header(event), header(link));
+  }
+
+  private static @Nullable RecordedEvent header(@Nullable RecordedEvent full) {
+    if (full == null) {
+      return null;
+    }
+    var empty =
+        new ProposedEvent(full.event().id(), "", ContentType.BINARY, NO_BYTES, NO_BYTES, List.of());
+    return new RecordedEvent(
+        full.position(), full.stream(), full.revision(), full.created(), empty);
+  }
+
   /** Returns a copy without the linked event, for a consumer that is not allowed to read it. */
   public GroupEvent unresolved() {
     return new GroupEvent(id, place, replayed, pin, null, link);
@@ -40,10 +63,6 @@ public record GroupEvent(
 
   /** Returns the approximate memory footprint in bytes. */
   public long bytes() {
-    return 256 + bytes(event) + bytes(link);
-  }
-
-  private static long bytes(@Nullable RecordedEvent event) {
-    return event == null ? 0 : (long) event.event().data().length + event.event().metadata().length;
+    return MESSAGE_BYTES + 2L * pin.length() + EventSizes.of(event) + EventSizes.of(link);
   }
 }

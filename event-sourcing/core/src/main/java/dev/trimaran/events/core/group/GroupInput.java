@@ -76,6 +76,23 @@ public sealed interface GroupInput {
   /** Truncation of the stream of parked messages succeeded or failed. */
   record TruncateDone(boolean written) implements GroupInput {}
 
+  /**
+   * The group's share of memory has changed.
+   *
+   * @param bytes the group stops reading while its messages total at least this many bytes
+   * @param readsAhead whether the group may read while all its consumers' buffers are full
+   */
+  record Limit(long bytes, boolean readsAhead) implements GroupInput {}
+
+  /**
+   * Deliveries of the previous step wait for memory or for their connection. Until a message is
+   * {@link Sent}, a timeout or a disconnect does not count as one of its retries.
+   */
+  record Deferred(List<EventId> ids) implements GroupInput {}
+
+  /** A deferred message is being sent, so its timeout starts again. */
+  record Sent(long consumer, EventId id) implements GroupInput {}
+
   /** Time has passed. */
   record Tick() implements GroupInput {}
 }

@@ -20,6 +20,9 @@ final class Message {
     SETTLED
   }
 
+  /** The number of recent consumers whose late acknowledgment is accepted. */
+  private static final int MAX_RECIPIENTS = 16;
+
   final GroupEvent event;
 
   /** The time at which the group read the message. */
@@ -37,6 +40,9 @@ final class Message {
   @Nullable Consumer consumer;
   String reason = "";
 
+  /** Whether the latest delivery is deferred. Invariant: only in the phase {@code DELIVERED}. */
+  boolean unsent;
+
   private final List<Long> recipients = new ArrayList<>(1);
 
   Message(GroupEvent event, int retries, long readAt) {
@@ -50,11 +56,14 @@ final class Message {
     phase = Phase.DELIVERED;
     deliveries++;
     if (!recipients.contains(recipient.number)) {
+      if (recipients.size() == MAX_RECIPIENTS) {
+        recipients.removeFirst();
+      }
       recipients.add(recipient.number);
     }
   }
 
-  /** Returns whether the message was ever delivered to the given consumer. */
+  /** Returns whether the message was recently delivered to the given consumer. */
   boolean wasDeliveredTo(long consumer) {
     return recipients.contains(consumer);
   }

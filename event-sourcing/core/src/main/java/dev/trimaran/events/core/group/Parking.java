@@ -124,8 +124,8 @@ final class Parking {
   }
 
   /** Adds effects that read the next messages to replay and that remove settled messages. */
-  void advance(List<GroupEffect> effects) {
-    if (!reading && next < stop && held.size() + batch <= max) {
+  void advance(boolean mayRead, List<GroupEffect> effects) {
+    if (mayRead && !reading && next < stop && held.size() + batch <= max) {
       reading = true;
       effects.add(new GroupEffect.ReadParked(next, (int) Math.min(batch, stop - next)));
     }

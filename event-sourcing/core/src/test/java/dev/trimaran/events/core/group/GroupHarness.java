@@ -26,6 +26,7 @@ final class GroupHarness {
   final Map<Long, List<GroupEffect.Deliver>> with = new LinkedHashMap<>();
 
   final List<GroupEffect.Deliver> delivered = new ArrayList<>();
+  final List<EventId> recalled = new ArrayList<>();
   final List<Long> refused = new ArrayList<>();
   final List<Long> dropped = new ArrayList<>();
   final List<String> parkedFor = new ArrayList<>();
@@ -169,6 +170,7 @@ final class GroupHarness {
       case GroupEffect.Reject ignored -> true;
       case GroupEffect.Drop ignored -> true;
       case GroupEffect.Deliver ignored -> true;
+      case GroupEffect.Recall ignored -> true;
       case GroupEffect.Park ignored -> false;
       case GroupEffect.WriteCheckpoint ignored -> false;
       case GroupEffect.Read ignored -> false;
@@ -190,6 +192,7 @@ final class GroupHarness {
         delivered.add(deliver);
         with.getOrDefault(deliver.consumer(), new ArrayList<>()).add(deliver);
       }
+      case GroupEffect.Recall(long consumer, EventId id) -> recalled.add(id);
       case GroupEffect.Park park -> {
         parkedFor.add(park.reason());
         parkedStream.add(parkedCopy(park.event()));

@@ -123,7 +123,7 @@ final class GroupPropertyTest {
   }
 
   private void act(GroupHarness shell, SplittableRandom random) {
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(13)) {
       case 0, 1 -> shell.append(1 + random.nextInt(5), "pin-" + random.nextInt(6));
       case 2 -> {
         if (shell.with.size() < 4) {
@@ -144,10 +144,23 @@ final class GroupPropertyTest {
               new GroupInput.Replay(random.nextBoolean() ? Long.MAX_VALUE : random.nextInt(20)));
         }
       }
+      case 12 -> limitOrDefer(shell, random);
       case 6, 7, 8 -> answerShell(shell, random);
       case 9, 10, 11 -> answerGroup(shell, random);
       default -> throw new AssertionError();
     }
+  }
+
+  private static void limitOrDefer(GroupHarness shell, SplittableRandom random) {
+    if (shell.delivered.isEmpty() || random.nextBoolean()) {
+      shell.step(new GroupInput.Limit(1 + random.nextInt(20_000), random.nextBoolean()));
+      return;
+    }
+    GroupEffect.Deliver last = shell.delivered.getLast();
+    shell.step(
+        random.nextBoolean()
+            ? new GroupInput.Deferred(List.of(last.event().id()))
+            : new GroupInput.Sent(last.consumer(), last.event().id()));
   }
 
   private static long any(GroupHarness shell, SplittableRandom random) {
@@ -175,6 +188,7 @@ final class GroupPropertyTest {
       case GroupEffect.Reject ignored -> shell.perform(effect);
       case GroupEffect.Drop ignored -> shell.perform(effect);
       case GroupEffect.Deliver ignored -> shell.perform(effect);
+      case GroupEffect.Recall ignored -> shell.perform(effect);
     }
   }
 

@@ -312,10 +312,12 @@ final class GroupTest {
 
   @Test
   void noMoreIsReadThanTheBufferHolds() {
+    shell.connect(1, 1);
     shell.append(100);
     assertThat(shell.group.measure(0).waiting()).isEqualTo(46);
     assertThat(shell.group.measure(0).live()).isTrue();
     shell.restart();
+    shell.connect(2, 1);
     assertThat(shell.group.measure(0).waiting()).isEqualTo(20);
     assertThat(shell.group.measure(0).live()).isFalse();
   }

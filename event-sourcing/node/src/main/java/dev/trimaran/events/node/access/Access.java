@@ -3,6 +3,7 @@ package dev.trimaran.events.node.access;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.events.client.users.UsersGrpc;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.EventReader;
@@ -31,12 +32,17 @@ import org.jspecify.annotations.Nullable;
 public final class Access {
 
   private final Users users;
+  private final CallMemory memory;
   private final DefaultPassword defaultPassword;
   private final @Nullable AccessInterceptor interceptor;
 
   private Access(
-      Users users, DefaultPassword defaultPassword, @Nullable AccessInterceptor interceptor) {
+      CallMemory memory,
+      Users users,
+      DefaultPassword defaultPassword,
+      @Nullable AccessInterceptor interceptor) {
     this.users = users;
+    this.memory = memory;
     this.defaultPassword = defaultPassword;
     this.interceptor = interceptor;
   }
@@ -44,7 +50,8 @@ public final class Access {
   /** Creates an instance with authentication disabled. Every caller is an administrator. */
   public static Access open(AccessContext context) {
     Users users = context.users();
-    return new Access(users, new DefaultPassword(users, new Authenticator(users)), null);
+    return new Access(
+        context.memory(), users, new DefaultPassword(users, new Authenticator(users)), null);
   }
 
   /**
@@ -58,12 +65,13 @@ public final class Access {
     var authenticator = new Authenticator(users);
     var defaultPassword = new DefaultPassword(users, authenticator);
     return new Access(
+        context.memory(),
         users,
         defaultPassword,
         new AccessInterceptor(
             new StartupBarrier(context.barrier()),
             authenticator,
-            new AccessRules(context.reader()),
+            new AccessRules(context.reader(), context.memory().account()),
             requirePasswordChange ? defaultPassword : null));
   }
 
@@ -94,10 +102,11 @@ public final class Access {
       ReadBarrier barrier,
       Clock clock,
       Randomness randomness,
-      Map<String, String> passwords) {
+      Map<String, String> passwords,
+      CallMemory memory) {
 
     Users users() {
-      return new Users(reader, writer, clock, randomness, passwords);
+      return new Users(reader, writer, clock, randomness, passwords, memory.account());
     }
   }
 
@@ -143,7 +152,7 @@ public final class Access {
       PersistentGroups groups,
       @Nullable Scavenging scavenging) {
     return List.of(
-        new UsersService(users), new OperationsService(raft, cluster, groups, scavenging));
+        new UsersService(users, memory), new OperationsService(raft, cluster, groups, scavenging));
   }
 
   /** Makes every caller an administrator. */

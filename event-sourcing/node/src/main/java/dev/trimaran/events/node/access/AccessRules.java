@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.access;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
@@ -8,8 +10,7 @@ import dev.trimaran.events.node.access.StreamAcl.Permission;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.write.MetadataDocument;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.concurrent.Semaphore;
 
 /**
  * Evaluates stream permissions, which are defined by access control lists (ACLs). Administrators
@@ -29,18 +30,15 @@ import java.util.Map;
  */
 public final class AccessRules {
 
-  private static final int CACHE_SIZE = 10_000;
+  /** A document can be large, so only this many are read and parsed at a time. */
+  private static final int MAX_CONCURRENT_LOADS = 2;
+
   private static final int MAX_BYTES = 1 << 20;
 
   private final EventReader reader;
 
-  private final Map<String, CachedAcls> cache =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, CachedAcls> eldest) {
-          return size() > CACHE_SIZE;
-        }
-      };
+  private final SizedCache<CachedAcls> cache;
+  private final Semaphore loading = new Semaphore(MAX_CONCURRENT_LOADS, true);
 
   /**
    * The ACLs found in the last event of a metadata stream or of {@code $settings}.
@@ -84,6 +82,11 @@ public final class AccessRules {
   }
 
   public AccessRules(EventReader reader) {
+    this(reader, MemoryAccount.forRoles(Purpose.EVENT_DATA));
+  }
+
+  AccessRules(EventReader reader, MemoryAccount account) {
+    this.cache = new SizedCache<>(account);
     this.reader = reader;
   }
 
@@ -134,12 +137,19 @@ public final class AccessRules {
     if (state.kind() != StreamState.Kind.LIVE && !tombstoned) {
       return CachedAcls.EMPTY;
     }
-    synchronized (cache) {
-      CachedAcls cached = cache.get(stream);
-      if (cached != null && cached.state().equals(state)) {
-        return cached;
-      }
+    CachedAcls cached = cache.get(stream);
+    if (cached != null && cached.state().equals(state)) {
+      return cached;
     }
+    loading.acquireUninterruptibly();
+    try {
+      return load(stream, state, tombstoned);
+    } finally {
+      loading.release();
+    }
+  }
+
+  private CachedAcls load(String stream, StreamState state, boolean tombstoned) throws IOException {
     EventReader.StreamPage last =
         tombstoned
             ? reader.readMetadataEvent(StreamNames.describedStream(stream))
@@ -154,9 +164,12 @@ public final class AccessRules {
     CachedAcls loaded =
         CachedAcls.of(
             tombstoned ? state : new StreamState(StreamState.Kind.LIVE, event.revision()), event);
-    synchronized (cache) {
-      cache.put(stream, loaded);
-    }
+    cache.put(
+        stream,
+        loaded,
+        loaded.streamAcl().heapBytes()
+            + loaded.userDefault().heapBytes()
+            + loaded.systemDefault().heapBytes());
     return loaded;
   }
 }

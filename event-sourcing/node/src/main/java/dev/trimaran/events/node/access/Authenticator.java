@@ -10,7 +10,6 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -35,11 +34,11 @@ final class Authenticator {
   private final Semaphore hashing = new Semaphore(MAX_CONCURRENT_HASHES, true);
   private final SecretKeySpec key;
 
-  /** Users, keyed by an HMAC of their verified credentials. */
-  private final Map<String, User> verifiedUsers =
+  /** Password hashes, keyed by an HMAC of their verified credentials. */
+  private final Map<String, PasswordHash> verifiedUsers =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, User> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, PasswordHash> eldest) {
           return size() > CACHE_SIZE;
         }
       };
@@ -121,8 +120,7 @@ final class Authenticator {
   private boolean verify(String login, String password, User user) {
     String fingerprint = fingerprint(login, password);
     synchronized (verifiedUsers) {
-      User cached = verifiedUsers.get(fingerprint);
-      if (cached != null && Objects.equals(cached.password(), user.password())) {
+      if (user.password().equals(verifiedUsers.get(fingerprint))) {
         return true;
       }
     }
@@ -130,7 +128,7 @@ final class Authenticator {
         users.isInitialHash(password, user.password()) || hash(password, user.password());
     if (matches) {
       synchronized (verifiedUsers) {
-        verifiedUsers.put(fingerprint, user);
+        verifiedUsers.put(fingerprint, user.password());
       }
     }
     return matches;

@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.access;
 
+import dev.trimaran.events.core.group.EventSizes;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -50,6 +51,11 @@ record StreamAcl(Map<Permission, Set<String>> roles) {
     merged.putAll(other.roles);
     merged.putAll(roles);
     return new StreamAcl(merged);
+  }
+
+  /** Estimates the heap for the roles, and as much again for their sets. */
+  long heapBytes() {
+    return 2 * roles.values().stream().mapToLong(EventSizes::ofStrings).sum();
   }
 
   boolean allows(Identity identity, Permission permission) {

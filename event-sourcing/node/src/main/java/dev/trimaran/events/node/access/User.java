@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.access;
 
+import dev.trimaran.events.core.group.EventSizes;
 import java.util.List;
 
 /**
@@ -34,5 +35,11 @@ record User(
 
   User with(String newFullName, List<String> newGroups) {
     return new User(login, newFullName, newGroups, disabled, password, updated);
+  }
+
+  /** Estimates the heap for the texts of the account. */
+  long heapBytes() {
+    return EventSizes.ofStrings(groups)
+        + EventSizes.ofStrings(List.of(login, fullName, password.salt(), password.hash()));
   }
 }

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -14,7 +16,20 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts a user account to and from the JSON payload of an event. */
 final class UserDocument {
 
-  private static final JsonMapper JSON = JsonMapper.shared();
+  /** An account has about 1,000 tokens at most. A tree of any size could exhaust the heap. */
+  private static final int MAX_TOKENS = 20_000;
+
+  private static final int MAX_STRING_LENGTH = 1 << 20;
+
+  private static final JsonMapper JSON =
+      new JsonMapper(
+          JsonFactory.builder()
+              .streamReadConstraints(
+                  StreamReadConstraints.builder()
+                      .maxTokenCount(MAX_TOKENS)
+                      .maxStringLength(MAX_STRING_LENGTH)
+                      .build())
+              .build());
 
   private UserDocument() {}
 

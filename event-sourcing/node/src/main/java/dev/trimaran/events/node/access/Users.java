@@ -2,6 +2,7 @@ package dev.trimaran.events.node.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.events.core.model.CommandResult;
@@ -19,11 +20,15 @@ import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.api.Failures;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
+import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +53,7 @@ final class Users {
   private static final String STREAM_PREFIX = "$user-";
   private static final List<String> DEFAULT_LOGINS = List.of(ADMIN, OPS);
   private static final int PAGE_EVENTS = 256;
+  private static final int LOGIN_BYTES = 96;
   private static final int PAGE_BYTES = 1 << 20;
 
   private final EventReader reader;
@@ -55,7 +61,10 @@ final class Users {
   private final Clock clock;
   private final Randomness randomness;
   private final Map<String, String> configuredPasswords;
-  private final Map<String, LookupResult> cache = new ConcurrentHashMap<>();
+  private final SizedCache<LookupResult> cache;
+
+  /** An account can be large, so only one is read and parsed at a time. */
+  private final ReentrantLock loading = new ReentrantLock();
 
   /** The hashes of the default and configured passwords, by password. */
   private final Map<String, PasswordHash> initialHashes = new ConcurrentHashMap<>();
@@ -76,7 +85,9 @@ final class Users {
       EventWriter writer,
       Clock clock,
       Randomness randomness,
-      Map<String, String> configuredPasswords) {
+      Map<String, String> configuredPasswords,
+      MemoryAccount account) {
+    this.cache = new SizedCache<>(account);
     this.reader = reader;
     this.writer = writer;
     this.clock = clock;
@@ -155,7 +166,7 @@ final class Users {
           user != null && mustReplace(login, user.password())
               ? new LookupResult(state, user.withPassword(initialHash(login)), true)
               : new LookupResult(state, user, false);
-      cache.put(login, cached);
+      cache.put(login, cached, user == null ? 0 : user.heapBytes());
     }
     return cached;
   }
@@ -182,40 +193,45 @@ final class Users {
   }
 
   private @Nullable User read(String login) throws IOException {
-    List<RecordedEvent> last =
-        reader
-            .readStream(STREAM_PREFIX + login, Long.MAX_VALUE, Direction.BACKWARDS, 1, PAGE_BYTES)
-            .events();
-    return last.isEmpty()
-        ? null
-        : UserDocument.read(last.getFirst().event().data(), last.getFirst().created());
+    loading.lock();
+    try {
+      List<RecordedEvent> last =
+          reader
+              .readStream(STREAM_PREFIX + login, Long.MAX_VALUE, Direction.BACKWARDS, 1, PAGE_BYTES)
+              .events();
+      return last.isEmpty()
+          ? null
+          : UserDocument.read(last.getFirst().event().data(), last.getFirst().created());
+    } finally {
+      loading.unlock();
+    }
   }
 
-  /** Returns all users in creation order. */
-  List<User> all() throws IOException {
-    List<String> logins = new ArrayList<>(DEFAULT_LOGINS);
+  /**
+   * Returns the logins in creation order, including those of deleted users. The result is metered.
+   */
+  Set<String> logins() throws IOException {
+    Set<String> logins = new LinkedHashSet<>(DEFAULT_LOGINS);
     long from = 0;
     boolean end = false;
     while (!end) {
+      long before = ReadMeter.usedBytes();
+      long added = 0;
       EventReader.StreamPage page =
           reader.readStream(StreamNames.USERS, from, Direction.FORWARDS, PAGE_EVENTS, PAGE_BYTES);
       for (RecordedEvent event : page.events()) {
-        String login = new String(event.event().data(), UTF_8);
-        if (!logins.contains(login)) {
-          logins.add(login);
+        byte[] login = event.event().data();
+        if (login.length <= 4 * UsersService.MAX_LOGIN_LENGTH
+            && logins.add(new String(login, UTF_8))) {
+          added += LOGIN_BYTES + 2L * login.length;
         }
       }
+      ReadMeter.release(ReadMeter.usedBytes() - before);
+      ReadMeter.reserve(added);
       from = page.next();
       end = page.end();
     }
-    List<User> users = new ArrayList<>();
-    for (String login : logins) {
-      User user = find(login).user();
-      if (user != null) {
-        users.add(user);
-      }
-    }
-    return users;
+    return logins;
   }
 
   /** Creates a user. Fails with a conflict if the user already exists. */

@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.access;
 
+import com.google.protobuf.Message;
 import dev.trimaran.events.client.users.ChangePasswordReq;
 import dev.trimaran.events.client.users.ChangePasswordResp;
 import dev.trimaran.events.client.users.CreateReq;
@@ -18,7 +19,11 @@ import dev.trimaran.events.client.users.UpdateReq;
 import dev.trimaran.events.client.users.UpdateResp;
 import dev.trimaran.events.client.users.UsersGrpc;
 import dev.trimaran.events.node.api.Failures;
+import dev.trimaran.events.node.api.MeteredSender;
 import dev.trimaran.events.node.api.Replies;
+import dev.trimaran.events.node.budget.CallMemory;
+import dev.trimaran.events.node.budget.Claim;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.model.Ticks;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -34,13 +39,19 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   static final int MAX_LOGIN_LENGTH = 256;
   static final int MAX_PASSWORD_LENGTH = 1_024;
   static final int MAX_GROUPS = 1_000;
+  static final int MAX_FULL_NAME_LENGTH = 65_536;
+
+  /** An account exists as a request, as objects, as JSON text, as an event and as a command. */
+  private static final long COPIES = 6;
 
   private static final String UPDATED = "$UserUpdated";
   static final String PASSWORD_CHANGED = "$PasswordChanged";
 
   private final Users users;
+  private final CallMemory memory;
 
-  UsersService(Users users) {
+  UsersService(Users users, CallMemory memory) {
+    this.memory = memory;
     this.users = users;
   }
 
@@ -50,26 +61,30 @@ final class UsersService extends UsersGrpc.UsersImplBase {
     void run() throws IOException;
   }
 
-  private static <R> void respond(StreamObserver<R> observer, R response, Work work) {
+  private <R> void respond(Message request, StreamObserver<R> observer, R response, Work work) {
     Identity identity = Identity.current();
-    Replies.inBackground(() -> {
-      try {
-        if (!identity.isAdmin()) {
-          throw Failures.accessDenied(identity.name() + " may not change users");
-        }
-        work.run();
-        observer.onNext(response);
-        observer.onCompleted();
-      } catch (IOException | RuntimeException e) {
-        observer.onError(Failures.of(e));
-      }
-    });
+    Replies.inBackground(
+        () -> claim(request),
+        observer::onError,
+        () -> {
+          try {
+            if (!identity.isAdmin()) {
+              throw Failures.accessDenied(identity.name() + " may not change users");
+            }
+            work.run();
+            observer.onNext(response);
+            observer.onCompleted();
+          } catch (IOException | RuntimeException e) {
+            observer.onError(Failures.of(e));
+          }
+        });
   }
 
   @Override
   public void create(CreateReq request, StreamObserver<CreateResp> observer) {
     CreateReq.Options options = request.getOptions();
     respond(
+        request,
         observer,
         CreateResp.getDefaultInstance(),
         () -> {
@@ -77,7 +92,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
           users.create(
               new User(
                   login,
-                  options.getFullName(),
+                  fullName(options.getFullName()),
                   groups(options.getGroupsList()),
                   false,
                   hash(options.getLoginName(), options.getPassword()),
@@ -89,6 +104,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   public void update(UpdateReq request, StreamObserver<UpdateResp> observer) {
     UpdateReq.Options options = request.getOptions();
     respond(
+        request,
         observer,
         UpdateResp.getDefaultInstance(),
         () -> {
@@ -99,7 +115,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
               login(options.getLoginName()),
               UPDATED,
               user -> {
-                User changed = user.with(options.getFullName(), groups);
+                User changed = user.with(fullName(options.getFullName()), groups);
                 return hash == null ? changed : changed.withPassword(hash);
               });
         });
@@ -108,6 +124,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   @Override
   public void delete(DeleteReq request, StreamObserver<DeleteResp> observer) {
     respond(
+        request,
         observer,
         DeleteResp.getDefaultInstance(),
         () -> users.delete(login(request.getOptions().getLoginName())));
@@ -116,6 +133,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   @Override
   public void disable(DisableReq request, StreamObserver<DisableResp> observer) {
     respond(
+        request,
         observer,
         DisableResp.getDefaultInstance(),
         () ->
@@ -128,6 +146,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   @Override
   public void enable(EnableReq request, StreamObserver<EnableResp> observer) {
     respond(
+        request,
         observer,
         EnableResp.getDefaultInstance(),
         () ->
@@ -141,6 +160,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   public void resetPassword(ResetPasswordReq request, StreamObserver<ResetPasswordResp> observer) {
     ResetPasswordReq.Options options = request.getOptions();
     respond(
+        request,
         observer,
         ResetPasswordResp.getDefaultInstance(),
         () -> {
@@ -155,55 +175,98 @@ final class UsersService extends UsersGrpc.UsersImplBase {
       ChangePasswordReq request, StreamObserver<ChangePasswordResp> observer) {
     ChangePasswordReq.Options options = request.getOptions();
     Identity identity = Identity.current();
-    Replies.inBackground(() -> {
-      try {
-        String login = login(options.getLoginName());
-        if (!identity.isAdmin() && !login.equals(identity.login())) {
-          throw Failures.accessDenied(identity.name() + " may not change another user's password");
-        }
-        PasswordHash hash = hash(options.getLoginName(), options.getNewPassword());
-        users.change(
-            login,
-            PASSWORD_CHANGED,
-            user -> {
-              if (!user.password().matches(options.getCurrentPassword())) {
-                throw Failures.accessDenied("the current password is wrong");
-              }
-              return user.withPassword(hash);
-            });
-        observer.onNext(ChangePasswordResp.getDefaultInstance());
-        observer.onCompleted();
-      } catch (IOException | RuntimeException e) {
-        observer.onError(Failures.of(e));
-      }
-    });
+    Replies.inBackground(
+        () -> claim(request),
+        observer::onError,
+        () -> {
+          try {
+            String login = login(options.getLoginName());
+            if (!identity.isAdmin() && !login.equals(identity.login())) {
+              throw Failures.accessDenied(
+                  identity.name() + " may not change another user's password");
+            }
+            PasswordHash hash = hash(options.getLoginName(), options.getNewPassword());
+            users.change(
+                login,
+                PASSWORD_CHANGED,
+                user -> {
+                  if (!user.password().matches(options.getCurrentPassword())) {
+                    throw Failures.accessDenied("the current password is wrong");
+                  }
+                  return user.withPassword(hash);
+                });
+            observer.onNext(ChangePasswordResp.getDefaultInstance());
+            observer.onCompleted();
+          } catch (IOException | RuntimeException e) {
+            observer.onError(Failures.of(e));
+          }
+        });
   }
 
   @Override
   public void details(DetailsReq request, StreamObserver<DetailsResp> observer) {
     String login = request.getOptions().getLoginName();
     Identity identity = Identity.current();
-    Replies.inBackground(() -> {
-      try {
-        if (!identity.isAdmin() && !login.equals(identity.login())) {
-          throw Failures.accessDenied(identity.name() + " may not view other users");
-        }
-        for (User user : login.isEmpty() ? users.all() : List.of(requireUser(login))) {
-          observer.onNext(details(user));
-        }
-        observer.onCompleted();
-      } catch (IOException | RuntimeException e) {
-        observer.onError(Failures.of(e));
-      }
-    });
+    var out = new MeteredSender<>(observer, memory);
+    Replies.inBackground(
+        () -> memory.subscriber(2L * login.length()),
+        out::fail,
+        () -> {
+          try (Claim list = memory.pages().newClaim()) {
+            if (!identity.isAdmin() && !login.equals(identity.login())) {
+              throw Failures.accessDenied(identity.name() + " may not view other users");
+            }
+            if (login.isEmpty()) {
+              for (String each :
+                  list.read(
+                      1,
+                      ignored -> users.logins(),
+                      logins -> ReadMeter.usedBytes(),
+                      out::isCancelled)) {
+                out.awaitReady(list);
+                send(each, out);
+              }
+            } else if (!send(login, out)) {
+              throw Failures.userNotFound(login);
+            }
+            out.complete();
+          } catch (IOException | InterruptedException | RuntimeException e) {
+            out.fail(e);
+          }
+        });
   }
 
-  private User requireUser(String login) throws IOException {
-    User user = users.find(login).user();
-    if (user == null) {
-      throw Failures.userNotFound(login);
+  /** Sends an account, and returns whether it exists. */
+  private boolean send(String login, MeteredSender<DetailsResp> out)
+      throws IOException, InterruptedException {
+    try (Claim account = memory.targets().newClaim()) {
+      User user =
+          account
+              .read(
+                  1,
+                  ignored -> users.find(login),
+                  found -> found.user() == null ? 0 : found.user().heapBytes(),
+                  out::isCancelled)
+              .user();
+      if (user != null) {
+        DetailsResp response = details(user);
+        out.send(response, response.getSerializedSize());
+      }
+      return user != null;
     }
-    return user;
+  }
+
+  private Claim claim(Message request) {
+    long bytes = COPIES * request.getSerializedSize();
+    return request instanceof DeleteReq ? memory.deletion(bytes) : memory.task(bytes);
+  }
+
+  private static String fullName(String name) {
+    if (name.length() > MAX_FULL_NAME_LENGTH) {
+      throw Failures.invalid(
+          "a full name may have at most " + MAX_FULL_NAME_LENGTH + " characters");
+    }
+    return name;
   }
 
   private static DetailsResp details(User user) {

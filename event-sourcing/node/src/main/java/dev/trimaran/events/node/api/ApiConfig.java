@@ -1,8 +1,6 @@
 package dev.trimaran.events.node.api;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.hosting.Hosting;
-import dev.trimaran.events.core.model.EventLimits;
 import java.time.Duration;
 
 /**
@@ -12,38 +10,25 @@ import java.time.Duration;
  * @param writeTimeout the maximum duration of a write, even if the client would wait longer
  * @param pageEvents the maximum number of events that a read fetches from the log at a time
  * @param pageBytes the maximum number of bytes that a read fetches from the log at a time
- * @param heldBytes the maximum memory, in bytes, used to buffer data for slow clients; reads and
- *     appends each have a budget of this size
  * @param packMark marks a buffer that contains several gRPC messages, so that the transport can
  *     distinguish it from a single message
  */
 public record ApiConfig(
-    String version,
-    Duration writeTimeout,
-    int pageEvents,
-    int pageBytes,
-    long heldBytes,
-    PackMark packMark) {
+    String version, Duration writeTimeout, int pageEvents, int pageBytes, PackMark packMark) {
 
   /** The version of KurrentDB whose protocol is served. */
   public static final String PROTOCOL_VERSION = "26.1.0";
 
   public static final ApiConfig DEFAULT =
-      new ApiConfig(
-          PROTOCOL_VERSION,
-          Duration.ofSeconds(10),
-          512,
-          1 << 20,
-          Math.max(Hosting.heapBytes() / 8, 2L * EventLimits.DEFAULTS.appendBytes()),
-          PackMark.NONE);
+      new ApiConfig(PROTOCOL_VERSION, Duration.ofSeconds(10), 512, 1 << 20, PackMark.NONE);
 
   public ApiConfig {
     Checks.argument(pageEvents > 0 && pageBytes > 0, "pageEvents and pageBytes must be positive");
-    Checks.argument(heldBytes > 0, "heldBytes must be positive");
+
     Checks.argument(writeTimeout.isPositive(), "writeTimeout must be positive");
   }
 
   public ApiConfig withPackMark(PackMark newPackMark) {
-    return new ApiConfig(version, writeTimeout, pageEvents, pageBytes, heldBytes, newPackMark);
+    return new ApiConfig(version, writeTimeout, pageEvents, pageBytes, newPackMark);
   }
 }

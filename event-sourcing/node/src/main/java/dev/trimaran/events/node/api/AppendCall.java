@@ -6,8 +6,9 @@ import dev.trimaran.events.client.streams.AppendResp;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
-import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.node.budget.BusyException;
+import dev.trimaran.events.node.budget.PendingAppend;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -24,20 +25,20 @@ final class AppendCall implements StreamObserver<AppendReq> {
   private final EventServices services;
   private final StreamObserver<AppendResp> observer;
   private final EventBatch batch;
-  private final MemoryBudget.Reservation reservation;
+  private final PendingAppend memory;
   private @Nullable String stream;
   private ExpectedRevision expected = ExpectedRevision.ANY;
   private boolean closed;
 
-  AppendCall(EventServices services, MemoryBudget appends, StreamObserver<AppendResp> observer) {
+  AppendCall(EventServices services, StreamObserver<AppendResp> observer) {
     this.services = services;
-    this.reservation = appends.newReservation();
+    this.memory = services.memory().newAppend();
     this.observer = observer;
-    this.batch = new EventBatch(services.limits());
+    this.batch = new EventBatch(services.limits(), memory);
   }
 
   @Override
-  public void onNext(AppendReq request) {
+  public synchronized void onNext(AppendReq request) {
     if (closed) {
       return;
     }
@@ -48,7 +49,8 @@ final class AppendCall implements StreamObserver<AppendReq> {
         case CONTENT_NOT_SET ->
             throw Failures.invalid("the message contains neither options nor an event");
       }
-    } catch (StatusRuntimeException e) {
+      memory.awaitClient(this::fail);
+    } catch (StatusRuntimeException | BusyException e) {
       fail(e);
     }
   }
@@ -58,6 +60,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
       throw Failures.invalid("options must be sent only once");
     }
     stream = ProposedMessages.stream(options.getStreamIdentifier(), services.limits());
+    memory.reserve(2L * stream.length());
     expected =
         Revisions.expected(
             options.getExpectedStreamRevisionCase().getNumber(), options.getRevision());
@@ -67,21 +70,12 @@ final class AppendCall implements StreamObserver<AppendReq> {
     if (stream == null) {
       throw Failures.invalid("options must be sent before events");
     }
-    ProposedEvent event =
-        ProposedMessages.event(
-            message.getId(),
-            message.getMetadataMap(),
-            message.getCustomMetadata(),
-            message.getData(),
-            services.limits());
-    batch.add(event);
-    if (!reservation.tryReserve(EventBatch.bytes(event))) {
-      throw Failures.busy("pending appends");
-    }
+    batch.add(
+        message.getId(), message.getMetadataMap(), message.getCustomMetadata(), message.getData());
   }
 
   @Override
-  public void onCompleted() {
+  public synchronized void onCompleted() {
     String name = stream;
     if (closed) {
       return;
@@ -93,16 +87,11 @@ final class AppendCall implements StreamObserver<AppendReq> {
     var write = new StreamAppend(name, expected, batch.events());
     var command =
         new EventCommand.Append(services.clock().currentTimeMillis(), List.of(write), null);
-    try {
-      Replies.send(
-          services
-              .write(command)
-              .whenComplete((result, failure) -> reservation.releaseAll())
-              .thenApply(result -> response(write, result)),
-          observer);
-    } catch (IllegalArgumentException e) {
-      fail(Failures.of(e));
-    }
+    closed = true;
+    batch.clear();
+    Replies.send(
+        memory.write(() -> services.write(command)).thenApply(result -> response(write, result)),
+        observer);
   }
 
   private static AppendResp response(StreamAppend write, CommandResult result) {
@@ -159,16 +148,19 @@ final class AppendCall implements StreamObserver<AppendReq> {
     return AppendResp.newBuilder().setWrongExpectedVersion(wrongVersion).build();
   }
 
-  private void fail(StatusRuntimeException failure) {
+  private synchronized void fail(RuntimeException failure) {
+    if (closed) {
+      return;
+    }
     closed = true;
     batch.clear();
-    reservation.releaseAll();
-    observer.onError(failure);
+    memory.abandon();
+    observer.onError(Failures.of(failure));
   }
 
   @Override
-  public void onError(Throwable cancelled) {
+  public synchronized void onError(Throwable cancelled) {
     closed = true;
-    reservation.releaseAll();
+    memory.abandon();
   }
 }

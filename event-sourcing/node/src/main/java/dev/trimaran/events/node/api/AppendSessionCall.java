@@ -9,6 +9,8 @@ import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.node.budget.BusyException;
+import dev.trimaran.events.node.budget.PendingAppend;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
   private final EventServices services;
   private final StreamObserver<AppendSessionResponse> observer;
   private final RecordBatch batch;
-  private final MemoryBudget.Reservation reservation;
+  private final PendingAppend memory;
   private final List<StreamAppend> writes = new ArrayList<>();
 
   /**
@@ -37,33 +39,31 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
 
   private boolean closed;
 
-  AppendSessionCall(
-      EventServices services,
-      MemoryBudget appends,
-      StreamObserver<AppendSessionResponse> observer) {
+  AppendSessionCall(EventServices services, StreamObserver<AppendSessionResponse> observer) {
+
     this.services = services;
-    this.reservation = appends.newReservation();
+    this.memory = services.memory().newAppend();
     this.observer = observer;
-    this.batch = new RecordBatch(services);
+    this.batch = new RecordBatch(services, memory);
   }
 
   @Override
-  public void onNext(AppendRequest request) {
+  public synchronized void onNext(AppendRequest request) {
     if (closed) {
       return;
     }
     try {
-      if (!reservation.tryReserve(request.getSerializedSize())) {
-        throw Failures.busy("pending appends");
-      }
+
       writes.add(write(request));
-    } catch (StatusRuntimeException e) {
+      memory.awaitClient(this::fail);
+    } catch (StatusRuntimeException | BusyException e) {
       fail(e);
     }
   }
 
   private StreamAppend write(AppendRequest request) {
     String stream = ProposedRecords.stream(request.getStream(), services.limits());
+    batch.addStream(stream);
     if (!streams.add(stream.toLowerCase(Locale.ROOT))) {
       throw RecordFailures.duplicateStream(stream);
     }
@@ -83,7 +83,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
   }
 
   @Override
-  public void onCompleted() {
+  public synchronized void onCompleted() {
     if (closed) {
       return;
     }
@@ -91,18 +91,19 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       fail(RecordFailures.noRequests());
       return;
     }
+    try {
+      batch.reserveReply();
+    } catch (BusyException e) {
+      fail(e);
+      return;
+    }
     closed = true;
     var command = new EventCommand.Append(services.clock().currentTimeMillis(), writes, null);
-    try {
-      Replies.send(
-          services
-              .write(command)
-              .whenComplete((result, failure) -> reservation.releaseAll())
-              .thenApply(AppendSessionCall::response),
-          observer);
-    } catch (IllegalArgumentException e) {
-      fail(Failures.of(e));
-    }
+    writes.clear();
+    streams.clear();
+    Replies.send(
+        memory.write(() -> services.write(command)).thenApply(AppendSessionCall::response),
+        observer);
   }
 
   private static AppendSessionResponse response(CommandResult result) {
@@ -126,16 +127,20 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
     };
   }
 
-  private void fail(StatusRuntimeException failure) {
+  private synchronized void fail(RuntimeException failure) {
+    if (closed) {
+      return;
+    }
     closed = true;
     writes.clear();
-    reservation.releaseAll();
-    observer.onError(failure);
+    streams.clear();
+    memory.abandon();
+    observer.onError(Failures.of(failure));
   }
 
   @Override
-  public void onError(Throwable cancelled) {
+  public synchronized void onError(Throwable cancelled) {
     closed = true;
-    reservation.releaseAll();
+    memory.abandon();
   }
 }

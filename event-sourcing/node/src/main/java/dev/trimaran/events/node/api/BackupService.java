@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.api;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.events.client.backup.BackupGrpc;
 import dev.trimaran.events.client.backup.Entries;
 import dev.trimaran.events.client.backup.Goal;
@@ -8,6 +9,8 @@ import dev.trimaran.events.client.backup.LogEntry;
 import dev.trimaran.events.client.backup.ReadLogReq;
 import dev.trimaran.events.client.backup.ReadLogResp;
 import dev.trimaran.events.core.model.ScavengePoint;
+import dev.trimaran.events.node.budget.CallMemory;
+import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.ReadBarrier;
 import dev.trimaran.events.node.storage.EventIndex;
@@ -15,7 +18,6 @@ import dev.trimaran.events.node.storage.IndexView;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.node.LogReader;
 import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
@@ -37,6 +39,7 @@ import java.util.concurrent.TimeoutException;
 public final class BackupService extends BackupGrpc.BackupImplBase {
 
   private static final int PAGE_ENTRIES = 4096;
+  private static final int ENTRY_BYTES = 128;
   private static final int PAGE_BYTES = 1 << 20;
   private static final long CATCH_UP_TIMEOUT_SECONDS = 10;
 
@@ -44,6 +47,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
   private final EventIndex index;
   private final Heads heads;
   private final ReadBarrier barrier;
+  private final CallMemory memory;
   private final long clusterId;
 
   /**
@@ -53,22 +57,25 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
    * @param heads the current state of each stream on this node
    */
   public BackupService(
-      LogReader log, EventIndex index, Heads heads, ReadBarrier barrier, long clusterId) {
+      LogReader log, EventIndex index, Heads heads, EventServices services, long clusterId) {
     this.log = log;
     this.index = index;
     this.heads = heads;
-    this.barrier = barrier;
+    this.barrier = services.barrier();
+    this.memory = services.memory();
     this.clusterId = clusterId;
   }
 
   @Override
   public void read(ReadLogReq request, StreamObserver<ReadLogResp> observer) {
-    var out =
-        new FlowControlledSender<ReadLogResp>((ServerCallStreamObserver<ReadLogResp>) observer);
-    Thread.ofVirtual().name("backup").start(() -> run(request, out));
+    var out = new MeteredSender<>(observer, memory);
+    Replies.inBackground(
+        () -> memory.subscriber(2L * request.getSerializedSize()),
+        out::fail,
+        () -> run(request, out));
   }
 
-  private void run(ReadLogReq request, FlowControlledSender<ReadLogResp> out) {
+  private void run(ReadLogReq request, MeteredSender<ReadLogResp> out) {
     try {
       barrier.reached().get(CATCH_UP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       send(resumePoint(request), out);
@@ -109,7 +116,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     return resumePoint;
   }
 
-  private void send(BackupResumePoint from, FlowControlledSender<ReadLogResp> out)
+  private void send(BackupResumePoint from, MeteredSender<ReadLogResp> out)
       throws IOException, InterruptedException {
     BackupResumePoint resumePoint = from;
     long scavengeRevision;
@@ -130,13 +137,14 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
   }
 
   private BackupResumePoint sendAvailableEntries(
-      BackupResumePoint from, FlowControlledSender<ReadLogResp> out)
+      BackupResumePoint from, MeteredSender<ReadLogResp> out)
       throws IOException, InterruptedException {
     IndexView view = index.view();
     long next = view.next();
     // Stop at the entry that holds the last event. Later entries did not change the state.
     long last = next == 0 ? 0 : view.segmentAt(next - 1).locations(next - 1, 1).entry(next - 1);
-    out.send(
+    out.awaitReady();
+    out.confirm(
         ReadLogResp.newBuilder()
             .setGoal(
                 Goal.newBuilder()
@@ -147,14 +155,33 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     BackupResumePoint resumePoint = from;
     while (resumePoint.next() <= last) {
       int max = (int) Math.min(PAGE_ENTRIES, last - resumePoint.next() + 1);
-      List<Entry> entries = log.read(resumePoint.next(), max, PAGE_BYTES);
-      resumePoint = resumePoint.after(entries);
-      var page =
-          Entries.newBuilder().setResume(UnsafeByteOperations.unsafeWrap(resumePoint.encode()));
-      entries.forEach(entry -> page.addEntries(message(entry)));
-      out.send(ReadLogResp.newBuilder().setEntries(page).build());
+      resumePoint = sendPage(resumePoint, max, out);
     }
     return resumePoint;
+  }
+
+  private BackupResumePoint sendPage(
+      BackupResumePoint from, int max, MeteredSender<ReadLogResp> out)
+      throws IOException, InterruptedException {
+    out.awaitReady();
+    try (Claim claim = memory.pages().newClaim()) {
+      List<Entry> entries =
+          claim.read(
+              PAGE_BYTES,
+              bytes -> log.read(from.next(), max, bytes),
+              found -> found.stream().mapToLong(entry -> heapBytes(entry.data().length)).sum(),
+              out::isCancelled);
+      BackupResumePoint next = from.after(entries);
+      var page = Entries.newBuilder().setResume(UnsafeByteOperations.unsafeWrap(next.encode()));
+      entries.forEach(entry -> page.addEntries(message(entry)));
+      ReadLogResp response = ReadLogResp.newBuilder().setEntries(page).build();
+      out.send(response, response.getSerializedSize());
+      return next;
+    }
+  }
+
+  private static long heapBytes(long entryBytes) {
+    return ENTRY_BYTES + HeapSizes.ofArray(entryBytes);
   }
 
   private static LogEntry message(Entry entry) {

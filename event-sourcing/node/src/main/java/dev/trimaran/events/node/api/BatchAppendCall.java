@@ -1,18 +1,21 @@
 package dev.trimaran.events.node.api;
 
+import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.events.client.streams.BatchAppendReq;
 import dev.trimaran.events.client.streams.BatchAppendResp;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
+import dev.trimaran.events.node.budget.BusyException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,16 +36,19 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   /** The number of messages to request from the client in advance. */
   private static final int PREFETCH_MESSAGES = 16;
 
+  /** The maximum size of the options of an append, which its response repeats. */
+  private static final int MAX_OPTIONS_BYTES = 256 << 10;
+
   private final EventServices services;
-  private final MemoryBudget.Reservation reservation;
+
   private final ServerCallStreamObserver<BatchAppendResp> responses;
   private final boolean leaderOnly;
 
-  /**
-   * Appends that are waiting for more parts. Only the thread that delivers requests accesses this
-   * map.
-   */
-  private final Map<EventId, OpenAppend> open = new HashMap<>();
+  /** Appends that are waiting for more parts. Only the thread that delivers requests adds any. */
+  private final Map<EventId, OpenAppend> open = new ConcurrentHashMap<>();
+
+  /** Completes when all appends have been submitted. A delayed append delays its successors. */
+  private CompletableFuture<?> submitted = CompletableFuture.completedFuture(true);
 
   private long openBytes;
 
@@ -57,11 +63,10 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   /** Creates the handler. gRPC requires this to happen before the service method returns. */
   BatchAppendCall(
       EventServices services,
-      MemoryBudget appends,
       ServerCallStreamObserver<BatchAppendResp> responses,
       boolean leaderOnly) {
     this.services = services;
-    this.reservation = appends.newReservation();
+
     this.responses = responses;
     this.leaderOnly = leaderOnly;
     this.writing = new AppendsInFlight(services.clock(), this::expire);
@@ -75,7 +80,10 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     int additional;
     synchronized (lock) {
       boolean hasCapacity =
-          writing.count() < MAX_IN_FLIGHT && writing.bytes() < services.limits().appendBytes();
+          writing.count() < MAX_IN_FLIGHT
+              && writing.bytes() < services.limits().appendBytes()
+              && (writing.bytes() <= MemoryPool.SMALL_BYTES
+                  || !services.memory().isShortForAppends());
       boolean shouldRequest =
           hasCapacity
               && !closed
@@ -107,8 +115,8 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
         throw Failures.notLeader(services.cluster().leader());
       }
       onPart(request);
-    } catch (StatusRuntimeException e) {
-      fail(e);
+    } catch (StatusRuntimeException | BusyException e) {
+      fail(Failures.of(e));
     }
     requestMore();
   }
@@ -129,8 +137,13 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
                     + " unfinished appends; finish some before starting another")
             .asRuntimeException();
       }
+      if (request.getOptions().getSerializedSize() > MAX_OPTIONS_BYTES) {
+        throw Failures.invalid(
+            "the options of an append may have at most "
+                + MAX_OPTIONS_BYTES
+                + " bytes; use a shorter stream name");
+      }
       append = new OpenAppend(services, request.getCorrelationId(), request.getOptions());
-      open.put(id, append);
     } else if (request.hasOptions()) {
       append.reject(Failures.invalid("only the first part of an append may contain options"));
     }
@@ -139,23 +152,19 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     if (openBytes + append.bytes() > services.limits().appendBytes()) {
       append.reject(Failures.appendTooLarge(services.limits().appendBytes()));
     }
-    reserve(append, previousBytes);
-    openBytes += append.bytes();
     if (request.getIsFinal()) {
       open.remove(id);
-      openBytes -= append.bytes();
+      append.finish();
       write(append);
-    }
-  }
-
-  /** Reserves memory for the newly received part of an append. */
-  private void reserve(OpenAppend append, long previousBytes) {
-    long additional = append.bytes() - previousBytes;
-    if (additional <= 0) {
-      reservation.release(-additional);
-    } else if (!reservation.tryReserve(additional)) {
-      reservation.release(previousBytes);
-      append.reject(Failures.busy("pending appends"));
+    } else {
+      openBytes += append.bytes();
+      open.put(id, append);
+      append.awaitParts(stalled -> fail(Failures.of(stalled)));
+      synchronized (lock) {
+        if (closed) {
+          close(); // Another thread closed the call before it could see this append.
+        }
+      }
     }
   }
 
@@ -189,17 +198,18 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       writing.add(append);
     }
     if (failure != null) {
+      append.memory.abandon();
       respond(append, null, failure);
       return;
     }
     var command =
         new EventCommand.Append(
             services.clock().currentTimeMillis(), List.of(append.toStreamAppend()), null);
-    try {
-      services.write(command).whenComplete((result, problem) -> respond(append, result, problem));
-    } catch (IllegalArgumentException e) {
-      respond(append, null, e);
-    }
+    append
+        .memory
+        .writeAfter(submitted, () -> services.write(command))
+        .whenComplete((result, problem) -> respond(append, result, problem));
+    submitted = append.memory.submitted();
   }
 
   /** Sends a timeout response for each append whose deadline has passed. */
@@ -218,7 +228,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
       if (!writing.remove(append)) {
         return; // a timeout response has already been sent
       }
-      reservation.release(append.bytes());
+
       if (fatalError != null) {
         fail(fatalError);
       } else if (!closed) {
@@ -269,6 +279,10 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   private void close() {
     closed = true;
     writing.cancelTimer();
-    reservation.releaseAll();
+    for (OpenAppend append : open.values()) {
+      append.finish();
+      append.memory.abandon();
+    }
+    open.clear();
   }
 }

@@ -75,15 +75,18 @@ final class Deletes {
       ExpectedRevision expected,
       StreamObserver<R> observer,
       LongFunction<R> response) {
-    Replies.inBackground(() -> {
-      try {
-        long position = softDelete(stream, expected);
-        observer.onNext(response.apply(position));
-        observer.onCompleted();
-      } catch (IOException | RuntimeException e) {
-        observer.onError(Failures.of(e));
-      }
-    });
+    Replies.inBackground(
+        () -> services.memory().deletion(4L * stream.length()),
+        observer::onError,
+        () -> {
+          try {
+            long position = softDelete(stream, expected);
+            observer.onNext(response.apply(position));
+            observer.onCompleted();
+          } catch (IOException | RuntimeException e) {
+            observer.onError(Failures.of(e));
+          }
+        });
   }
 
   private long softDelete(String stream, ExpectedRevision expected) throws IOException {

@@ -31,6 +31,7 @@ final class EventEncoder {
   private static final int WIRE_VARINT = 0;
   private static final int WIRE_BYTES = 2;
   private static final int ID_TEXT_LENGTH = 36;
+  private static final int MAX_IDLE_BYTES = 512;
 
   private final boolean structured;
   private String stream = "";
@@ -64,7 +65,7 @@ final class EventEncoder {
     int inner = 1 + varintBytes(position);
     inner += event == null ? 0 : fieldSize(eventBytes);
     inner += link == null ? 0 : fieldSize(linkBytes);
-    out.begin(fieldSize(inner));
+    out.begin(fieldSize(inner), insertedBytes(event) + insertedBytes(link));
     out.tag(1, WIRE_BYTES);
     out.varint(inner);
     if (event != null) {
@@ -79,6 +80,25 @@ final class EventEncoder {
     }
     out.tag(3, WIRE_VARINT);
     out.varint(position);
+  }
+
+  static int insertedBytes(@Nullable RecordedEvent event) {
+    return event == null
+        ? 0
+        : ReplyBuffer.insertedBytes(event.event().data())
+            + ReplyBuffer.insertedBytes(event.event().metadata());
+  }
+
+  /**
+   * Drops the encoded fields if their names are long, because an idle subscriber would keep them.
+   */
+  void trim() {
+    if (streamField.length + kindFields.length > MAX_IDLE_BYTES) {
+      stream = "";
+      type = "";
+      streamField = new byte[0];
+      kindFields = new byte[0];
+    }
   }
 
   /** Returns the size of a length-delimited field, including its tag and length prefix. */
@@ -113,10 +133,10 @@ final class EventEncoder {
     out.raw(createdField);
     out.tag(7, WIRE_BYTES);
     out.varint(event.event().metadata().length);
-    out.raw(event.event().metadata());
+    out.payload(event.event().metadata());
     out.tag(8, WIRE_BYTES);
     out.varint(event.event().data().length);
-    out.raw(event.event().data());
+    out.payload(event.event().data());
   }
 
   // ---- ids: a UUID message holds either the two halves (field 1) or a string (field 2)

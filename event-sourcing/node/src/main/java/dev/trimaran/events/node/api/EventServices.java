@@ -5,6 +5,7 @@ import dev.trimaran.base.port.Randomness;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventLimits;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.CallThreads;
 import dev.trimaran.events.node.model.ClusterView;
@@ -44,7 +45,8 @@ public record EventServices(
     Randomness randomness,
     EventLimits limits,
     CallThreads callers,
-    ApiConfig config) {
+    ApiConfig config,
+    CallMemory memory) {
 
   /**
    * Writes a command. As in KurrentDB, a stream that has metadata but no events satisfies the
@@ -98,13 +100,13 @@ public record EventServices(
   public List<ServerServiceDefinition> definitions(
       List<BindableService> extraServices, Supplier<Map<String, String>> statistics) {
     List<BindableService> all = new ArrayList<>();
-    var appends = new MemoryBudget(config.heldBytes());
-    all.add(new RecordsService(this, appends));
+
+    all.add(new RecordsService(this));
     all.add(new GossipService(this));
     all.add(new MonitoringService(this, statistics));
     all.addAll(extraServices);
     List<ServerServiceDefinition> definitions = new ArrayList<>();
-    definitions.add(new StreamsService(this, appends).definition());
+    definitions.add(new StreamsService(this).definition());
     all.forEach(service -> definitions.add(service.bindService()));
     definitions.add(new FeaturesService(config.version(), definitions).bindService());
     // Add this service after FeaturesService has been created, so that it is not advertised to

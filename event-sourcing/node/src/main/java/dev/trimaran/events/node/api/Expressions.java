@@ -38,4 +38,11 @@ final class Expressions {
           "the regular expression " + expression + " is invalid or unsupported: " + e.getMessage());
     }
   }
+
+  /** Estimates the heap that {@link #check} and its result need. */
+  static long heapBytes(String expression) {
+    return expression.isEmpty() || expression.length() > MAX_LENGTH
+        ? 0
+        : NameExpression.heapBytes(expression);
+  }
 }

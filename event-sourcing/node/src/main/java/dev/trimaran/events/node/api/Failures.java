@@ -2,10 +2,12 @@ package dev.trimaran.events.node.api;
 
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.events.node.budget.BusyException;
 import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.events.node.model.OlderMemberException;
+import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.raft.node.RaftException;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -27,6 +29,8 @@ public final class Failures {
 
   private static final String NOT_READY = "Server Is Not Ready";
 
+  private static final int MAX_TEXT_LENGTH = 8_192;
+
   private Failures() {}
 
   private static Metadata.Key<String> key(String name) {
@@ -39,9 +43,9 @@ public final class Failures {
     var metadata = new Metadata();
     metadata.put(EXCEPTION, kind);
     for (int i = 0; i < trailers.length; i += 2) {
-      metadata.put(key(trailers[i]), ascii(trailers[i + 1]));
+      metadata.put(key(trailers[i]), ascii(abbreviated(trailers[i + 1])));
     }
-    return status.withDescription(text).asRuntimeException(metadata);
+    return status.withDescription(abbreviated(text)).asRuntimeException(metadata);
   }
 
   /**
@@ -240,6 +244,7 @@ public final class Failures {
     return switch (rejection.reason()) {
       case NOT_LEADER -> notLeader(leader);
       case NOT_READY -> notReady(text);
+      case FULL -> Status.RESOURCE_EXHAUSTED.withDescription(text).asRuntimeException();
       case DOES_NOT_EXIST ->
           group(
               Status.NOT_FOUND,
@@ -288,19 +293,14 @@ public final class Failures {
     return "group " + key.name() + " on stream " + key.stream();
   }
 
-  /** Returns the error that reports that the memory for buffering client data is used up. */
-  static StatusRuntimeException busy(String purpose) {
-    return Status.UNAVAILABLE
-        .withDescription(
-            "Server Is Too Busy: this node is too busy because its memory for "
-                + purpose
-                + " is used up; try again in a moment or use another node")
-        .asRuntimeException();
+  /** A description can quote a request of any size, and gRPC copies it several times. */
+  private static String abbreviated(String text) {
+    return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
   }
 
   /** Returns the error for a malformed request. */
   public static StatusRuntimeException invalid(String text) {
-    return Status.INVALID_ARGUMENT.withDescription(text).asRuntimeException();
+    return Status.INVALID_ARGUMENT.withDescription(abbreviated(text)).asRuntimeException();
   }
 
   /** Converts an internal failure to a client error. */
@@ -309,6 +309,12 @@ public final class Failures {
       case StatusRuntimeException statusError -> statusError;
       case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
       case RaftException raft -> of(raft);
+      case BusyException busy ->
+          Status.UNAVAILABLE
+              .withDescription("Server Is Too Busy: " + busy.getMessage())
+              .asRuntimeException();
+      case StoreFullException full ->
+          Status.RESOURCE_EXHAUSTED.withDescription(full.getMessage()).asRuntimeException();
       case OlderMemberException older ->
           notReady(
               older.getMessage() + "; upgrade all members and make sure that they are running");

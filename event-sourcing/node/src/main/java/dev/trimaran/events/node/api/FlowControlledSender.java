@@ -1,11 +1,9 @@
 package dev.trimaran.events.node.api;
 
-import dev.trimaran.events.core.model.RecordedEvent;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -19,67 +17,29 @@ public final class FlowControlledSender<T> {
   private final ServerCallStreamObserver<T> observer;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
-  private final MemoryBudget budget;
-  private final MemoryBudget.Reservation reservation;
+  private volatile boolean closed;
+
+  /** Serializes the use of the observer, because any thread may end the call. */
+  private final ReentrantLock writing = new ReentrantLock();
 
   /** Creates a sender. gRPC requires this to happen before the service method returns. */
   public FlowControlledSender(ServerCallStreamObserver<T> observer) {
-    this(observer, new MemoryBudget(Long.MAX_VALUE / 2));
+    this(observer, () -> {}, () -> {});
   }
 
-  /**
-   * Creates a sender with a memory budget.
-   *
-   * @param budget the budget for events that have been read but not yet consumed by the client
-   */
-  FlowControlledSender(ServerCallStreamObserver<T> observer, MemoryBudget budget) {
+  FlowControlledSender(ServerCallStreamObserver<T> observer, Runnable onReady, Runnable onCancel) {
     this.observer = observer;
-    this.budget = budget;
-    this.reservation = budget.newReservation();
-    observer.setOnReadyHandler(this::signal);
-    observer.setOnCancelHandler(this::signal);
-    observer.setOnCloseHandler(reservation::releaseAll);
-  }
-
-  /** Waits until the client can accept more data, and returns the number of bytes to read next. */
-  int awaitNextPageSize(int defaultBytes) throws InterruptedException {
-    // Yield explicitly. Virtual threads are not preempted, and a read whose filter matches few
-    // events can run for a long time without blocking.
-    Thread.yield();
-    awaitConsumed();
-    return budget.pageSize(defaultBytes);
-  }
-
-  /** Waits until the client has consumed the pending messages, and releases their memory. */
-  void awaitConsumed() throws InterruptedException {
-    if (!observer.isReady()) {
-      awaitReady();
-    }
-    reservation.releaseAll();
-  }
-
-  /**
-   * Reserves memory for a page until the client has consumed it.
-   *
-   * @throws StatusRuntimeException if the budget is exhausted
-   */
-  void reserve(List<RecordedEvent> page) {
-    long bytes = 0;
-    for (RecordedEvent event : page) {
-      bytes += event.event().data().length + event.event().metadata().length;
-    }
-    if (!reservation.tryReserve(bytes)) {
-      throw Failures.busy("events waiting to be sent to readers");
-    }
-    if (isCancelled()) {
-      reservation.releaseAll();
-    }
+    observer.setOnReadyHandler(() -> {
+      onReady.run();
+      signal();
+    });
+    observer.setOnCancelHandler(() -> {
+      onCancel.run();
+      signal();
+    });
   }
 
   private void signal() {
-    if (isCancelled()) {
-      reservation.releaseAll();
-    }
     lock.lock();
     try {
       changed.signalAll();
@@ -94,13 +54,13 @@ public final class FlowControlledSender<T> {
    * @throws StatusRuntimeException if the client has canceled the call
    */
   public void send(T message) throws InterruptedException {
-    if (!observer.isReady()) {
-      awaitReady();
-    }
-    if (isCancelled()) {
-      throw Status.CANCELLED.withDescription("the client has disconnected").asRuntimeException();
-    }
-    observer.onNext(message);
+    awaitReady();
+    sendNow(message);
+  }
+
+  /** Sends a message without waiting, unless the call has ended. */
+  void sendNow(T message) {
+    ifOpen(() -> observer.onNext(message));
   }
 
   /** Returns whether a message can be sent without waiting. */
@@ -108,10 +68,20 @@ public final class FlowControlledSender<T> {
     return observer.isReady();
   }
 
-  private void awaitReady() throws InterruptedException {
+  /** Waits until the client can accept a message. Throws if the call has ended. */
+  void awaitReady() throws InterruptedException {
+    if (!observer.isReady()) {
+      awaitSignal();
+    }
+    if (isCancelled()) {
+      throw Status.CANCELLED.withDescription("the client has disconnected").asRuntimeException();
+    }
+  }
+
+  private void awaitSignal() throws InterruptedException {
     lock.lock();
     try {
-      while (!observer.isReady() && !observer.isCancelled()) {
+      while (!observer.isReady() && !isCancelled()) {
         changed.await();
       }
     } finally {
@@ -124,7 +94,7 @@ public final class FlowControlledSender<T> {
     lock.lock();
     try {
       long remaining = TimeUnit.NANOSECONDS.convert(time);
-      while (remaining > 0 && !observer.isCancelled()) {
+      while (remaining > 0 && !isCancelled()) {
         remaining = changed.awaitNanos(remaining);
       }
     } finally {
@@ -133,18 +103,33 @@ public final class FlowControlledSender<T> {
   }
 
   boolean isCancelled() {
-    return observer.isCancelled();
+    return closed || observer.isCancelled();
   }
 
   public void complete() {
-    if (!isCancelled()) {
-      observer.onCompleted();
-    }
+    close(observer::onCompleted);
   }
 
   public void fail(StatusRuntimeException failure) {
-    if (!isCancelled()) {
-      observer.onError(failure);
+    close(() -> observer.onError(failure));
+  }
+
+  private void close(Runnable end) {
+    ifOpen(() -> {
+      closed = true;
+      end.run();
+    });
+    signal();
+  }
+
+  private void ifOpen(Runnable action) {
+    writing.lock();
+    try {
+      if (!isCancelled()) {
+        action.run();
+      }
+    } finally {
+      writing.unlock();
     }
   }
 }

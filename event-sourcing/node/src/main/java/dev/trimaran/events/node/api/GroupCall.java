@@ -8,6 +8,8 @@ import dev.trimaran.events.core.group.NackAction;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.budget.BusyException;
+import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.group.GroupConnection;
 import dev.trimaran.events.node.group.GroupConsumer;
 import dev.trimaran.events.node.group.GroupException;
@@ -39,9 +41,19 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
    */
   private static final int MAX_REASON_LENGTH = 1_000;
 
+  private static final long ID_BYTES = 40;
+
+  /** An acknowledgment with up to this many IDs is accepted however little memory is free. */
+  private static final int MAX_FREE_IDS = 100;
+
   private final EventServices services;
   private final PersistentGroups groups;
   private final ServerCallStreamObserver<ReadResp> out;
+  private final MeteredSender<ReadResp> sender;
+
+  /** The memory of the consumer and of its queued acknowledgments. */
+  private final Claim memory;
+
   private final Identity identity;
   private final ReadPermission readPermission = ReadPermission.KEY.get();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -63,7 +75,8 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     this.out = out;
     this.identity = identity;
     out.disableAutoRequest();
-    out.setOnCancelHandler(this::onDisconnected);
+    this.memory = services.memory().subscribers().newClaim();
+    this.sender = new MeteredSender<>(out, services.memory(), this::onDisconnected);
     out.request(1);
   }
 
@@ -74,12 +87,12 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     try {
       switch (request.getContentCase()) {
         case OPTIONS -> options(request.getOptions());
-        case ACK -> connected().ack(ids(request.getAck().getIdsList()), this::requestNext);
+        case ACK -> ack(request.getAck().getIdsList());
         case NACK -> nack(request.getNack());
         case CONTENT_NOT_SET -> throw Failures.invalid("the message is empty");
       }
-    } catch (StatusRuntimeException e) {
-      reject(e);
+    } catch (StatusRuntimeException | BusyException e) {
+      reject(Failures.of(e));
     }
   }
 
@@ -120,11 +133,16 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     }
     // Connect on another thread, because connect() blocks while a newly elected leader is starting
     // its groups.
-    Replies.inBackground(() -> connect(buffer));
+    Replies.inBackground(
+        () -> services.memory().task(2L * key.id().length()), this::fail, () -> connect(buffer));
   }
 
   private void connect(int buffer) {
     try {
+      try (Claim admitted =
+          services.memory().subscriber(groups.consumerBytes(key) + 2L * key.id().length())) {
+        memory.add(admitted.bytes());
+      }
       connection = groups.connect(key, buffer, this);
       if (closed.get()) {
         onDisconnected();
@@ -133,6 +151,8 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
       }
     } catch (GroupException e) {
       fail(Failures.of(e, services.cluster().leader()));
+    } catch (BusyException e) {
+      fail(Failures.of(e));
     }
   }
 
@@ -148,7 +168,25 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
     if (reason.length() > MAX_REASON_LENGTH) {
       reason = reason.substring(0, MAX_REASON_LENGTH);
     }
-    connected().nack(ids(nack.getIdsList()), action, reason, this::requestNext);
+    Runnable done = enqueue(nack.getIdsCount());
+    connected().nack(ids(nack.getIdsList()), action, reason, done);
+  }
+
+  private void ack(List<UUID> ids) {
+    Runnable done = enqueue(ids.size());
+    connected().ack(ids(ids), done);
+  }
+
+  /** Reserves memory for an acknowledgment, and returns what to run when it has been processed. */
+  private Runnable enqueue(int ids) {
+    if (ids <= MAX_FREE_IDS) {
+      return this::requestNext;
+    }
+    memory.reserve(ids * ID_BYTES);
+    return () -> {
+      memory.release(ids * ID_BYTES);
+      requestNext();
+    };
   }
 
   private GroupConnection connected() {
@@ -184,12 +222,14 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
   private void complete() {
     if (closed.compareAndSet(false, true)) {
-      out.onCompleted();
+      memory.close();
+      sender.complete();
     }
   }
 
   private void onDisconnected() {
     closed.set(true);
+    memory.close();
     GroupConnection connected = connection;
     if (connected != null) {
       connected.disconnect(() -> {});
@@ -205,7 +245,7 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
 
   @Override
   public void accepted() {
-    send(
+    sender.confirm(
         ReadResp.newBuilder()
             .setSubscriptionConfirmation(
                 ReadResp.SubscriptionConfirmation.newBuilder().setSubscriptionId(key.id()))
@@ -213,17 +253,30 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   }
 
   @Override
-  public void event(GroupEvent event, int retries) {
-    if (closed.get()) {
-      return;
-    }
-    try {
-      GroupEvent visible = isReadable(event) ? event : event.unresolved();
-      send(GroupMessages.event(visible, retries, structured));
-    } catch (IOException e) {
-      fail(Failures.of(e));
-      onDisconnected(); // otherwise the group would keep holding messages for this consumer
-    }
+  public boolean tryEvent(GroupEvent event, int retries) throws IOException {
+    ReadResp response = response(event, retries);
+    return sender.trySend(response, response.getSerializedSize());
+  }
+
+  @Override
+  public void awaitReady() throws InterruptedException {
+    sender.awaitReady();
+  }
+
+  @Override
+  public void event(GroupEvent event, int retries, Runnable onSending)
+      throws IOException, InterruptedException {
+    ReadResp response = response(event, retries);
+    sender.send(response, response.getSerializedSize(), onSending);
+  }
+
+  @Override
+  public void failed(Exception failure) {
+    fail(Failures.of(failure));
+  }
+
+  private ReadResp response(GroupEvent event, int retries) throws IOException {
+    return GroupMessages.event(isReadable(event) ? event : event.unresolved(), retries, structured);
   }
 
   /**
@@ -239,14 +292,6 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
         || readPermission.allows(target.stream());
   }
 
-  private void send(ReadResp response) {
-    try {
-      out.onNext(response);
-    } catch (IllegalStateException e) {
-      onDisconnected(); // the access interceptor closed the call concurrently
-    }
-  }
-
   @Override
   public void ended(CloseReason end) {
     fail(
@@ -258,9 +303,9 @@ final class GroupCall implements StreamObserver<ReadReq>, GroupConsumer {
   }
 
   private void fail(StatusRuntimeException failure) {
-    if (closed.compareAndSet(false, true) && !out.isCancelled()) {
+    if (closed.compareAndSet(false, true)) {
       try {
-        out.onError(failure);
+        sender.fail(failure);
       } catch (IllegalStateException e) {
         onDisconnected();
       }

@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.api;
 
+import com.google.protobuf.Message;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.CreateResp;
 import dev.trimaran.events.client.persistent.DeleteReq;
@@ -20,6 +21,8 @@ import dev.trimaran.events.client.persistent.UpdateResp;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.budget.CallMemory;
+import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.group.GroupConsumer;
 import dev.trimaran.events.node.group.GroupDefinition;
 import dev.trimaran.events.node.group.GroupException;
@@ -27,6 +30,7 @@ import dev.trimaran.events.node.group.GroupInfo;
 import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.Caller;
+import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -36,10 +40,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The persistent subscriptions service. Only the leader serves its calls. */
 final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscriptionsImplBase {
+
+  /** An update is parsed a second time, and a short prefix becomes an object. */
+  private static final long REQUEST_COPIES = 24;
 
   private final EventServices services;
   private final PersistentGroups groups;
@@ -59,35 +68,50 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
             TimeoutException;
   }
 
-  private <R> void respond(StreamObserver<R> observer, Work<R> work) {
-    Replies.inBackground(() -> {
-      R result;
-      try {
-        result = work.run();
-      } catch (GroupException e) {
-        observer.onError(Failures.of(e, services.cluster().leader()));
-        return;
-      } catch (ExecutionException e) {
-        observer.onError(Failures.of(e.getCause() == null ? e : e.getCause()));
-        return;
-      } catch (TimeoutException e) {
-        observer.onError(
-            Failures.notReady(
-                "the group did not respond in time, possibly because the leader changed; try"
-                    + " again"));
-        return;
-      } catch (InterruptedException | IOException | RuntimeException e) {
-        observer.onError(Failures.of(e));
-        return;
-      }
-      observer.onNext(result);
-      observer.onCompleted();
-    });
+  private <R extends Message> void respond(
+      Message request, StreamObserver<R> observer, Work<R> work) {
+    respond(request, observer, () -> 0, work);
+  }
+
+  private <R extends Message> void respond(
+      Message request, StreamObserver<R> observer, LongSupplier resultBytes, Work<R> work) {
+    CallMemory memory = services.memory();
+    long bytes = REQUEST_COPIES * request.getSerializedSize();
+    boolean deletes = request instanceof DeleteReq || request instanceof TruncateParkedReq;
+    Replies.inBackground(
+        () -> deletes ? memory.deletion(bytes) : memory.task(bytes),
+        observer::onError,
+        () -> {
+          R result;
+          try (Claim claim = memory.pages().newClaim()) {
+            claim.await(resultBytes.getAsLong(), Context.current()::isCancelled);
+            result = work.run();
+            memory.awaitReply(result.getSerializedSize());
+          } catch (GroupException e) {
+            observer.onError(Failures.of(e, services.cluster().leader()));
+            return;
+          } catch (ExecutionException e) {
+            observer.onError(Failures.of(e.getCause() == null ? e : e.getCause()));
+            return;
+          } catch (TimeoutException e) {
+            observer.onError(
+                Failures.notReady(
+                    "the group did not respond in time, possibly because the leader changed; try"
+                        + " again"));
+            return;
+          } catch (InterruptedException | IOException | RuntimeException e) {
+            observer.onError(Failures.of(e));
+            return;
+          }
+          observer.onNext(result);
+          observer.onCompleted();
+        });
   }
 
   @Override
   public void create(CreateReq request, StreamObserver<CreateResp> observer) {
     respond(
+        request,
         observer,
         () -> {
           groups.create(definition(request.getOptions()));
@@ -98,6 +122,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   @Override
   public void update(UpdateReq request, StreamObserver<UpdateResp> observer) {
     respond(
+        request,
         observer,
         () -> {
           CreateReq.Options options = GroupOptions.asCreation(request.getOptions());
@@ -113,7 +138,12 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   private GroupDefinition definition(CreateReq.Options options) throws GroupException {
     // Until the groups are ready, this node may not know the true end of the log.
     groups.awaitReady();
-    GroupDefinition definition = GroupOptions.definition(options, services.limits(), this::end);
+    var filter = options.getAll().getFilter();
+    var expression = filter.hasEventType() ? filter.getEventType() : filter.getStreamIdentifier();
+    GroupDefinition definition;
+    try (Claim ignored = services.memory().task(Expressions.heapBytes(expression.getRegex()))) {
+      definition = GroupOptions.definition(options, services.limits(), this::end);
+    }
     var streams = new ReadableStreams(services);
     long start = definition.settings().start();
     if (definition.key().readsAll()) {
@@ -125,9 +155,12 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   }
 
   /** Responds to a query about groups, after confirming that this node is still the leader. */
-  private <R> void report(StreamObserver<R> observer, Work<R> work) {
+  private <R extends Message> void report(
+      Message request, StreamObserver<R> observer, Predicate<GroupKey> selection, Work<R> work) {
     respond(
+        request,
         observer,
+        () -> groups.infoBytes(selection),
         () -> {
           try {
             if (services.cluster().isLeader()) {
@@ -140,7 +173,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
             throw switch (e.reason()) {
               case NOT_LEADER -> Failures.groupsUnknown(reason, services.cluster().leader());
               case NOT_READY -> Failures.groupsUnknown(reason, null);
-              case DOES_NOT_EXIST, EXISTS, FAILED -> Failures.of(e, null);
+              case DOES_NOT_EXIST, EXISTS, FULL, FAILED -> Failures.of(e, null);
             };
           } catch (ExecutionException | TimeoutException e) {
             throw Failures.groupsUnknown(
@@ -172,6 +205,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   public void delete(DeleteReq request, StreamObserver<DeleteResp> observer) {
     DeleteReq.Options options = request.getOptions();
     respond(
+        request,
         observer,
         () -> {
           groups.delete(
@@ -192,7 +226,9 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   public void getInfo(GetInfoReq request, StreamObserver<GetInfoResp> observer) {
     GetInfoReq.Options options = request.getOptions();
     report(
+        request,
         observer,
+        group -> group.name().equals(options.getGroupName()),
         () -> {
           GroupKey key =
               key(options.hasAll(), options.getStreamIdentifier(), options.getGroupName());
@@ -211,6 +247,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   public void replayParked(ReplayParkedReq request, StreamObserver<ReplayParkedResp> observer) {
     ReplayParkedReq.Options options = request.getOptions();
     respond(
+        request,
         observer,
         () -> {
           GroupKey key =
@@ -225,6 +262,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
       TruncateParkedReq request, StreamObserver<TruncateParkedResp> observer) {
     TruncateParkedReq.Options options = request.getOptions();
     respond(
+        request,
         observer,
         () -> {
           GroupKey key =
@@ -238,7 +276,9 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   public void list(ListReq request, StreamObserver<ListResp> observer) {
     ListReq.Options options = request.getOptions();
     report(
+        request,
         observer,
+        group -> true,
         () -> {
           var response = ListResp.newBuilder();
           String stream = stream(options);
@@ -269,6 +309,7 @@ final class GroupsService extends PersistentSubscriptionsGrpc.PersistentSubscrip
   @Override
   public void restartSubsystem(Empty request, StreamObserver<Empty> observer) {
     respond(
+        request,
         observer,
         () -> {
           groups.restart();

@@ -4,10 +4,14 @@ import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.BatchAppendReq;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.node.budget.BusyException;
+import dev.trimaran.events.node.budget.Claim;
+import dev.trimaran.events.node.budget.PendingAppend;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class OpenAppend {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final int OBJECT_BYTES = 1 << 10;
 
   private final EventServices services;
 
@@ -27,27 +32,39 @@ final class OpenAppend {
   /** The client's options, some of which are echoed in the response. */
   final BatchAppendReq.Options options;
 
+  /** The memory of the events. */
+  final PendingAppend memory;
+
   private final long deadlineNanos;
   private final EventBatch batch;
   private String stream = "";
   private ExpectedRevision expected = ExpectedRevision.ANY;
   private @Nullable StatusRuntimeException failure;
 
+  /** The memory of the options and the error, while a rejected append awaits its final part. */
+  private volatile @Nullable Claim remains;
+
   /** Creates the append. Must be called in the gRPC context of the call. */
   OpenAppend(EventServices services, UUID correlation, BatchAppendReq.Options options) {
     this.services = services;
-    this.correlation = correlation;
+    // Unknown fields would be retained and echoed, whatever their size.
+    this.correlation =
+        correlation.hasString()
+            ? UUID.newBuilder().setString(correlation.getString()).build()
+            : Ids.write(Ids.read(correlation), true);
     this.options = options;
     this.deadlineNanos = services.clock().nanoTime() + timeout(services, options).toNanos();
-    this.batch = new EventBatch(services.limits());
+    this.memory = services.memory().newAppend();
+    this.batch = new EventBatch(services.limits(), memory);
     try {
       stream = ProposedMessages.stream(options.getStreamIdentifier(), services.limits());
       checkPermission(stream);
+      memory.reserve(ownBytes(), stream.length());
       expected =
           Revisions.expected(
               options.getExpectedStreamPositionCase().getNumber(), options.getStreamPosition());
-    } catch (StatusRuntimeException e) {
-      failure = e;
+    } catch (StatusRuntimeException | BusyException e) {
+      reject(Failures.of(e));
     }
   }
 
@@ -97,16 +114,36 @@ final class OpenAppend {
     try {
       for (BatchAppendReq.ProposedMessage message : part.getProposedMessagesList()) {
         batch.add(
-            ProposedMessages.event(
-                message.getId(),
-                message.getMetadataMap(),
-                message.getCustomMetadata(),
-                message.getData(),
-                services.limits()));
+            message.getId(),
+            message.getMetadataMap(),
+            message.getCustomMetadata(),
+            message.getData());
       }
-    } catch (StatusRuntimeException e) {
-      failure = e;
-      batch.clear();
+    } catch (StatusRuntimeException | BusyException e) {
+      reject(Failures.of(e));
+    }
+  }
+
+  /**
+   * Records that the client has yet to send the final part.
+   *
+   * @throws BusyException if there is no memory even to keep a rejection until then
+   */
+  void awaitParts(Consumer<BusyException> evict) {
+    if (failure == null) {
+      memory.awaitClient(evict);
+    } else if (remains == null) {
+      Claim claim = services.memory().subscriber(ownBytes());
+      claim.awaitClient(evict);
+      remains = claim;
+    }
+  }
+
+  /** Records that no further part will arrive. */
+  void finish() {
+    Claim claim = remains;
+    if (claim != null) {
+      claim.close();
     }
   }
 
@@ -114,6 +151,7 @@ final class OpenAppend {
   void reject(StatusRuntimeException reason) {
     failure = reason;
     batch.clear();
+    memory.abandon();
   }
 
   /** Returns the error with which this append was rejected, or null if it has not been rejected. */
@@ -124,6 +162,11 @@ final class OpenAppend {
   /** Returns the estimated size of the buffered events in bytes. */
   long bytes() {
     return batch.bytes();
+  }
+
+  /** Returns the heap that the append occupies without its events. */
+  private long ownBytes() {
+    return OBJECT_BYTES + 3L * options.getSerializedSize();
   }
 
   /** Returns the deadline on the node's monotonic clock. */

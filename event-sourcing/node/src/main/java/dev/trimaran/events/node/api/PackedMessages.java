@@ -3,10 +3,12 @@ package dev.trimaran.events.node.api;
 import io.grpc.Drainable;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * One or more response messages in wire format. Normally, gRPC frames each message separately and
@@ -16,8 +18,20 @@ import java.io.OutputStream;
  * framed.
  *
  * @param bytes the backing array, which can be reused after the messages have been sent
+ * @param inserts large arrays that belong between the bytes, in ascending order of their offsets
  */
-record PackedMessages(byte[] bytes, int from, int to) {
+record PackedMessages(byte[] bytes, int from, int to, List<Insert> inserts) {
+
+  /** An array that is sent before the byte at an offset, without being copied on the heap. */
+  record Insert(int offset, byte[] content) {}
+
+  int size() {
+    int size = to - from;
+    for (Insert insert : inserts) {
+      size += insert.content.length;
+    }
+    return size;
+  }
 
   /** The length of each message's gRPC frame prefix: a compression flag (u8) and a length (u32). */
   static final int FRAME_PREFIX_BYTES = 5;
@@ -38,18 +52,45 @@ record PackedMessages(byte[] bytes, int from, int to) {
   }
 
   /** An input stream that copies the bytes directly to the transport's buffer. */
-  private static final class Content extends ByteArrayInputStream
-      implements KnownLength, Drainable {
+  private static final class Content extends InputStream implements KnownLength, Drainable {
+    private final List<ByteBuffer> parts = new ArrayList<>(1);
 
     Content(PackedMessages pack) {
-      super(pack.bytes, pack.from, pack.to - pack.from);
+      int at = pack.from;
+      for (Insert insert : pack.inserts) {
+        parts.add(ByteBuffer.wrap(pack.bytes, at, insert.offset - at));
+        parts.add(ByteBuffer.wrap(insert.content));
+        at = insert.offset;
+      }
+      parts.add(ByteBuffer.wrap(pack.bytes, at, pack.to - at));
+    }
+
+    @Override
+    public int available() {
+      int length = 0;
+      for (ByteBuffer part : parts) {
+        length += part.remaining();
+      }
+      return length;
+    }
+
+    @Override
+    public int read() {
+      for (ByteBuffer part : parts) {
+        if (part.hasRemaining()) {
+          return Byte.toUnsignedInt(part.get());
+        }
+      }
+      return -1;
     }
 
     @Override
     public int drainTo(OutputStream target) throws IOException {
-      int length = count - pos;
-      target.write(buf, pos, length);
-      pos = count;
+      int length = available();
+      for (ByteBuffer part : parts) {
+        target.write(part.array(), part.position(), part.remaining());
+      }
+      parts.clear();
       return length;
     }
   }

@@ -3,6 +3,7 @@ package dev.trimaran.events.node.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Value;
+import dev.trimaran.events.client.records.AppendRecord;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -24,7 +25,49 @@ final class PropertyDocument {
   /** The magnitude up to which a double represents every integer exactly. */
   private static final double MAX_EXACT_INTEGER = 0x1p53;
 
+  private static final int NODE_BYTES = 160;
+
+  /** A character is in Jackson's buffer, in a string builder, in a string and in the result. */
+  private static final int ASCII_BYTES = 5;
+
   private PropertyDocument() {}
+
+  /** Estimates the heap that is needed to serialize the properties and the schema of a record. */
+  static long workBytes(AppendRecord record) {
+    return workBytes(record.getPropertiesMap())
+        + workBytes(record.getSchema().getName())
+        + workBytes(record.getSchema().getId());
+  }
+
+  private static long workBytes(Map<String, Value> fields) {
+    long bytes = 0;
+    for (Map.Entry<String, Value> field : fields.entrySet()) {
+      bytes += workBytes(field.getKey()) + workBytes(field.getValue());
+    }
+    return bytes;
+  }
+
+  private static long workBytes(Value value) {
+    long bytes =
+        NODE_BYTES
+            + workBytes(value.getStringValue())
+            + workBytes(value.getStructValue().getFieldsMap());
+    for (Value item : value.getListValue().getValuesList()) {
+      bytes += workBytes(item);
+    }
+    return bytes;
+  }
+
+  private static long workBytes(String text) {
+    long length = 0;
+    boolean isAscii = true;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      length += c < ' ' ? 6 : c == '"' || c == '\\' ? 2 : 1; // the length of its escape sequence
+      isAscii &= c < 0x80;
+    }
+    return length * (isAscii ? ASCII_BYTES : 2 * ASCII_BYTES);
+  }
 
   /** Returns the properties as JSON, or an empty array if there are none. */
   static byte[] of(Map<String, Value> properties) {

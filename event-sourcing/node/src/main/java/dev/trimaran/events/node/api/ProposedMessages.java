@@ -18,6 +18,7 @@ final class ProposedMessages {
 
   private static final String TYPE = "type";
   private static final String CONTENT_TYPE = "content-type";
+  private static final byte[] NO_BYTES = {};
 
   private ProposedMessages() {}
 
@@ -43,26 +44,18 @@ final class ProposedMessages {
     return name.toStringUtf8();
   }
 
-  static ProposedEvent event(
-      UUID id,
-      Map<String, String> metadata,
-      ByteString customMetadata,
-      ByteString data,
-      EventLimits limits) {
+  /** Checks an event with this many bytes of data and metadata, and returns it without them. */
+  static ProposedEvent header(
+      UUID id, Map<String, String> metadata, int bytes, EventLimits limits) {
     String type = required(metadata, TYPE);
     String contentType = required(metadata, CONTENT_TYPE);
     EventId eventId = Ids.read(id);
-    int bytes = data.size() + customMetadata.size();
+
     if (bytes < 0 || bytes > limits.eventBytes()) {
       throw Failures.eventTooLarge(Ids.text(eventId), bytes, limits.eventBytes());
     }
     return new ProposedEvent(
-        eventId,
-        type,
-        ContentType.of(contentType),
-        data.toByteArray(),
-        customMetadata.toByteArray(),
-        List.of());
+        eventId, type, ContentType.of(contentType), NO_BYTES, NO_BYTES, List.of());
   }
 
   private static String required(Map<String, String> metadata, String property) {

@@ -85,10 +85,10 @@ final class ProposedRecords {
   }
 
   /**
-   * Converts a record to an event. A record without an id is assigned a random id. A retry of such
-   * a record cannot be recognized as a duplicate.
+   * Converts a record to an event without its data. A record without an id is assigned a random id.
+   * A retry of such a record cannot be recognized as a duplicate.
    */
-  static ProposedEvent event(
+  static ProposedEvent header(
       String stream, AppendRecord record, EventLimits limits, Randomness randomness) {
     SchemaInfo schema = record.getSchema();
     if (schema.getName().isEmpty()) {
@@ -111,8 +111,7 @@ final class ProposedRecords {
     if (bytes < 0 || bytes > limits.eventBytes()) {
       throw RecordFailures.recordTooLarge(stream, Ids.text(id), bytes, limits.eventBytes());
     }
-    return new ProposedEvent(
-        id, schema.getName(), contentType, record.getData().toByteArray(), metadata, List.of());
+    return new ProposedEvent(id, schema.getName(), contentType, new byte[0], metadata, List.of());
   }
 
   private static Map<String, Value> properties(AppendRecord record) {

@@ -5,8 +5,10 @@ import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.core.filter.EventFilter;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
+import dev.trimaran.events.node.model.ReadMeter;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -26,22 +28,29 @@ final class ReadCall implements ReadThreads.ReadTask {
 
   private static final int MAX_INLINE_BYTES = 64 << 10;
 
+  /** The heap that an inline read may use. Only one runs at a time, so it is not counted. */
+  private static final int MAX_INLINE_HEAP_BYTES = 512 << 10;
+
   private final EventServices services;
   private final ReadOptions options;
-  private final FlowControlledSender<PackedMessages> out;
+  private final MeteredSender<PackedMessages> out;
   private final ReadableStreams streams;
   private final boolean linearizable;
+  private final Claim own;
 
   /**
    * Creates the handler. Must be called in the gRPC context of the call.
    *
    * @param linearizable whether the read must see all committed events
+   * @param own the memory of the thread and the options, which is released when the read ends
    */
   ReadCall(
       EventServices services,
       ReadOptions options,
-      FlowControlledSender<PackedMessages> out,
-      boolean linearizable) {
+      MeteredSender<PackedMessages> out,
+      boolean linearizable,
+      Claim own) {
+    this.own = own;
     this.services = services;
     this.options = options;
     this.out = out;
@@ -65,7 +74,9 @@ final class ReadCall implements ReadThreads.ReadTask {
             .reached()
             .get(services.config().writeTimeout().toMillis(), TimeUnit.MILLISECONDS);
       }
-      return serveAll();
+      try (var replies = new ReadReplies(services, options, out)) {
+        return serveAll(replies);
+      }
     });
   }
 
@@ -85,25 +96,36 @@ final class ReadCall implements ReadThreads.ReadTask {
             && options.count() <= MAX_INLINE_EVENTS
             && services.config().packMark().isEnabled()
             && out.isReady();
-    return small
-        && serve(() -> {
-          var replies = new ReadReplies(services, options, out, Integer.MAX_VALUE);
-          var stream = new StreamRead(streams, options, replies);
-          StreamPage page = stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES);
-          if (!stream.isLast(page)) {
-            return false;
-          }
-          stream.send(page);
-          replies.send();
-          out.complete();
-          return true;
-        });
+    return small && serve(this::serveInline);
+  }
+
+  private boolean serveInline() throws IOException, InterruptedException {
+    var replies = new ReadReplies(services, options, out, Integer.MAX_VALUE);
+    var stream = new StreamRead(streams, options, replies);
+    StreamPage page;
+    try (var ignored = ReadMeter.bind(MAX_INLINE_HEAP_BYTES, more -> false)) {
+      page = stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES);
+    } catch (ReadMeter.Exhausted e) {
+      return false;
+    }
+    if (!stream.isLast(page)
+        || page.events().stream().anyMatch(event -> EventEncoder.insertedBytes(event) > 0)) {
+      return false;
+    }
+    stream.send(page);
+    if (!replies.trySend()) {
+      return false;
+    }
+    out.complete();
+    return true;
   }
 
   /** Runs a step and returns whether the call is finished. A failure closes the call. */
   private boolean serve(Step step) {
     try {
-      return step.serve();
+      if (!step.serve()) {
+        return false;
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       out.fail(Status.UNAVAILABLE.withDescription("the node is stopping").asRuntimeException());
@@ -120,11 +142,11 @@ final class ReadCall implements ReadThreads.ReadTask {
     } catch (RuntimeException e) {
       out.fail(Failures.of(e));
     }
+    own.close();
     return true;
   }
 
-  private boolean serveAll() throws IOException, InterruptedException {
-    var replies = new ReadReplies(services, options, out);
+  private boolean serveAll(ReadReplies replies) throws IOException, InterruptedException {
     if (options.subscription()) {
       new SubscriptionCall(services, options, out, replies).run();
       return true;
@@ -144,11 +166,11 @@ final class ReadCall implements ReadThreads.ReadTask {
     ApiConfig config = services.config();
     boolean last;
     do {
-      StreamPage page = stream.read(config.pageEvents(), out.awaitNextPageSize(config.pageBytes()));
-      out.reserve(page.events());
+      StreamPage page =
+          replies.nextPage(bytes -> stream.read(config.pageEvents(), bytes), StreamPage::events);
       last = stream.isLast(page);
       stream.send(page);
-      replies.send();
+      replies.endPage();
     } while (!last);
   }
 
@@ -163,16 +185,17 @@ final class ReadCall implements ReadThreads.ReadTask {
     boolean end = forwards ? from == Long.MAX_VALUE : from < 0;
     while (!end && remaining > 0) {
       int max = (int) Math.min(remaining, services.config().pageEvents());
-      int bytes = out.awaitNextPageSize(services.config().pageBytes());
+      long start = from;
       EventReader.AllPage page =
-          streams.all(options.filter(), from, options.direction(), max, bytes);
-      out.reserve(page.events());
+          replies.nextPage(
+              bytes -> streams.all(options.filter(), start, options.direction(), max, bytes),
+              EventReader.AllPage::events);
       for (RecordedEvent event : page.events()) {
         if (remaining > 0 && filter.matches(event) && replies.event(event)) {
           remaining--;
         }
       }
-      replies.send();
+      replies.endPage();
       from = page.next();
       end = page.end();
     }

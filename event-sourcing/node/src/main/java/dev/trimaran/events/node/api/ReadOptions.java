@@ -2,6 +2,7 @@ package dev.trimaran.events.node.api;
 
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.core.filter.EventFilter;
+import dev.trimaran.events.core.group.EventSizes;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.model.IndexedName;
@@ -41,6 +42,16 @@ record ReadOptions(
 
   boolean readsAll() {
     return stream.isEmpty();
+  }
+
+  /** Estimates the heap for the options of a request, without compiling its filter. */
+  static long heapBytes(ReadReq request) {
+    ReadReq.Options options = request.getOptions();
+    ReadReq.Options.FilterOptions filter = options.getFilter();
+    var expression = filter.hasEventType() ? filter.getEventType() : filter.getStreamIdentifier();
+    return 2L * options.getStream().getStreamIdentifier().getStreamName().size()
+        + EventSizes.ofStrings(expression.getPrefixList())
+        + Expressions.heapBytes(expression.getRegex());
   }
 
   static ReadOptions of(ReadReq request, EventLimits limits) {

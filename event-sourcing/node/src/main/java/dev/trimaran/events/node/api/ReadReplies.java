@@ -1,13 +1,17 @@
 package dev.trimaran.events.node.api;
 
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.events.core.group.EventSizes;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.LinkTarget;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * that event. Create the instance in the gRPC context of the call, and call {@link #send} after
  * adding the last message.
  */
-final class ReadReplies {
+final class ReadReplies implements AutoCloseable {
 
   /**
    * The buffer size that triggers a send. It is small so that a slow reader holds little memory.
@@ -30,13 +34,15 @@ final class ReadReplies {
   private final LinkReader links;
   private final int flushBytes;
   private final boolean resolve;
-  private final FlowControlledSender<PackedMessages> out;
+  private final MeteredSender<PackedMessages> out;
   private final EventEncoder encoder;
   private final ReplyBuffer buffer;
+  private final int pageBytes;
+  private final Claim page;
+  private final Claim linked;
   private final ReadPermission readPermission = ReadPermission.KEY.get();
 
-  ReadReplies(
-      EventServices services, ReadOptions options, FlowControlledSender<PackedMessages> out) {
+  ReadReplies(EventServices services, ReadOptions options, MeteredSender<PackedMessages> out) {
     this(services, options, out, FLUSH_BYTES);
   }
 
@@ -48,7 +54,7 @@ final class ReadReplies {
   ReadReplies(
       EventServices services,
       ReadOptions options,
-      FlowControlledSender<PackedMessages> out,
+      MeteredSender<PackedMessages> out,
       int flushBytes) {
     this.flushBytes = flushBytes;
     this.reader = services.reader();
@@ -56,7 +62,29 @@ final class ReadReplies {
     this.buffer = new ReplyBuffer(services.config().packMark());
     this.resolve = options.resolveLinks();
     this.out = out;
+    this.pageBytes = services.config().pageBytes();
+    this.page = services.memory().pages().newClaim();
+    this.linked = services.memory().targets().newClaim();
     this.encoder = new EventEncoder(options.structured());
+  }
+
+  /** Reads a page when the client is ready for it, and counts the page until {@link #endPage}. */
+  <P> P nextPage(Claim.Read<P> read, Function<P, List<RecordedEvent>> events)
+      throws IOException, InterruptedException {
+    // Yield explicitly. Virtual threads are not preempted, and a read whose filter matches few
+    // events can run for a long time without blocking.
+    Thread.yield();
+    out.awaitReady();
+    return page.read(
+        pageBytes, read, found -> EventSizes.of(events.apply(found)), out::isCancelled);
+  }
+
+  /** Sends all messages that were added, and releases the page. */
+  void endPage() throws InterruptedException {
+    send();
+    buffer.trim();
+    encoder.trim();
+    page.set(0);
   }
 
   /** Reserves buffer space for the given events, to avoid repeated resizing. */
@@ -79,11 +107,15 @@ final class ReadReplies {
       return false;
     }
     if (resolve && event.type().equals(LinkReader.Link.TYPE)) {
+      out.awaitReady(page); // A stalled client must not hold a target.
       encoder.write(target(event), event, buffer);
     } else {
       encoder.write(event, null, buffer);
     }
     sendWhenFull();
+    if (resolve) {
+      linked.set(0);
+    }
     return true;
   }
 
@@ -94,25 +126,50 @@ final class ReadReplies {
 
   /** Sends all messages that were added. */
   void send() throws InterruptedException {
+    if (buffer.isEmpty()) {
+      return;
+    }
+    page.add(buffer.capacity());
     int sent = 0;
-    while (sent < buffer.size() && !buffer.isEmpty()) {
+    while (sent < buffer.size()) {
       PackedMessages pack = buffer.pack(sent);
-      out.send(pack);
+      out.awaitReady(linked.bytes() > page.bytes() ? linked : page);
+      out.send(pack, pack.size());
       sent = pack.to();
     }
+    page.release(buffer.capacity());
     buffer.clear();
   }
 
+  /** Sends all messages as one pack, unless that would have to wait. */
+  boolean trySend() {
+    PackedMessages pack = buffer.pack(0);
+    return buffer.isEmpty() || out.trySend(pack, pack.size());
+  }
+
+  @Override
+  public void close() {
+    page.close();
+    linked.close();
+  }
+
   private void sendWhenFull() throws InterruptedException {
-    if (buffer.size() >= flushBytes) {
+    if (buffer.size() >= flushBytes || buffer.hasInserts()) {
       send();
     }
   }
 
-  private @Nullable RecordedEvent target(RecordedEvent link) throws IOException {
+  private @Nullable RecordedEvent target(RecordedEvent link)
+      throws IOException, InterruptedException {
     LinkTarget target = LinkTarget.parse(link.event().data());
     return target != null && readPermission.allows(target.stream())
-        ? target.read(reader, links)
+        ? linked
+            .read(
+                pageBytes,
+                ignored -> Optional.ofNullable(target.read(reader, links)),
+                found -> EventSizes.of(found.orElse(null)),
+                out::isCancelled)
+            .orElse(null)
         : null;
   }
 }

@@ -1,8 +1,13 @@
 package dev.trimaran.events.node.api;
 
+import com.google.protobuf.ByteString;
+import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.events.client.records.AppendRecord;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.model.ProposedEvent;
+import dev.trimaran.events.node.budget.Claim;
+import dev.trimaran.events.node.budget.PendingAppend;
+import java.util.List;
 
 /**
  * Converts the records of an append (version 2 of KurrentDB's protocol) to events, and enforces the
@@ -10,22 +15,55 @@ import dev.trimaran.events.core.model.ProposedEvent;
  */
 final class RecordBatch {
 
+  private static final int STREAM_BYTES = 32;
+
   private final EventServices services;
+  private final PendingAppend memory;
+  private long replyBytes;
   private long bytes;
   private int events;
 
-  RecordBatch(EventServices services) {
+  RecordBatch(EventServices services, PendingAppend memory) {
     this.services = services;
+    this.memory = memory;
+  }
+
+  /** Reserves memory for a write or a check, and for its part of the result. */
+  void addStream(String stream) {
+    long nameBytes = STREAM_BYTES + 3L * stream.length();
+    memory.reserve(2 * PendingAppend.itemBytes(nameBytes), nameBytes);
+    replyBytes += nameBytes;
+  }
+
+  /** Reserves a send buffer for the response, which repeats the names of the streams. */
+  void reserveReply() {
+    services.memory().reserveReply(replyBytes);
   }
 
   ProposedEvent event(String stream, AppendRecord record) {
     EventLimits limits = services.limits();
-    ProposedEvent event = ProposedRecords.event(stream, record, limits, services.randomness());
-    bytes += EventBatch.bytes(event) + 3L * stream.length();
+    ProposedEvent event = header(stream, record);
+    ByteString data = record.getData();
+    bytes += EventBatch.bytes(event) + data.size() + 3L * stream.length();
     if (bytes > limits.appendBytes() - EventBatch.COMMAND_OVERHEAD_BYTES
         || ++events > limits.appendEvents()) {
       throw RecordFailures.appendTooLarge(bytes, limits.appendBytes());
     }
-    return event;
+    memory.reserve(2L * event.type().length() + event.metadata().length + data.size());
+    return new ProposedEvent(
+        event.id(),
+        event.type(),
+        event.contentType(),
+        data.toByteArray(),
+        event.metadata(),
+        List.of());
+  }
+
+  private ProposedEvent header(String stream, AppendRecord record) {
+    long jsonBytes = PropertyDocument.workBytes(record);
+    try (Claim ignored =
+        jsonBytes > MemoryPool.SMALL_BYTES ? services.memory().task(jsonBytes) : null) {
+      return ProposedRecords.header(stream, record, services.limits(), services.randomness());
+    }
   }
 }

@@ -11,6 +11,7 @@ import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.node.budget.PendingAppend;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,15 +30,12 @@ import java.util.Map;
  */
 record RecordsAppend(EventCommand.Append command, int checks) {
 
-  static RecordsAppend of(AppendRecordsRequest request, EventServices services) {
+  static RecordsAppend of(
+      AppendRecordsRequest request, EventServices services, PendingAppend memory) {
     if (request.getRecordsCount() == 0) {
       throw Failures.invalid("an append must contain at least one record");
     }
-    List<StreamAppend> writes = new ArrayList<>();
-    for (ConsistencyCheck check : request.getChecksList()) {
-      writes.add(guard(check, services));
-    }
-    int checks = writes.size();
+    int checks = request.getChecksCount();
     if (checks > services.limits().appendEvents()) {
       throw Failures.invalid(
           "the append has "
@@ -45,7 +43,12 @@ record RecordsAppend(EventCommand.Append command, int checks) {
               + " checks, but the maximum is "
               + services.limits().appendEvents());
     }
-    var batch = new RecordBatch(services);
+    var batch = new RecordBatch(services, memory);
+    List<StreamAppend> writes = new ArrayList<>();
+    for (ConsistencyCheck check : request.getChecksList()) {
+      writes.add(guard(check, services));
+      batch.addStream(writes.getLast().stream());
+    }
     String stream = "";
     List<ProposedEvent> run = new ArrayList<>();
     for (AppendRecord record : request.getRecordsList()) {
@@ -54,10 +57,14 @@ record RecordsAppend(EventCommand.Append command, int checks) {
         writes.add(new StreamAppend(stream, ExpectedRevision.ANY, run));
         run.clear();
       }
+      if (run.isEmpty()) {
+        batch.addStream(next);
+      }
       stream = next;
       run.add(batch.event(stream, record));
     }
     writes.add(new StreamAppend(stream, ExpectedRevision.ANY, run));
+    batch.reserveReply();
     long now = services.clock().currentTimeMillis();
     return new RecordsAppend(new EventCommand.Append(now, writes, null), checks);
   }

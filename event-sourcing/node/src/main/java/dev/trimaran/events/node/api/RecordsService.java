@@ -5,7 +5,7 @@ import dev.trimaran.events.client.records.AppendRecordsResponse;
 import dev.trimaran.events.client.records.AppendRequest;
 import dev.trimaran.events.client.records.AppendSessionResponse;
 import dev.trimaran.events.client.records.StreamsServiceGrpc;
-import io.grpc.StatusRuntimeException;
+import dev.trimaran.events.node.budget.PendingAppend;
 import io.grpc.stub.StreamObserver;
 
 /**
@@ -15,11 +15,9 @@ import io.grpc.stub.StreamObserver;
 final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
 
   private final EventServices services;
-  private final MemoryBudget appends;
 
-  RecordsService(EventServices services, MemoryBudget appends) {
+  RecordsService(EventServices services) {
     this.services = services;
-    this.appends = appends;
   }
 
   private boolean rejectIfNotLeader(StreamObserver<?> observer) {
@@ -35,7 +33,7 @@ final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
       StreamObserver<AppendSessionResponse> observer) {
     return rejectIfNotLeader(observer)
         ? new DiscardingObserver<>()
-        : new AppendSessionCall(services, appends, observer);
+        : new AppendSessionCall(services, observer);
   }
 
   @Override
@@ -44,10 +42,14 @@ final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
     if (rejectIfNotLeader(observer)) {
       return;
     }
+    PendingAppend memory = services.memory().newAppend();
     try {
-      RecordsAppend append = RecordsAppend.of(request, services);
-      Replies.send(services.write(append.command()).thenApply(append::response), observer);
-    } catch (StatusRuntimeException | IllegalArgumentException e) {
+      RecordsAppend append = RecordsAppend.of(request, services, memory);
+      Replies.send(
+          memory.write(() -> services.write(append.command())).thenApply(append::response),
+          observer);
+    } catch (RuntimeException e) {
+      memory.abandon();
       observer.onError(Failures.of(e));
     }
   }

@@ -1,8 +1,14 @@
 package dev.trimaran.events.node.api;
 
+import dev.trimaran.events.node.budget.BusyException;
+import dev.trimaran.events.node.budget.Claim;
+import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Responds to gRPC calls from other threads. */
 public final class Replies {
@@ -17,6 +23,28 @@ public final class Replies {
         // The server has stopped the connection's event loop, so no client awaits the response.
       }
     });
+  }
+
+  /**
+   * Like {@link #inBackground(Runnable)}, but in the call's gRPC context, and only if the task gets
+   * its memory.
+   */
+  public static void inBackground(
+      Supplier<Claim> memory, Consumer<StatusRuntimeException> reject, Runnable task) {
+    Claim claim;
+    try {
+      claim = memory.get();
+    } catch (BusyException e) {
+      reject.accept(Failures.of(e));
+      return;
+    }
+    inBackground(
+        Context.current()
+            .wrap(() -> {
+              try (claim) {
+                task.run();
+              }
+            }));
   }
 
   /** Sends the response when the future completes. If the future fails, sends an error instead. */

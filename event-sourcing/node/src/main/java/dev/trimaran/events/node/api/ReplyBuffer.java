@@ -6,19 +6,20 @@ import dev.trimaran.base.Checks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** A buffer of response messages in wire format, each with its gRPC frame prefix. */
 final class ReplyBuffer {
 
   private static final int INITIAL_BYTES = 1 << 10;
 
-  /**
-   * When the buffer is cleared, its array is replaced with a small one if it is this many times
-   * larger than needed. This saves memory when there are thousands of subscribers, each with its
-   * own buffer.
-   */
-  private static final int SHRINK_FACTOR = 8;
+  /** Data or metadata of this size is referenced instead of copied. */
+  private static final int MIN_INSERT_BYTES = 64 << 10;
+
+  /** The largest array that an idle subscriber keeps. */
+  private static final int MAX_IDLE_BYTES = 2 << 10;
 
   /** An array larger than this is always replaced when the buffer is cleared. */
   private static final int MAX_RETAINED_BYTES = 256 << 10;
@@ -27,6 +28,11 @@ final class ReplyBuffer {
   private byte[] bytes = new byte[INITIAL_BYTES];
   private int size;
   private int begin;
+
+  /** The large arrays of the last message. No message may be added after such a message. */
+  private final List<PackedMessages.Insert> inserts = new ArrayList<>();
+
+  private int lastMessage;
 
   /**
    * Creates an empty buffer.
@@ -56,17 +62,37 @@ final class ReplyBuffer {
    */
   PackedMessages pack(int from) {
     if (mark.isEnabled()) {
-      return new PackedMessages(bytes, from, size);
+      return new PackedMessages(bytes, from, size, inserts);
     }
     int length = ByteBuffer.wrap(bytes).getInt(from + 1);
     int message = from + PackedMessages.FRAME_PREFIX_BYTES;
-    return new PackedMessages(bytes, message, message + length);
+    return from == lastMessage
+        ? new PackedMessages(bytes, message, size, inserts)
+        : new PackedMessages(bytes, message, message + length, List.of());
   }
 
   /** Drops all messages. */
   void clear() {
-    if (bytes.length > MAX_RETAINED_BYTES
-        || bytes.length > INITIAL_BYTES && bytes.length / SHRINK_FACTOR > size) {
+    clear(MAX_RETAINED_BYTES);
+  }
+
+  /** Drops all messages, and shrinks the array. */
+  void trim() {
+    clear(MAX_IDLE_BYTES);
+  }
+
+  int capacity() {
+    return bytes.length;
+  }
+
+  /** Returns whether the buffer must be sent before another message is added. */
+  boolean hasInserts() {
+    return !inserts.isEmpty();
+  }
+
+  private void clear(int maxBytes) {
+    inserts.clear();
+    if (bytes.length > maxBytes) {
       bytes = new byte[INITIAL_BYTES];
     }
     begin();
@@ -84,7 +110,7 @@ final class ReplyBuffer {
 
   void message(MessageLite message) {
     int length = message.getSerializedSize();
-    begin(length);
+    begin(length, 0);
     try {
       CodedOutputStream out = CodedOutputStream.newInstance(bytes, size, length);
       message.writeTo(out);
@@ -95,10 +121,16 @@ final class ReplyBuffer {
     size += length;
   }
 
-  /** Starts a message. The caller must write exactly {@code length} bytes next. */
-  void begin(int length) {
+  /**
+   * Starts a message. The caller must write exactly {@code length} bytes next.
+   *
+   * @param insertedBytes the sum of {@link #insertedBytes} for the message's payloads
+   */
+  void begin(int length, int insertedBytes) {
+    Checks.that(inserts.isEmpty(), "a message with a large payload must be sent at once");
+    lastMessage = size;
     Checks.that(length >= 0, "the message length must not overflow");
-    reserve(Math.addExact(length, PackedMessages.FRAME_PREFIX_BYTES));
+    reserve(Math.addExact(length - insertedBytes, PackedMessages.FRAME_PREFIX_BYTES));
     bytes[size] = 0;
     ByteBuffer.wrap(bytes).putInt(size + 1, length);
     size += PackedMessages.FRAME_PREFIX_BYTES;
@@ -128,6 +160,18 @@ final class ReplyBuffer {
       rest >>>= 7;
     }
     bytes[size++] = (byte) rest;
+  }
+
+  static int insertedBytes(byte[] payload) {
+    return payload.length < MIN_INSERT_BYTES ? 0 : payload.length;
+  }
+
+  void payload(byte[] value) {
+    if (insertedBytes(value) == 0) {
+      raw(value);
+    } else {
+      inserts.add(new PackedMessages.Insert(size, value));
+    }
   }
 
   void raw(byte[] value) {

@@ -11,6 +11,8 @@ import dev.trimaran.events.client.streams.StreamsGrpc;
 import dev.trimaran.events.client.streams.TombstoneReq;
 import dev.trimaran.events.client.streams.TombstoneResp;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.node.budget.CallMemory;
+import dev.trimaran.events.node.budget.Claim;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
@@ -29,20 +31,8 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
   private final Deletes deletes;
   private final ReadThreads reads;
 
-  /** The memory budget for events that clients have not received yet. */
-  private final MemoryBudget pages;
-
-  private final MemoryBudget appends;
-
-  /**
-   * Creates the service.
-   *
-   * @param appends the memory budget for appends that have not been written yet
-   */
-  StreamsService(EventServices services, MemoryBudget appends) {
+  StreamsService(EventServices services) {
     this.services = services;
-    this.appends = appends;
-    this.pages = new MemoryBudget(services.config().heldBytes());
     this.reads = new ReadThreads(services.callers(), services.clock());
     this.deletes = new Deletes(services);
   }
@@ -64,7 +54,7 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
   public StreamObserver<AppendReq> append(StreamObserver<AppendResp> observer) {
     return rejectIfNotLeader(observer)
         ? new DiscardingObserver<>()
-        : new AppendCall(services, appends, observer);
+        : new AppendCall(services, observer);
   }
 
   @Override
@@ -75,7 +65,6 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
     var call =
         new BatchAppendCall(
             services,
-            appends,
             (ServerCallStreamObserver<BatchAppendResp>) observer,
             CallHeaders.isLeaderRequired());
     call.requestMore();
@@ -117,20 +106,28 @@ final class StreamsService extends StreamsGrpc.StreamsImplBase {
               : Failures.notLeader(services.cluster().leader()));
       return;
     }
-    var out =
-        new FlowControlledSender<>((ServerCallStreamObserver<PackedMessages>) observer, pages);
+    var out = new MeteredSender<>(observer, services.memory());
     boolean linearizable = CallHeaders.isLeaderRequired();
+    Claim own = null;
     try {
+      long bytes = ReadOptions.heapBytes(request);
+      own =
+          request.getOptions().hasSubscription() || bytes > CallMemory.TINY_BYTES
+              ? services.memory().subscriber(bytes)
+              : services.memory().task(bytes);
       ReadOptions options = ReadOptions.of(request, services.limits());
       // The read runs in the call's gRPC context, so it sees the call's headers and permissions.
-      var call = new ReadCall(services, options, out, linearizable);
+      var call = new ReadCall(services, options, out, linearizable, own);
       if (options.subscription()) {
         reads.subscribe(call);
       } else {
         reads.serve(call);
       }
-    } catch (StatusRuntimeException e) {
-      observer.onError(e);
+    } catch (RuntimeException e) {
+      if (own != null) {
+        own.close();
+      }
+      out.fail(e);
     }
   }
 

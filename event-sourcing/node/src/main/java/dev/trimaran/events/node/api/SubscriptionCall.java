@@ -30,7 +30,7 @@ final class SubscriptionCall implements SubscriptionSink {
 
   private final EventServices services;
   private final ReadOptions options;
-  private final FlowControlledSender<PackedMessages> out;
+  private final MeteredSender<PackedMessages> out;
   private final ReadReplies replies;
   private final ReadableStreams streams;
   private final boolean leaderOnly = CallHeaders.isLeaderRequired();
@@ -38,7 +38,7 @@ final class SubscriptionCall implements SubscriptionSink {
   SubscriptionCall(
       EventServices services,
       ReadOptions options,
-      FlowControlledSender<PackedMessages> out,
+      MeteredSender<PackedMessages> out,
       ReadReplies replies) {
     this.services = services;
     this.options = options;
@@ -57,7 +57,7 @@ final class SubscriptionCall implements SubscriptionSink {
                 ReadResp.SubscriptionConfirmation.newBuilder()
                     .setSubscriptionId(Ids.text(EventId.random(services.randomness()))))
             .build());
-    replies.send();
+    replies.endPage();
     if (options.readsAll()) {
       followAll(after);
     } else {
@@ -81,20 +81,22 @@ final class SubscriptionCall implements SubscriptionSink {
     var subscription =
         new AllSubscription(after, streams.residualFilter(options.filter()), options.interval());
     while (isRunning()) {
-      int bytes = out.awaitNextPageSize(services.config().pageBytes());
+
       EventReader.AllPage page =
-          streams.all(
-              options.filter(),
-              subscription.next(),
-              Direction.FORWARDS,
-              services.config().pageEvents(),
-              bytes);
-      out.reserve(page.events());
+          replies.nextPage(
+              bytes ->
+                  streams.all(
+                      options.filter(),
+                      subscription.next(),
+                      Direction.FORWARDS,
+                      services.config().pageEvents(),
+                      bytes),
+              EventReader.AllPage::events);
       long logEnd = Math.max(page.next(), page.end() ? page.next() : reader.nextPosition());
       subscription.page(page.events(), page.next(), logEnd, this);
-      replies.send();
+      replies.endPage();
       if (page.end()) {
-        out.awaitConsumed();
+
         reader.awaitBeyond(subscription.next(), POLL_INTERVAL);
       }
     }
@@ -108,15 +110,17 @@ final class SubscriptionCall implements SubscriptionSink {
     var subscription = new StreamSubscription(after);
     while (isRunning()) {
       long logEnd = reader.nextPosition();
-      int bytes = out.awaitNextPageSize(services.config().pageBytes());
+
       EventReader.StreamPage page =
-          streams.stream(
-              options.stream(),
-              subscription.next(),
-              Direction.FORWARDS,
-              services.config().pageEvents(),
-              bytes);
-      out.reserve(page.events());
+          replies.nextPage(
+              bytes ->
+                  streams.stream(
+                      options.stream(),
+                      subscription.next(),
+                      Direction.FORWARDS,
+                      services.config().pageEvents(),
+                      bytes),
+              EventReader.StreamPage::events);
       switch (page.state().kind()) {
         case TOMBSTONED -> throw Failures.streamDeleted(options.stream());
         case ABSENT, SOFT_DELETED ->
@@ -125,10 +129,10 @@ final class SubscriptionCall implements SubscriptionSink {
             subscription.page(
                 page.events(), page.next(), page.end(), page.state().revision(), this);
       }
-      replies.send();
+      replies.endPage();
       boolean atEnd = page.end() || page.state().kind() != StreamState.Kind.LIVE;
       if (atEnd && streams.state(options.stream()).revision() <= page.state().revision()) {
-        out.awaitConsumed();
+
         reader.awaitBeyond(logEnd, POLL_INTERVAL);
       }
     }

@@ -26,7 +26,7 @@ final class ExpressionReader {
   static final int MAX_STEPS = 10_000;
 
   /** The characters that .NET's {@code \w} matches. RE2's {@code \w} matches only ASCII. */
-  private static final String WORD = "\\p{L}\\p{Mn}\\p{Nd}\\p{Pc}";
+  static final String WORD = "\\p{L}\\p{Mn}\\p{Nd}\\p{Pc}";
 
   /** The characters that .NET's {@code \s} matches. RE2's {@code \s} matches only ASCII. */
   private static final String SPACE = "\\f\\n\\r\\t\\v\\x{85}\\p{Z}";
@@ -106,7 +106,7 @@ final class ExpressionReader {
       throw new IllegalArgumentException("it has a ) without a matching (");
     }
     checkSteps(out);
-    return new NameExpression(out.text.toString(), out.conditions);
+    return new NameExpression(out.text.toString(), out.conditions, out.steps);
   }
 
   private static void checkSteps(Output out) {
@@ -308,7 +308,7 @@ final class ExpressionReader {
       throw new IllegalArgumentException(
           "it has more than " + NameExpression.MAX_CONDITIONS + " look-arounds");
     }
-    var of = new NameExpression(inner.text.toString(), inner.conditions);
+    var of = new NameExpression(inner.text.toString(), inner.conditions, inner.steps);
     out.conditions.add(new Condition(out.text.length(), kind, positive, of));
   }
 

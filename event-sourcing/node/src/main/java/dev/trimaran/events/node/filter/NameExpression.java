@@ -32,14 +32,28 @@ public final class NameExpression implements Predicate<String> {
   private static final String MET = "(?:)";
   private static final String NOT_MET = "[^\\x00-\\x{10FFFF}]";
 
+  /**
+   * The maximum number of patterns that are kept. It is prime, so that each condition has a slot.
+   */
+  private static final int MAX_VARIANTS = 11;
+
+  private static final int PATTERN_BYTES = 1 << 10;
+
+  /** An instruction, its syntax node while it is compiled, and its state in a matcher. */
+  private static final int STEP_BYTES = 200;
+
+  /** RE2 expands each use of a Unicode category into its ranges. */
+  private static final int CATEGORY_BYTES = 8 << 10;
+
+  private final long steps;
   private final String translated;
   private final List<Condition> conditions;
 
-  /**
-   * The patterns, compiled on demand. The array index is a bit mask with one bit for the result of
-   * each condition.
-   */
-  private final AtomicReferenceArray<Pattern> compiled;
+  /** The patterns, compiled on demand. */
+  private final AtomicReferenceArray<Variant> compiled;
+
+  /** The pattern for a bit mask, which has one bit for the result of each condition. */
+  private record Variant(int results, Pattern pattern) {}
 
   /** The test that a condition applies to the input. */
   enum Kind {
@@ -72,10 +86,15 @@ public final class NameExpression implements Predicate<String> {
     }
   }
 
-  NameExpression(String translated, List<Condition> conditions) {
+  NameExpression(String translated, List<Condition> conditions, long steps) {
+    this.steps = steps;
     this.translated = translated;
     this.conditions = List.copyOf(conditions);
-    this.compiled = new AtomicReferenceArray<>(1 << conditions.size());
+    this.compiled = new AtomicReferenceArray<>(Math.min(MAX_VARIANTS, 1 << conditions.size()));
+  }
+
+  private void compile() {
+    conditions.forEach(condition -> condition.of().compile());
     try {
       compiled(0);
     } catch (PatternSyntaxException e) {
@@ -90,7 +109,34 @@ public final class NameExpression implements Predicate<String> {
    *     time; the message gives the reason
    */
   public static NameExpression of(String expression) {
-    return new ExpressionReader(expression).read();
+    NameExpression parsed = new ExpressionReader(expression).read();
+    parsed.compile();
+    return parsed;
+  }
+
+  /** Estimates the heap that an expression can occupy, without compiling it. */
+  public static long heapBytes(String expression) {
+    try {
+      return new ExpressionReader(expression).read().heapBytes();
+    } catch (IllegalArgumentException e) {
+      return PATTERN_BYTES;
+    }
+  }
+
+  private long heapBytes() {
+    int categories =
+        translated
+                .replace(ExpressionReader.WORD, "\\p")
+                .split("\\\\[pP](?!\\{(?:Nd|Z)})", -1)
+                .length
+            - 1;
+    long pattern =
+        PATTERN_BYTES
+            + steps * STEP_BYTES
+            + (long) categories * CATEGORY_BYTES
+            + 64L * translated.length();
+    return compiled.length() * pattern
+        + conditions.stream().mapToLong(condition -> condition.of().heapBytes()).sum();
   }
 
   /** Returns whether the expression matches anywhere in the text. */
@@ -112,8 +158,9 @@ public final class NameExpression implements Predicate<String> {
   }
 
   private Pattern compiled(int results) {
-    Pattern pattern = compiled.get(results);
-    if (pattern == null) {
+    int slot = results % compiled.length();
+    Variant variant = compiled.get(slot);
+    if (variant == null || variant.results() != results) {
       var filled = new StringBuilder();
       int from = 0;
       for (int i = 0; i < conditions.size(); i++) {
@@ -121,9 +168,10 @@ public final class NameExpression implements Predicate<String> {
         filled.append(translated, from, offset).append((results >> i & 1) == 1 ? MET : NOT_MET);
         from = offset;
       }
-      pattern = Pattern.compile(filled.append(translated, from, translated.length()).toString());
-      compiled.set(results, pattern);
+      filled.append(translated, from, translated.length());
+      variant = new Variant(results, Pattern.compile(filled.toString()));
+      compiled.set(slot, variant);
     }
-    return pattern;
+    return variant.pattern();
   }
 }

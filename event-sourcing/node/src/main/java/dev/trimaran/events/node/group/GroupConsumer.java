@@ -1,10 +1,11 @@
 package dev.trimaran.events.node.group;
 
 import dev.trimaran.events.core.group.GroupEvent;
+import java.io.IOException;
 
 /**
- * The callbacks through which a consumer group sends events and notifications to a consumer. They
- * are called by one thread at a time and must not block.
+ * The callbacks through which a consumer group sends events and notifications to a consumer. Only
+ * {@link #awaitReady} and {@link #event} may block, and {@link #ended} can be called while they do.
  */
 public interface GroupConsumer {
 
@@ -14,8 +15,18 @@ public interface GroupConsumer {
   /** Called when the group has accepted the consumer. Events follow. */
   void accepted();
 
-  /** Sends an event to the consumer. */
-  void event(GroupEvent event, int retries);
+  /** Sends an event, unless that would have to wait. Returns whether the event was sent. */
+  boolean tryEvent(GroupEvent event, int retries) throws IOException;
+
+  /** Waits until the consumer has read its earlier events. Throws if its call has ended. */
+  void awaitReady() throws InterruptedException;
+
+  /** Waits for memory, runs {@code onSending}, and sends an event. */
+  void event(GroupEvent event, int retries, Runnable onSending)
+      throws IOException, InterruptedException;
+
+  /** Called when an event cannot be read or sent. The consumer must then disconnect. */
+  void failed(Exception failure);
 
   /** Called when the consumer is rejected or removed from the group. */
   void ended(CloseReason end);

@@ -8,6 +8,7 @@ import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
@@ -31,7 +32,8 @@ public record GroupContext(
     Clock clock,
     Randomness randomness,
     int eventBytes,
-    Consumer<Throwable> stop) {
+    Consumer<Throwable> stop,
+    CallMemory memory) {
 
   /**
    * Returns an expected revision that matches the stream's current revision. A write that uses it

@@ -18,6 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -38,6 +43,16 @@ final class GroupDocuments {
 
   /** The maximum length of one retry count in JSON, including punctuation but excluding its key. */
   private static final int ENTRY_OVERHEAD = 14;
+
+  /** An event with a longer correlation ID is routed by its stream. */
+  private static final int MAX_CORRELATION_LENGTH = 65_536;
+
+  private static final JsonFactory METADATA =
+      JsonFactory.builder()
+          .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxStringLength(MAX_CORRELATION_LENGTH).build())
+          .build();
 
   private GroupDocuments() {}
 
@@ -242,9 +257,18 @@ final class GroupDocuments {
     if (metadata.length == 0) {
       return Optional.empty();
     }
-    try {
-      JsonNode id = JsonMapper.shared().readTree(metadata).path("$correlationId");
-      return id.isString() ? Optional.of(id.asString()) : Optional.empty();
+    // A tree would be many times as large as the metadata.
+    try (JsonParser parser = METADATA.createParser(ObjectReadContext.empty(), metadata)) {
+      Optional<String> id = Optional.empty();
+      boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+      while (isObject && parser.nextToken() == JsonToken.PROPERTY_NAME) {
+        boolean isId = parser.currentName().equals("$correlationId");
+        if (parser.nextToken() == JsonToken.VALUE_STRING && isId) {
+          id = Optional.of(parser.getString());
+        }
+        parser.skipChildren();
+      }
+      return id;
     } catch (JacksonException e) {
       return Optional.empty();
     }

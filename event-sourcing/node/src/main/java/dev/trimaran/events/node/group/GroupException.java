@@ -13,6 +13,8 @@ public final class GroupException extends Exception {
     NOT_READY,
     DOES_NOT_EXIST,
     EXISTS,
+    /** The groups have used up their share of memory. */
+    FULL,
     /** Any other failure, which the exception message describes. */
     FAILED
   }

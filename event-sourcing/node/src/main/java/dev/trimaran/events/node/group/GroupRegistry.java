@@ -8,6 +8,7 @@ import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.model.OlderMemberException;
+import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.raft.node.RaftException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -155,6 +156,10 @@ final class GroupRegistry {
               + " syntax");
     } catch (CompletionException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
+      if (cause instanceof StoreFullException) {
+        throw new GroupException(
+            GroupException.Reason.FULL, key, String.valueOf(cause.getMessage()));
+      }
       inDoubt = cause instanceof RaftException raft && !raft.definite();
       // A leader change or a full disk is unrelated to the group, so the client may retry.
       boolean retryable =

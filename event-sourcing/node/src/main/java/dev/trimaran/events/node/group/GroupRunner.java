@@ -2,13 +2,15 @@ package dev.trimaran.events.node.group;
 
 import dev.trimaran.events.core.group.Group;
 import dev.trimaran.events.core.group.GroupEffect;
-import dev.trimaran.events.core.group.GroupEvent;
 import dev.trimaran.events.core.group.GroupInput;
 import dev.trimaran.events.core.group.GroupStart;
 import dev.trimaran.events.core.group.GroupStatistics;
+import dev.trimaran.events.core.model.EventId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,11 +40,21 @@ final class GroupRunner {
 
   private static final long RETRY_MS = 1_000;
 
+  /** A write that parks a message is several times as large as the message's header. */
+  private static final int MAX_PARKS_IN_FLIGHT = 64;
+
+  /** The statistics of a group or of a consumer, as objects and as a protobuf message. */
+  private static final int INFO_BYTES = 1 << 10;
+
+  /** The recent timings of a consumer, if its group has extra statistics. */
+  private static final int TIMINGS_BYTES = 24 << 10;
+
   private final GroupDefinition definition;
   private final GroupContext context;
   private final GroupSource source;
   private final GroupWrites writes;
   private final Group group;
+  private final GroupMemory memory;
 
   /**
    * Tasks for the stepping thread. The queue stays bounded in practice, because each caller waits
@@ -50,7 +63,7 @@ final class GroupRunner {
   private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
 
   private final LinkedBlockingQueue<GroupEffect.Read> reads = new LinkedBlockingQueue<>();
-  private final Map<Long, GroupConsumer> consumers = new ConcurrentHashMap<>();
+  private final Map<Long, Deliveries> consumers = new ConcurrentHashMap<>();
 
   /**
    * Calls that are waiting for parked (dead-letter) messages to be removed. Accessed only by the
@@ -78,11 +91,16 @@ final class GroupRunner {
   private long last = -1;
   private long logEndAtLastCheck = -1;
   private long delivered;
+  private final List<EventId> deferred = new ArrayList<>();
+  private final Deque<GroupEffect.Park> parks = new ArrayDeque<>();
+  private int parksInFlight;
 
-  GroupRunner(GroupDefinition definition, GroupContext context) throws IOException {
+  GroupRunner(GroupDefinition definition, GroupContext context, AtomicInteger activeGroups)
+      throws IOException {
+    this.memory = new GroupMemory(context.memory(), activeGroups);
     this.definition = definition;
     this.context = context;
-    this.source = new GroupSource(definition, context);
+    this.source = new GroupSource(definition, context, memory);
     this.writes = new GroupWrites(definition.key(), context, this::isRunning);
     GroupStart start = StoredGroup.start(definition, context.reader());
     this.group = new Group(definition.settings(), start, context.now());
@@ -139,9 +157,25 @@ final class GroupRunner {
 
   // ---- requests, from any thread
 
+  /** Returns the memory that a consumer needs in this group, however few messages it holds. */
+  long consumerBytes() {
+    return GroupMemory.MIN_BYTES_PER_CONSUMER
+        + (definition.settings().extraStatistics() ? TIMINGS_BYTES : 0);
+  }
+
+  /** Estimates the heap for the result of {@link #info} and for its response. */
+  long infoBytes() {
+    return INFO_BYTES
+        + (long) consumers.size()
+            * (INFO_BYTES + (definition.settings().extraStatistics() ? TIMINGS_BYTES : 0));
+  }
+
   void connect(long number, int buffer, GroupConsumer consumer) {
-    consumers.put(number, consumer);
-    inbox.add(() -> step(new GroupInput.Connect(number, buffer)));
+    consumers.put(
+        number,
+        new Deliveries(
+            consumer, source, memory, context.memory().pages(), input -> submit(input, () -> {})));
+    inbox.add(() -> stepWithinLimit(new GroupInput.Connect(number, buffer)));
     if (closed) {
       closeConsumer(number, GroupConsumer.CloseReason.LEADERSHIP_LOST);
     }
@@ -154,9 +188,10 @@ final class GroupRunner {
    */
   void disconnect(long number, Runnable done) {
     inbox.add(() -> {
-      boolean removed = consumers.remove(number) != null;
+      Deliveries removed = consumers.remove(number);
       step(new GroupInput.Disconnect(number));
-      if (removed) {
+      if (removed != null) {
+        removed.close();
         done.run();
       }
     });
@@ -205,7 +240,7 @@ final class GroupRunner {
       try {
         GroupStatistics statistics = group.measure(context.now());
         Map<Long, GroupConsumer.Identity> identities = new HashMap<>();
-        consumers.forEach((number, consumer) -> identities.put(number, consumer.identity()));
+        consumers.forEach((number, each) -> identities.put(number, each.consumer.identity()));
         boolean stored = StoredGroup.hasCheckpoint(definition.key(), context.reader());
         long end = source.last();
         info.complete(
@@ -230,7 +265,8 @@ final class GroupRunner {
         }
         if (next == null || context.now() - lastTickMillis >= TICK_MS) {
           lastTickMillis = context.now();
-          step(new GroupInput.Tick());
+          stepWithinLimit(new GroupInput.Tick());
+          restartIfTooLarge();
           oldestCreatedMillis = group.oldestCreated();
           measure();
         }
@@ -241,6 +277,15 @@ final class GroupRunner {
       failNode(e);
     } finally {
       finish();
+    }
+  }
+
+  private void restartIfTooLarge() {
+    if (memory.mustRestart()) {
+      LOG.info(
+          "restarting group {} from its checkpoint to free the memory of its messages",
+          definition.key().id());
+      requestStop(GroupConsumer.CloseReason.LEADERSHIP_LOST);
     }
   }
 
@@ -277,14 +322,16 @@ final class GroupRunner {
     closed = true;
     reading.interrupt();
     consumers.keySet().forEach(number -> closeConsumer(number, reason));
+    memory.close();
     writes.awaitCheckpoint();
     stopped = true;
   }
 
   private void closeConsumer(long number, GroupConsumer.CloseReason reason) {
-    GroupConsumer consumer = consumers.remove(number);
-    if (consumer != null) {
-      consumer.ended(reason);
+    Deliveries removed = consumers.remove(number);
+    if (removed != null) {
+      removed.close();
+      removed.consumer.ended(reason);
     }
   }
 
@@ -302,38 +349,52 @@ final class GroupRunner {
   }
 
   private void step(GroupInput input) {
-    for (GroupEffect effect : group.step(context.now(), input)) {
-      perform(effect);
+    // The time stands still, so that a deferred message cannot time out again within this method.
+    long now = context.now();
+    group.step(now, input).forEach(this::perform);
+    while (!deferred.isEmpty()) {
+      List<EventId> ids = List.copyOf(deferred);
+      deferred.clear();
+      group.step(now, new GroupInput.Deferred(ids)).forEach(this::perform);
     }
+  }
+
+  /** Updates the group's share of memory before an input that can make the group read. */
+  private void stepWithinLimit(GroupInput input) {
+    step(memory.update(consumers.size(), group.bytes()));
+    step(input);
+    memory.count(group.bytes());
   }
 
   private void perform(GroupEffect effect) {
     switch (effect) {
-      case GroupEffect.Accept(long number) -> withConsumer(number, GroupConsumer::accepted);
+      case GroupEffect.Accept(long number) ->
+          withConsumer(number, each -> each.consumer.accepted());
       case GroupEffect.Reject(long number) ->
           closeConsumer(number, GroupConsumer.CloseReason.REJECTED);
       case GroupEffect.Drop(long number) ->
           closeConsumer(number, GroupConsumer.CloseReason.DROPPED);
-      case GroupEffect.Deliver(long number, GroupEvent event, int retries) -> {
+      case GroupEffect.Deliver delivery -> {
         delivered++;
-        withConsumer(number, consumer -> consumer.event(event, retries));
+        Deliveries deliveries = consumers.get(delivery.consumer());
+        if (deliveries != null && !deliveries.deliver(delivery)) {
+          deferred.add(delivery.event().id());
+        }
       }
-      case GroupEffect.Park(GroupEvent event, String reason) ->
-          afterWrite(
-              "a message could not be parked",
-              writes.park(event, reason),
-              place ->
-                  step(
-                      place.isPresent()
-                          ? new GroupInput.Parked(event.id(), place.get())
-                          : new GroupInput.ParkFailed(event.id())));
+      case GroupEffect.Recall(long number, EventId id) ->
+          withConsumer(number, each -> each.recall(id));
+      case GroupEffect.Park park -> {
+        parks.addLast(park);
+        parkNext();
+      }
       case GroupEffect.WriteCheckpoint(var checkpoint) ->
           afterWrite(
               "a checkpoint could not be written",
               writes.checkpoint(checkpoint),
               this::checkpointDone);
       case GroupEffect.Read read -> reads.add(read);
-      case GroupEffect.ReadParked(long from, int max) -> inbox.add(() -> readParked(from, max));
+      case GroupEffect.ReadParked(long from, int max) ->
+          Thread.startVirtualThread(() -> readParked(from, max));
       case GroupEffect.TruncateParked(long before) ->
           afterWrite(
               "parked messages could not be removed",
@@ -342,8 +403,28 @@ final class GroupRunner {
     }
   }
 
-  private void withConsumer(long number, Consumer<GroupConsumer> action) {
-    GroupConsumer consumer = consumers.get(number);
+  private void parkNext() {
+    if (parks.isEmpty() || parksInFlight == MAX_PARKS_IN_FLIGHT) {
+      return;
+    }
+    GroupEffect.Park park = parks.removeFirst();
+    EventId id = park.event().id();
+    parksInFlight++;
+    afterWrite(
+        "a message could not be parked",
+        writes.park(park.event(), park.reason()),
+        place -> {
+          parksInFlight--;
+          parkNext();
+          step(
+              place.isPresent()
+                  ? new GroupInput.Parked(id, place.get())
+                  : new GroupInput.ParkFailed(id));
+        });
+  }
+
+  private void withConsumer(long number, Consumer<Deliveries> action) {
+    Deliveries consumer = consumers.get(number);
     if (consumer != null) {
       action.accept(consumer);
     }
@@ -382,15 +463,20 @@ final class GroupRunner {
     }
   }
 
+  // ---- the reading threads
+
   private void readParked(long from, int max) {
     try {
-      step(source.parked(from, max));
-    } catch (IOException e) {
+      GroupInput.ParkedPage page = source.parked(from, max, this::isRunning);
+      if (page != null) {
+        inbox.add(() -> stepWithinLimit(page));
+      }
+    } catch (IOException | InterruptedException e) {
       restartAfterFailure("its parked messages cannot be read", e);
+    } catch (RuntimeException e) {
+      failNode(e);
     }
   }
-
-  // ---- the reading thread
 
   private void read() {
     try {
@@ -398,7 +484,7 @@ final class GroupRunner {
         GroupEffect.Read read = reads.take();
         GroupInput.Page page = source.read(read.from(), read.max(), this::isRunning);
         if (page != null) {
-          inbox.add(() -> step(page));
+          inbox.add(() -> stepWithinLimit(page));
         }
       }
     } catch (InterruptedException e) {

@@ -15,6 +15,7 @@ import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.model.LinkReader;
+import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.raft.node.RaftException;
 import java.util.List;
 import java.util.Optional;
@@ -156,9 +157,11 @@ final class GroupWrites {
               failure instanceof CompletionException && failure.getCause() != null
                   ? failure.getCause()
                   : failure;
-          if (cause instanceof RaftException raft
-              && raft.reason() != RaftException.Reason.STOPPED
-              && isRunning.getAsBoolean()) {
+          boolean mayPass =
+              cause instanceof StoreFullException
+                  || (cause instanceof RaftException raft
+                      && raft.reason() != RaftException.Reason.STOPPED);
+          if (mayPass && isRunning.getAsBoolean()) {
             return CompletableFuture.supplyAsync(() -> write(command), delayedExecutor)
                 .thenCompose(retry -> retry);
           }

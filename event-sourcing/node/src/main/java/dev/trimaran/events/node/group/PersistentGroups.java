@@ -1,5 +1,8 @@
 package dev.trimaran.events.node.group;
 
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.core.group.GroupInput;
 import dev.trimaran.events.core.group.GroupSettings;
 import java.io.IOException;
@@ -13,9 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +52,12 @@ public final class PersistentGroups implements AutoCloseable {
   private final AtomicLong consumers = new AtomicLong();
   private final Thread watcher;
 
+  /** The number of groups that have consumers. */
+  private final AtomicInteger activeGroups = new AtomicInteger();
+
+  /** The sum of {@link GroupMemory#idleBytes} for the loaded groups. */
+  private final Reservation idleMemory;
+
   // The lock guards the following fields. The map of runners is also read without the lock.
   private final Map<String, GroupRunner> runners = new ConcurrentHashMap<>();
 
@@ -62,6 +73,7 @@ public final class PersistentGroups implements AutoCloseable {
 
   private PersistentGroups(GroupContext context) {
     this.context = context;
+    this.idleMemory = context.memory().account().pool(Purpose.EVENT_DATA).newReservation();
     this.watcher = Thread.ofVirtual().name("groups").unstarted(this::watch);
   }
 
@@ -103,6 +115,7 @@ public final class PersistentGroups implements AutoCloseable {
       if (registry != null) {
         unload(GroupConsumer.CloseReason.LEADERSHIP_LOST);
       }
+      stopping.removeIf(GroupRunner::stopped); // A follower must not keep their messages.
       if (leaderTerm > 0 && !closed) {
         load(leaderTerm);
       }
@@ -134,6 +147,7 @@ public final class PersistentGroups implements AutoCloseable {
       GroupRegistry newRegistry = new GroupRegistry(context);
       newRegistry.all().forEach(this::startGroup);
       registry = newRegistry;
+      idleMemory.set(newRegistry.all().stream().mapToLong(GroupMemory::idleBytes).sum());
       term = leaderTerm;
       changed.signalAll();
       LOG.info("this node is the leader and started {} persistent subscriptions", runners.size());
@@ -155,7 +169,7 @@ public final class PersistentGroups implements AutoCloseable {
       return;
     }
     try {
-      GroupRunner runner = new GroupRunner(definition, context);
+      GroupRunner runner = new GroupRunner(definition, context, activeGroups);
       runners.put(definition.key().id(), runner);
       runner.start();
     } catch (IOException e) {
@@ -168,6 +182,7 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       registry = null;
+      idleMemory.set(0);
       runners.values().forEach(runner -> runner.requestStop(reason));
       stopping.addAll(runners.values());
       runners.clear();
@@ -282,10 +297,30 @@ public final class PersistentGroups implements AutoCloseable {
             key,
             "the maximum of " + MAX_GROUPS + " groups has been reached");
       }
+      long bytes = GroupMemory.idleBytes(definition);
+      checkRoom(key, bytes);
       change(loaded, () -> loaded.create(definition));
+      idleMemory.add(bytes);
       startGroup(definition);
     } finally {
       lock.unlock();
+    }
+  }
+
+  /** Groups leave a quarter of the share for the store's streams and index. */
+  private void checkRoom(GroupKey key, long bytes) throws GroupException {
+    MemoryPool pool = context.memory().account().pool(Purpose.EVENT_DATA);
+    if (bytes > pool.availableBytes()
+        || idleMemory.bytes() + bytes > pool.allowanceBytes() / 4 * 3) {
+      pool.countDenial();
+      throw new GroupException(
+          GroupException.Reason.FULL,
+          key,
+          "there is no room for another group, which needs "
+              + bytes
+              + " bytes: "
+              + pool.describeLimit()
+              + ", or delete unused groups");
     }
   }
 
@@ -323,8 +358,9 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       GroupRegistry loaded = registry(key);
-      loaded.get(key);
+      GroupDefinition definition = loaded.get(key);
       change(loaded, () -> loaded.delete(key));
+      idleMemory.release(GroupMemory.idleBytes(definition));
       drop(key);
     } finally {
       lock.unlock();
@@ -352,6 +388,19 @@ public final class PersistentGroups implements AutoCloseable {
     long number = consumers.incrementAndGet();
     runner.connect(number, buffer, consumer);
     return new GroupConnection(runner, number);
+  }
+
+  /** Returns the memory that the caller must reserve for a consumer of a group. */
+  public long consumerBytes(GroupKey key) throws GroupException {
+    return runner(key).consumerBytes();
+  }
+
+  /** Estimates the heap for the state of the selected groups. This method never blocks. */
+  public long infoBytes(Predicate<GroupKey> selection) {
+    return runners.values().stream()
+        .filter(runner -> selection.test(runner.definition().key()))
+        .mapToLong(GroupRunner::infoBytes)
+        .sum();
   }
 
   /** Returns the current state of a group. */

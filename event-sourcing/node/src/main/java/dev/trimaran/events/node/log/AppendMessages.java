@@ -10,11 +10,41 @@ import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ImportedEvent;
+import dev.trimaran.events.node.budget.PendingAppend;
 
 /** Converts append requests from protobuf messages to commands, and converts their results back. */
 final class AppendMessages {
 
+  /** A tag's string and its references. */
+  private static final int TAG_BYTES = 56;
+
   private AppendMessages() {}
+
+  /** Estimates the heap for the command of a request and for its result. */
+  static long heapBytes(AppendEventsRequest request) {
+    long bytes = 0;
+    for (var item : request.getCondition().getNone().getItemsList()) {
+      bytes += itemBytes(item.getSerializedSize(), item.getTagsCount() + item.getTypesCount());
+    }
+    for (StreamAppend write : request.getWritesList()) {
+      bytes += itemBytes(4L * write.getStream().length(), 0);
+      for (var event : write.getEventsList()) {
+        bytes += itemBytes(event.getSerializedSize(), event.getTagsCount());
+      }
+    }
+    return bytes;
+  }
+
+  static long heapBytes(ImportEventsRequest request) {
+    return request.getEventsList().stream()
+        .mapToLong(
+            event -> itemBytes(event.getSerializedSize(), 2 + event.getEvent().getTagsCount()))
+        .sum();
+  }
+
+  private static long itemBytes(long bytes, int strings) {
+    return PendingAppend.itemBytes(bytes) + (long) strings * TAG_BYTES;
+  }
 
   /**
    * Converts a request to a command.

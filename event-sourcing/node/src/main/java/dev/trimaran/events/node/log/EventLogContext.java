@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.log;
 
 import dev.trimaran.base.port.Clock;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.QueryReader;
@@ -18,4 +19,5 @@ public record EventLogContext(
     EventWriter writer,
     Truncation truncation,
     ReadBarrier barrier,
-    Clock clock) {}
+    Clock clock,
+    CallMemory memory) {}

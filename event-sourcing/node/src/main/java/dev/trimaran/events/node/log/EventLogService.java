@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.log;
 
+import com.google.protobuf.Message;
 import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.AwaitEventsRequest;
@@ -15,6 +16,8 @@ import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.log.TruncateStreamResponse;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.node.api.Replies;
+import dev.trimaran.events.node.budget.Claim;
+import dev.trimaran.events.node.budget.PendingAppend;
 import dev.trimaran.events.node.model.EventReader;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
@@ -26,6 +29,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * Implements Trimaran's own event log service: append, import, read, wait, delete and truncate.
@@ -44,6 +49,11 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
 
   /** How long a read waits for missing events before it asks the leader whether they exist. */
   private static final Duration REPLICATION_WAIT = Duration.ofSeconds(1);
+
+  /** How often a call that waits for events checks whether it has been canceled. */
+  private static final long CANCEL_CHECK_MS = 1_000;
+
+  private static final long RESULT_BYTES_PER_WRITE = 20;
 
   private final EventLogContext context;
   private final PageReads pages;
@@ -67,11 +77,27 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   @Override
   public void appendEvents(
       AppendEventsRequest request, StreamObserver<AppendEventsResponse> observer) {
+    write(
+        observer,
+        AppendMessages.heapBytes(request),
+        request,
+        now -> AppendMessages.command(request, now));
+  }
+
+  private void write(
+      StreamObserver<AppendEventsResponse> observer,
+      long heapBytes,
+      Message request,
+      LongFunction<EventCommand> convert) {
+    PendingAppend memory = context.memory().newAppend();
     try {
-      EventCommand command = AppendMessages.command(request, context.clock().currentTimeMillis());
-      context
-          .writer()
-          .write(command)
+      memory.reserve(heapBytes, request.getSerializedSize());
+      EventCommand command = convert.apply(context.clock().currentTimeMillis());
+      if (command instanceof EventCommand.Append append) {
+        context.memory().reserveReply(RESULT_BYTES_PER_WRITE * append.writes().size());
+      }
+      memory
+          .write(() -> context.writer().write(command))
           .whenComplete((result, failure) -> {
             if (failure == null) {
               observer.onNext(AppendMessages.response(result));
@@ -81,6 +107,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
             }
           });
     } catch (RuntimeException e) {
+      memory.abandon();
       observer.onError(EventLogFailures.forAppend(e));
     }
   }
@@ -88,41 +115,53 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   @Override
   public void importEvents(
       ImportEventsRequest request, StreamObserver<AppendEventsResponse> observer) {
-    respondAsync(
-        observer,
-        EventLogFailures::forAppend,
-        () -> {
-          EventCommand command =
-              AppendMessages.command(request, context.clock().currentTimeMillis());
-          return AppendMessages.response(context.writer().write(command).get());
-        });
+    Replies.inBackground(
+        () -> context.memory().task(0),
+        busy -> observer.onError(EventLogFailures.forAppend(busy)),
+        () ->
+            write(
+                observer,
+                AppendMessages.heapBytes(request),
+                request,
+                now -> AppendMessages.command(request, now)));
   }
 
   @Override
   public void readEvents(ReadEventsRequest request, StreamObserver<ReadEventsResponse> observer) {
+    Claim page = context.memory().pages().newClaim();
     respondAsync(
         observer,
         EventLogFailures::forRead,
+        () -> context.memory().task(2L * request.getSerializedSize()),
+        page::close,
         () -> {
           if (request.getLatest()) {
             awaitLatest();
           }
           awaitApplied(request.getApplied());
-          return pages.read(request);
+          return pages.read(request, page);
         });
   }
 
   @Override
   public void awaitEvents(
       AwaitEventsRequest request, StreamObserver<AwaitEventsResponse> observer) {
-    Duration requested = Duration.ofMillis(Math.max(0, request.getTimeoutMs()));
-    Duration max = requested.compareTo(MAX_WAIT) < 0 ? requested : MAX_WAIT;
+    long timeoutMs = Math.min(request.getTimeoutMs(), MAX_WAIT.toMillis());
+    long applied = request.getApplied();
     respondAsync(
         observer,
         EventLogFailures::forRead,
+        () -> context.memory().subscriber(0),
+        () -> {},
         () -> {
-          if (context.reader().nextPosition() < request.getApplied()) {
-            context.reader().awaitBeyond(request.getApplied() - 1, max);
+          for (long left = timeoutMs;
+              left > 0
+                  && context.reader().nextPosition() < applied
+                  && !Context.current().isCancelled();
+              left -= CANCEL_CHECK_MS) {
+            context
+                .reader()
+                .awaitBeyond(applied - 1, Duration.ofMillis(Math.min(left, CANCEL_CHECK_MS)));
           }
           return AwaitEventsResponse.newBuilder()
               .setApplied(context.reader().nextPosition())
@@ -136,6 +175,8 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
     respondAsync(
         observer,
         EventLogFailures::forAppend,
+        () -> context.memory().deletion(4L * request.getSerializedSize()),
+        () -> {},
         () -> {
           awaitLatest();
           return AppendMessages.response(
@@ -149,6 +190,8 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
     respondAsync(
         observer,
         EventLogFailures::forAppend,
+        () -> context.memory().deletion(4L * request.getSerializedSize()),
+        () -> {},
         () -> {
           awaitLatest();
           truncations.truncate(request.getStream(), request.getBefore());
@@ -204,23 +247,37 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
    * access interceptor stored in the gRPC context.
    */
   private static <R> void respondAsync(
-      StreamObserver<R> observer, Function<Throwable, Throwable> failure, Callable<R> task) {
+      StreamObserver<R> observer,
+      Function<Throwable, Throwable> failure,
+      Supplier<Claim> memory,
+      Runnable release,
+      Callable<R> task) {
     Replies.inBackground(
-        Context.current()
-            .wrap(() -> {
-              R response;
-              try {
-                response = task.call();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                observer.onError(EventLogFailures.unavailable("this node is stopping"));
-                return;
-              } catch (Exception e) {
-                observer.onError(failure.apply(e));
-                return;
-              }
-              observer.onNext(response);
-              observer.onCompleted();
-            }));
+        memory,
+        busy -> observer.onError(failure.apply(busy)),
+        () -> {
+          try {
+            respond(observer, failure, task);
+          } finally {
+            release.run();
+          }
+        });
+  }
+
+  private static <R> void respond(
+      StreamObserver<R> observer, Function<Throwable, Throwable> failure, Callable<R> task) {
+    R response;
+    try {
+      response = task.call();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      observer.onError(EventLogFailures.unavailable("this node is stopping"));
+      return;
+    } catch (Exception e) {
+      observer.onError(failure.apply(e));
+      return;
+    }
+    observer.onNext(response);
+    observer.onCompleted();
   }
 }

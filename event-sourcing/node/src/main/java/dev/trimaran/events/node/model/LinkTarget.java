@@ -2,6 +2,7 @@ package dev.trimaran.events.node.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.core.model.RecordedEvent;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record LinkTarget(String stream, long revision) {
 
+  /** Longer data cannot name a stream, and is not worth copying. */
+  private static final int MAX_BYTES = 2 * EventLimits.DEFAULTS.streamNameBytes();
+
   /** Parses a link's data, or returns null if it is malformed. */
   public static @Nullable LinkTarget parse(byte[] data) {
+    if (data.length > MAX_BYTES) {
+      return null;
+    }
     String text = new String(data, UTF_8);
     int at = text.indexOf('@');
     if (at <= 0) {

@@ -49,7 +49,8 @@ final class UsersTest {
         running.node().writer(),
         running.real().world().clock(),
         ids,
-        passwords);
+        passwords,
+        running.node().memory());
   }
 
   @Test

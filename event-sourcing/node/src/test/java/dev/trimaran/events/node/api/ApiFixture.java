@@ -1,6 +1,8 @@
 package dev.trimaran.events.node.api;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.events.core.index.Hashes;
 import dev.trimaran.events.core.model.EventLimits;
@@ -9,6 +11,7 @@ import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.NodeOnFiles;
 import dev.trimaran.events.node.access.Access;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
 import dev.trimaran.events.node.cluster.NodeAddress;
 import dev.trimaran.events.node.group.GroupContext;
@@ -22,6 +25,7 @@ import dev.trimaran.events.node.storage.IndexConfig;
 import dev.trimaran.events.node.write.IdempotentWriter;
 import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.events.node.write.UndeletingWriter;
+import dev.trimaran.io.SystemClock;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
@@ -72,6 +76,7 @@ final class ApiFixture implements AutoCloseable {
   private final MemberDiscovery members;
   private final Server server;
   final ManagedChannel channel;
+  final CallMemory memory;
 
   /** Whether this node says that it leads; else another one does. */
   volatile boolean leads = true;
@@ -102,6 +107,16 @@ final class ApiFixture implements AutoCloseable {
   }
 
   ApiFixture(Path directory, ScavengeConfig scavenge, EventLimits limits) throws IOException {
+    this(
+        directory,
+        scavenge,
+        limits,
+        new CallMemory(MemoryAccount.forRoles(Purpose.EVENT_DATA), new SystemClock()));
+  }
+
+  ApiFixture(Path directory, ScavengeConfig scavenge, EventLimits limits, CallMemory memory)
+      throws IOException {
+    this.memory = memory;
     this.limits = limits;
     InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     running = NodeOnFiles.start(directory, config(limits).withScavenge(scavenge));
@@ -161,7 +176,8 @@ final class ApiFixture implements AutoCloseable {
         new SeededRandomness(1),
         limits,
         CallThreads.ANY,
-        ApiConfig.DEFAULT);
+        ApiConfig.DEFAULT,
+        memory);
   }
 
   private List<BindableService> operators() {
@@ -172,13 +188,13 @@ final class ApiFixture implements AutoCloseable {
             node.raft()::readIndex,
             running.real().world().clock(),
             new SeededRandomness(4),
-            Map.of());
+            Map.of(),
+            memory);
     return Access.open(outside).services(node.raft(), members, persistent, node.scavenging());
   }
 
   private BackupService backup() {
-    return new BackupService(
-        node.raft().log(), node.index(), node.heads(), node.raft()::readIndex, 9);
+    return new BackupService(node.raft().log(), node.index(), node.heads(), services(), 9);
   }
 
   private EventReader failing() {
@@ -209,7 +225,8 @@ final class ApiFixture implements AutoCloseable {
         running.real().world().clock(),
         new SeededRandomness(2),
         limits.eventBytes(),
-        node.raft()::fail);
+        node.raft()::fail,
+        memory);
   }
 
   private final class ReadRightInterceptor implements ServerInterceptor {

@@ -66,7 +66,8 @@ final class ConcurrentTruncationsTest extends GroupsCase {
             late,
             new Truncation(node.reader(), new SeededRandomness(5)),
             node.raft()::readIndex,
-            groups.node.services().clock());
+            groups.node.services().clock(),
+            groups.node.memory);
     var answers = new Answers<TruncateStreamResponse>();
     new EventLogService(ports)
         .truncateStream(

@@ -110,9 +110,12 @@ final class GroupRestartTest extends GroupsCase {
     assertThat(groups.info("s").getStatus()).isEqualTo("Live");
 
     groups.append("s", 20);
-    groups.until("s", info -> info.getLiveBufferCount() == 20);
+    groups.until("s", info -> info.getLiveBufferCount() + info.getReadBufferCount() == 1);
+    assertThat(groups.info("s").getStatus()).isEqualTo("Live");
     groups.append("s", 1);
-    assertThat(groups.info("s").getStatus()).as("with a full buffer").isEqualTo("Behind");
+    assertThat(groups.info("s").getStatus())
+        .as("with more than its buffer holds")
+        .isEqualTo("Behind");
 
     groups.append("$$s", 1, "", "{\"$tb\":" + Long.MAX_VALUE + "}");
     groups.calls.restartSubsystem(GroupClients.EMPTY);

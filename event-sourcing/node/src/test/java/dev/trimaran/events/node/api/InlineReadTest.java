@@ -74,13 +74,20 @@ final class InlineReadTest {
             found.randomness(),
             found.limits(),
             found.callers(),
-            found.config().withPackMark(new PackMark(5, 6)));
+            found.config().withPackMark(new PackMark(5, 6)),
+            found.memory());
     var options =
         new ReadOptions(
             stream, 0, Direction.FORWARDS, 10, false, false, EventFilter.ALL, 32, true, 1);
     Client client = new Client();
     boolean served =
-        new ReadCall(services, options, new FlowControlledSender<>(client), false).tryInline();
+        new ReadCall(
+                services,
+                options,
+                new MeteredSender<>(client, found.memory()),
+                false,
+                found.memory().task(0))
+            .tryInline();
     assertThat(client.answered).isEqualTo(served);
     return served;
   }

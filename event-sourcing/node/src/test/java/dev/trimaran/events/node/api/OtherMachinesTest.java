@@ -101,7 +101,8 @@ final class OtherMachinesTest {
             services.barrier(),
             services.clock(),
             services.randomness(),
-            passwords),
+            passwords,
+            services.memory()),
         true);
   }
 

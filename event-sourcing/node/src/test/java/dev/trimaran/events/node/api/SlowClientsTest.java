@@ -3,10 +3,12 @@ package dev.trimaran.events.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.AppendResp;
+import dev.trimaran.events.client.streams.DeleteReq;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
@@ -15,36 +17,32 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that take or finish nothing use up what there is for them, and never the heap. */
+/** Clients that stop reading or sending use only their budget, and only while nobody needs it. */
+@Tag("slow")
 final class SlowClientsTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
   private static final int LARGE = 900_000;
-
-  /** Room for two large events, not for three. */
-  private static final long HELD = 2 * LARGE + 100_000;
 
   /**
    * What is sent to a client that takes nothing: less than a large event. With one in its buffers,
@@ -55,40 +53,14 @@ final class SlowClientsTest {
   private final BlockingQueue<Status> ended = new LinkedBlockingQueue<>();
   private final AtomicInteger events = new AtomicInteger();
   private ApiFixture node;
-  private Server server;
+  private final SmallMemory memory = new SmallMemory();
   private ManagedChannel channel;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    node = new ApiFixture(directory);
-    EventServices with = node.services();
-    ApiConfig config =
-        new ApiConfig(
-            ApiConfig.PROTOCOL_VERSION,
-            with.config().writeTimeout(),
-            with.config().pageEvents(),
-            with.config().pageBytes(),
-            HELD,
-            with.config().packMark());
-    var services =
-        new EventServices(
-            with.reader(),
-            with.links(),
-            with.writer(),
-            with.barrier(),
-            with.cluster(),
-            with.clock(),
-            with.randomness(),
-            with.limits(),
-            with.callers(),
-            config);
-    server =
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .addServices(services.definitions(List.of()))
-            .build()
-            .start();
+    node = memory.start(directory);
     channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
+        NettyChannelBuilder.forAddress("127.0.0.1", node.port())
             .usePlaintext()
             .flowControlWindow(WINDOW)
             .build();
@@ -97,8 +69,11 @@ final class SlowClientsTest {
   @AfterEach
   void stop() {
     channel.shutdownNow();
-    server.shutdownNow();
-    node.close();
+    try {
+      memory.awaitReleased();
+    } finally {
+      node.close();
+    }
   }
 
   // ---- reads
@@ -147,41 +122,65 @@ final class SlowClientsTest {
     return Await.value("a call ends", () -> Optional.ofNullable(ended.poll(1, TimeUnit.SECONDS)));
   }
 
-  @Test
-  void readersThatTakeNothingAreBounded() {
+  private void writeEvents() {
     GroupClients groups = new GroupClients(node);
     for (int i = 0; i < 4; i++) {
       groups.append("large", 1, "{}", "x".repeat(LARGE));
     }
     groups.append("small", 3);
-    List<ClientCall<ReadReq, ReadResp>> calls = new ArrayList<>();
-    for (int i = 0; i < 5; i++) {
-      calls.add(subscribe(1)); // the confirmation
-    }
-    for (int i = 0; i < 3; i++) {
-      Status status = next();
-      assertThat(status.getCode()).isEqualTo(Code.UNAVAILABLE);
-      assertThat(status.getDescription()).contains("too busy");
-    }
-    assertThat(ended).isEmpty();
-    List<ReadResp> small = new ArrayList<>();
-    StreamsGrpc.newBlockingStub(channel).read(read("small", false)).forEachRemaining(small::add);
-    assertThat(small).filteredOn(ReadResp::hasEvent).hasSize(3);
+  }
 
-    calls.forEach(call -> call.cancel("it has seen enough", null));
-    next();
-    next();
-    subscribe(100);
-    Await.until(
-        "a new subscriber receives the events",
-        () -> {
-          // The node rejects subscribers until it has noticed the cancellations.
-          if (ended.poll() != null) {
-            events.set(0);
-            subscribe(100);
-          }
-          return events.get() >= 4;
-        });
+  private List<ClientCall<ReadReq, ReadResp>> stallSubscribers() {
+    writeEvents();
+    var calls = Stream.generate(() -> subscribe(1)).limit(20).toList();
+    memory.awaitDenial(Purpose.SEND_BUFFERS);
+    return calls;
+  }
+
+  @Test
+  void stalledSubscribersDelayLargeEventsButLoseNone() {
+    var calls = stallSubscribers();
+    assertThat(memory.used(Purpose.SEND_BUFFERS)).isLessThan(SmallMemory.BYTES * 3 / 4);
+    assertThat(StreamsGrpc.newBlockingStub(channel).read(read("small", false)))
+        .toIterable()
+        .hasSize(3);
+    calls.forEach(call -> call.request(100));
+    Await.until("all events arrive", () -> events.get() == 4 * calls.size());
+    assertThat(ended).isEmpty();
+  }
+
+  @Test
+  void aReadIsRejectedIfItsMemoryDoesNotBecomeFree() {
+    writeEvents();
+    try (var ignored = memory.exhaust(Purpose.SEND_BUFFERS)) {
+      subscribe(100);
+      Await.until(
+          "the call ends",
+          () -> {
+            memory.pass(Duration.ofMinutes(1));
+            return !ended.isEmpty();
+          });
+      assertBusy("send_buffers");
+    }
+  }
+
+  private void assertBusy(String text) {
+    Status status = next();
+    assertThat(status.getCode()).isEqualTo(Code.UNAVAILABLE);
+    assertThat(status.getDescription()).contains("Server Is Too Busy", text);
+  }
+
+  @Test
+  void aStreamCanBeDeletedWhileAppendsAreRejected() {
+    writeEvents();
+    try (var ignored = memory.exhaust(Purpose.EVENT_CALLS)) {
+      append(10).onCompleted();
+      assertBusy("event_calls");
+      var request = DeleteReq.newBuilder();
+      request.getOptionsBuilder().setStreamIdentifier(GroupClients.stream("large")).setAny(EMPTY);
+      assertThat(StreamsGrpc.newBlockingStub(channel).delete(request.build()).hasPosition())
+          .isTrue();
+    }
   }
 
   // ---- appends
@@ -228,19 +227,41 @@ final class SlowClientsTest {
   }
 
   @Test
-  void appendsThatAreNotFinishedAreBounded() {
-    List<StreamObserver<AppendReq>> calls = List.of(append(LARGE), append(LARGE), append(LARGE));
-    Status refused = next();
-    assertThat(refused.getCode()).isEqualTo(Code.UNAVAILABLE);
-    assertThat(refused.getDescription()).contains("too busy");
+  void unfinishedAppendsAreBoundedAndFailWhenTheirMemoryIsNeeded() {
+    for (int held = 1; held <= 4; held++) {
+      append(LARGE);
+      awaitHeld(held);
+    }
+    append(LARGE);
+    assertBusy("for an append");
     append(10).onCompleted();
     assertThat(next().isOk()).isTrue();
-    assertThat(ended).isEmpty();
 
-    calls.forEach(StreamObserver::onCompleted); // nobody hears that of the one that was refused
+    Await.until(
+        "a stalled append fails",
+        () -> {
+          memory.pass(Duration.ofSeconds(10));
+          memory.account.pool(Purpose.KV_CALLS).countDenial();
+          return !ended.isEmpty();
+        });
+    assertBusy("has stopped reading or sending");
+  }
+
+  @Test
+  void aReceivedAppendWaitsForTheMemoryOfItsCopies() {
+    StreamObserver<AppendReq> call = append(LARGE);
+    awaitHeld(1);
+    try (var ignored = memory.exhaust(Purpose.KV_CALLS)) {
+      call.onCompleted();
+      memory.awaitDenial(Purpose.EVENT_CALLS);
+      assertThat(ended).isEmpty();
+    }
     assertThat(next().isOk()).isTrue();
-    assertThat(next().isOk()).isTrue();
-    append(LARGE).onCompleted();
-    assertThat(next().isOk()).isTrue();
+  }
+
+  private void awaitHeld(int appends) {
+    Await.until(
+        "the events have arrived",
+        () -> memory.used(Purpose.EVENT_CALLS) >= (long) appends * LARGE);
   }
 }

@@ -6,6 +6,7 @@ import dev.trimaran.events.core.group.ConsumerStrategy;
 import dev.trimaran.events.core.group.GroupEvent;
 import dev.trimaran.events.core.group.GroupSettings;
 import dev.trimaran.events.node.EventNode;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.group.GroupConnection;
 import dev.trimaran.events.node.group.GroupConsumer;
 import dev.trimaran.events.node.group.GroupContext;
@@ -53,7 +54,8 @@ final class GroupsOnNode implements AutoCloseable {
                 new SystemClock(),
                 new SeededRandomness(id.value()),
                 1 << 20,
-                node.raft()::fail));
+                node.raft()::fail,
+                new CallMemory(node.memory(), new SystemClock())));
   }
 
   /** The groups learn whether their node leads now. */
@@ -116,8 +118,22 @@ final class GroupsOnNode implements AutoCloseable {
     public void accepted() {}
 
     @Override
-    public void event(GroupEvent event, int retries) {
+    public boolean tryEvent(GroupEvent event, int retries) {
+      return events.add(event);
+    }
+
+    @Override
+    public void awaitReady() {}
+
+    @Override
+    public void event(GroupEvent event, int retries, Runnable onSending) {
+      onSending.run();
       events.add(event);
+    }
+
+    @Override
+    public void failed(Exception failure) {
+      end.completeExceptionally(failure);
     }
 
     @Override

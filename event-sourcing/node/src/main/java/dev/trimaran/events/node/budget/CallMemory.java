@@ -1,0 +1,123 @@
+package dev.trimaran.events.node.budget;
+
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.port.Clock;
+import io.grpc.Context;
+
+/** The budgets that all services of one event store share. This class is thread-safe. */
+public final class CallMemory {
+
+  /** A page or a message up to this size is never delayed. The number of open calls bounds them. */
+  public static final int TINY_BYTES = 4 << 10;
+
+  /** The stack of a waiting virtual thread, and the objects of its call. */
+  private static final int THREAD_BYTES = 4 << 10;
+
+  private final MemoryAccount account;
+  private final Budget pages;
+  private final Budget targets;
+  private final Budget sendBuffers;
+  private final Budget received;
+  private final Budget writes;
+  private final Budget subscribers;
+  private final Budget tasks;
+  private final Budget messages;
+
+  public CallMemory(MemoryAccount account, Clock clock) {
+    this.account = account;
+    pages = new Budget(account, Purpose.EVENT_CALLS, 3, "a page of events", clock);
+    targets = new Budget(account, Purpose.EVENT_CALLS, 4, "the target of a link", clock);
+    sendBuffers = new Budget(account, Purpose.SEND_BUFFERS, 2, "a response", clock);
+    received = new Budget(account, Purpose.EVENT_CALLS, 2, "an append", clock);
+    writes = new Budget(account, Purpose.EVENT_CALLS, 3, "an append", clock);
+    subscribers = new Budget(account, Purpose.EVENT_CALLS, 2, "a reader and its filter", clock);
+    tasks = new Budget(account, Purpose.EVENT_CALLS, 3, "a request", clock);
+    messages = new Budget(account, Purpose.EVENT_CALLS, 4, "unacknowledged messages", clock);
+  }
+
+  public MemoryAccount account() {
+    return account;
+  }
+
+  /** Returns the budget for events that have been read but not sent. */
+  public Budget pages() {
+    return pages;
+  }
+
+  /** Returns the budget for events that a call reads while it holds a page of links. */
+  public Budget targets() {
+    return targets;
+  }
+
+  /** Returns the budget for responses that clients have not read. */
+  public Budget sendBuffers() {
+    return sendBuffers;
+  }
+
+  /** Returns the budget for the delivery state of persistent subscriptions. */
+  public Budget messages() {
+    return messages;
+  }
+
+  /** Returns the budget for calls that can stay open. See {@link #subscriber}. */
+  public Budget subscribers() {
+    return subscribers;
+  }
+
+  public PendingAppend newAppend() {
+    return new PendingAppend(received, writes);
+  }
+
+  /** Returns whether a client that already has appends in progress should wait for them. */
+  public boolean isShortForAppends() {
+    return received.freeBytes() < received.limitBytes() / 2;
+  }
+
+  /** Reserves a thread and more bytes for a call that can stay open, or throws. */
+  public Claim subscriber(long bytes) {
+    if (THREAD_BYTES + bytes > subscribers.unusedBytes()) {
+      throw subscribers.busy(THREAD_BYTES + bytes);
+    }
+    Claim claim = subscribers.newClaim();
+    claim.reserve(THREAD_BYTES + bytes);
+    return claim;
+  }
+
+  /** Reserves a thread and more bytes for work that can outlast its canceled call, or throws. */
+  public Claim task(long bytes) {
+    Claim claim = tasks.newClaim();
+    claim.reserve(THREAD_BYTES + bytes);
+    return claim;
+  }
+
+  /** Like {@link #task}, but a request of ordinary size may use the reserve of a full node. */
+  public Claim deletion(long bytes) {
+    Claim claim = tasks.newClaim();
+    return bytes <= MemoryPool.SMALL_BYTES && claim.tryReserveEssential(THREAD_BYTES + bytes)
+        ? claim
+        : task(bytes);
+  }
+
+  /** Waits for a send buffer for the only response of the current gRPC call, or throws. */
+  public void awaitReply(long bytes) throws InterruptedException {
+    if (bytes > TINY_BYTES) {
+      untilCallEnds().await(bytes, Context.current()::isCancelled);
+    }
+  }
+
+  /** Like {@link #awaitReply}, but does not wait. A write calls this before it takes effect. */
+  public void reserveReply(long bytes) {
+    if (bytes > TINY_BYTES) {
+      untilCallEnds().reserve(bytes);
+    }
+  }
+
+  /** gRPC cancels the context of a call after the last byte, even if the call has succeeded. */
+  private Claim untilCallEnds() {
+    Claim claim = sendBuffers.newClaim();
+    Context.current().addListener(ended -> claim.close(), Runnable::run);
+    return claim;
+  }
+}
