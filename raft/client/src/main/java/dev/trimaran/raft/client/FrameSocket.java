@@ -24,6 +24,7 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -170,6 +171,13 @@ final class FrameSocket {
       out.flush();
       var in = new BufferedInputStream(channel.getInputStream());
       if (!new String(in.readNBytes(Frames.ACCEPTED.length()), UTF_8).equals(Frames.ACCEPTED)) {
+        return null;
+      }
+      // An HTTP proxy may pass the answer on, but nothing that follows the client's greeting.
+      byte[] ping = Frames.empty(Frames.PING, 0);
+      out.write(ping);
+      out.flush();
+      if (!Arrays.equals(in.readNBytes(ping.length), ping)) {
         return null;
       }
       socket.setSoTimeout(PING_MS);

@@ -12,7 +12,7 @@ public final class Frames {
   public static final String GREETING =
       "GET /trimaran/frames/1 HTTP/1.1\r\nHost: trimaran\r\nConnection: close\r\n\r\n";
 
-  /** Not an HTTP response, so that no proxy which understands HTTP passes it on. */
+  /** Not an HTTP response. Most proxies reject it, but nginx can take it for HTTP/0.9. */
   public static final String ACCEPTED = "TRF1";
 
   public static final int HEADER_BYTES = 9;
