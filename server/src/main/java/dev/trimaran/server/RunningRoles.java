@@ -135,7 +135,7 @@ public final class RunningRoles implements AutoCloseable {
       checks = started.checks();
       HostPort probes = config.client().metricsListen().orElse(null);
       if (probes != null && config.roles().size() == 1) {
-        started.openProbePort(probes, List.copyOf(metrics));
+        started.openProbePort(probes, List.copyOf(metrics), memory);
       }
     }
     if (opened == null) {

@@ -219,7 +219,8 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /** Opens a TCP port for health probes and metrics, for a server whose only role is the cache. */
-  public void openProbePort(HostPort address, List<MultiCollector> collectors) throws IOException {
+  public void openProbePort(HostPort address, List<MultiCollector> collectors, MemoryAccount memory)
+      throws IOException {
 
     Exposition metrics = new Exposition(List.of(), collectors);
     HttpRoutes routes =
@@ -229,7 +230,7 @@ public final class CacheServer implements AutoCloseable {
                 "/readyz", query -> CompletableFuture.completedFuture(readiness()),
                 "/metrics", query -> CompletableFuture.completedFuture(metrics.scrape())));
     var port = new Ports.Address(address, new PortTls(tls.metrics(address)));
-    probePort = Ports.openMetrics(port, routes);
+    probePort = Ports.openMetrics(port, routes, memory);
   }
 
   private HttpReply liveness() {

@@ -38,6 +38,7 @@ public final class MemberPort implements AutoCloseable {
         Ports.open(
             ClientLoops.start(),
             new Ports.PortOptions(
+                host.memory(),
                 "--listen-client",
                 addresses,
                 Optional.empty(),
@@ -53,7 +54,7 @@ public final class MemberPort implements AutoCloseable {
   @Override
   public void close() {
     ports.drain();
-    ports.awaitCalls(() -> true, listStopped);
+    ports.awaitCalls(List.of(), listStopped);
     ports.close();
   }
 }

@@ -8,6 +8,7 @@ import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.node.model.ReadMeter;
+import dev.trimaran.server.admission.Admission;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.BlockingExchange;
@@ -98,7 +99,11 @@ final class WebServer implements AutoCloseable {
     try {
       server =
           HttpPort.openBlocking(
-              config.listen().resolve(), tls, LIMITS, MAX_CONNECTIONS, this::serve);
+              config.listen().resolve(),
+              tls,
+              LIMITS,
+              new Admission(memory, MAX_CONNECTIONS),
+              this::serve);
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for the dashboard on %s: %s; choose another address with --dashboard-listen"

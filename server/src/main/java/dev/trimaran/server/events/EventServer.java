@@ -175,6 +175,7 @@ public final class EventServer implements AutoCloseable {
           Ports.open(
               loops,
               new Ports.PortOptions(
+                  host.memory(),
                   "--events-listen",
                   List.of(new Ports.Address(config.events().listen(), tls)),
                   ownsMetricsPort ? Ports.Address.ofMetrics(config, host.tls()) : Optional.empty(),
@@ -456,7 +457,7 @@ public final class EventServer implements AutoCloseable {
 
   /** Waits after {@link #drain} until the accepted calls have finished, for a limited time. */
   public void awaitCalls() {
-    ports.awaitCalls(() -> true, node.raft().stopped());
+    ports.awaitCalls(List.of(), node.raft().stopped());
   }
 
   /** Shuts down gracefully: finishes the accepted calls, transfers leadership and closes files. */

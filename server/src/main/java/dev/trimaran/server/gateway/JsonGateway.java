@@ -7,6 +7,7 @@ import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.server.http.HttpPostHandler;
+import dev.trimaran.server.http.HttpPostHandler.ResponseStream;
 import dev.trimaran.server.port.OpenStreams;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -133,9 +134,9 @@ public final class JsonGateway implements HttpPostHandler {
     streams.drain();
   }
 
-  /** Returns whether every call has been answered, or ended by {@link #drain}. */
-  public boolean isIdle() {
-    return streams.isIdle();
+  /** Returns the calls that a graceful stop waits for. */
+  public OpenStreams streams() {
+    return streams;
   }
 
   @Override

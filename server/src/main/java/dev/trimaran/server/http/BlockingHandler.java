@@ -1,6 +1,5 @@
 package dev.trimaran.server.http;
 
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpRequest;
 import java.io.IOException;
@@ -22,8 +21,7 @@ final class BlockingHandler extends HttpHandler {
 
   @Override
   void received(ChannelHandlerContext ctx, FullHttpRequest request) {
-    var exchange =
-        new BlockingExchange(ctx.channel(), request, ByteBufUtil.getBytes(request.content()));
+    var exchange = new BlockingExchange(ctx.channel(), request, body(request));
     enqueue(
         ctx,
         false,

@@ -1,7 +1,8 @@
 package dev.trimaran.server.http;
 
+import com.google.common.primitives.Longs;
+import dev.trimaran.server.admission.ClientConnection;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
@@ -10,15 +11,14 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
-import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One POST request over HTTP/2 that is not a gRPC call, and its response. With TLS, curl and most
@@ -33,8 +33,10 @@ final class Http2Post implements HttpPostHandler.ResponseStream {
   private final Map<String, String> headers = new HashMap<>();
   private final CompletableFuture<Void> done = new CompletableFuture<>();
 
-  /** The part of the body that has arrived, or null once the request was handled or rejected. */
-  private @Nullable ByteArrayOutputStream body = new ByteArrayOutputStream();
+  private final RequestBody body;
+
+  /** The bytes that keep the flow-control window closed while the body waits for memory. */
+  private int withheldBytes;
 
   private boolean headersSent;
 
@@ -43,40 +45,44 @@ final class Http2Post implements HttpPostHandler.ResponseStream {
       Http2ConnectionHandler connection,
       int stream,
       String path,
-      Http2Headers requestHeaders) {
+      Http2Headers requestHeaders,
+      HttpPostHandler handler,
+      int maxBodyBytes) {
     this.ctx = ctx;
     this.connection = connection;
     this.stream = stream;
     this.path = path;
+    body =
+        new RequestBody(
+            ClientConnection.of(ctx.channel()),
+            declaredLength(requestHeaders),
+            maxBodyBytes,
+            new Upload(handler));
     for (Map.Entry<CharSequence, CharSequence> header : requestHeaders) {
       headers.putIfAbsent(header.getKey().toString(), header.getValue().toString());
     }
   }
 
-  /** Adds data to the body, or rejects the request if the body becomes too large. */
-  void append(ByteBuf data, int maxBodyBytes) {
-    if (body == null) {
-      return;
-    }
-    if (data.readableBytes() > maxBodyBytes - body.size()) {
-      body = null;
-      sendWhole(HttpHandler.TOO_LONG);
-    } else {
-      body.writeBytes(ByteBufUtil.getBytes(data));
-    }
+  /** Netty has validated the header, and checks that the body matches it. */
+  private static long declaredLength(Http2Headers headers) {
+    CharSequence text = headers.get(HttpHeaderNames.CONTENT_LENGTH);
+    Long length = text == null ? null : Longs.tryParse(text.toString());
+    return length == null ? -1 : length;
   }
 
-  /** Passes the complete request to its handler. */
-  void handle(HttpPostHandler handler) {
-    if (body != null) {
-      byte[] complete = body.toByteArray();
-      body = null;
-      RouteHandler.post(handler, path, headers, ctx.channel(), complete, this);
+  /** Adds data to the body, and returns how many bytes to give back to the flow-control window. */
+  int receive(ByteBuf data, boolean end) {
+    body.receive(data.duplicate(), end);
+    if (body.isWaiting()) {
+      withheldBytes += data.readableBytes();
+      return 0;
     }
+    return data.readableBytes();
   }
 
   /** Called when the response is complete, or the client has canceled it or disconnected. */
   void closed() {
+    body.close();
     done.complete(null);
   }
 
@@ -137,5 +143,40 @@ final class Http2Post implements HttpPostHandler.ResponseStream {
   @Override
   public void onDone(Runnable callback) {
     var unused = done.thenRun(callback);
+  }
+
+  private final class Upload implements RequestBody.Listener {
+    private final HttpPostHandler handler;
+
+    Upload(HttpPostHandler handler) {
+      this.handler = handler;
+    }
+
+    @Override
+    public void complete(byte[] bytes) {
+      RouteHandler.post(handler, path, headers, ctx.channel(), bytes, Http2Post.this);
+      body.close();
+    }
+
+    @Override
+    public void rejected(HttpReply reply) {
+      sendWhole(reply);
+      resumed();
+    }
+
+    @Override
+    public void resumed() {
+      int bytes = withheldBytes;
+      withheldBytes = 0;
+      try {
+        connection
+            .decoder()
+            .flowController()
+            .consumeBytes(connection.connection().stream(stream), bytes);
+        ctx.flush();
+      } catch (Http2Exception e) {
+        connection.onError(ctx, false, e);
+      }
+    }
   }
 }

@@ -1,7 +1,14 @@
 package dev.trimaran.server.http;
 
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
+import dev.trimaran.server.admission.ClientConnection;
+import dev.trimaran.server.admission.Http2Admission;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -15,9 +22,10 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.HttpConversionUtil;
-import io.netty.util.AsciiString;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
+import java.util.concurrent.Executor;
+import java.util.function.LongPredicate;
 
 /**
  * Serves plain HTTP requests that arrive on a gRPC server's HTTP/2 connection. A gRPC call is a
@@ -26,7 +34,10 @@ import io.netty.util.collection.IntObjectMap;
  */
 final class Http2Requests extends Http2FrameListenerDecorator {
 
-  private static final AsciiString GRPC = AsciiString.cached("application/grpc");
+  /** The heap of a request whose route has not answered yet, even if its client has canceled it. */
+  private static final int PENDING_BYTES = 1 << 10;
+
+  private static final int MAX_UNREAD_BYTES = 4 << 20;
 
   private final Http2ConnectionHandler connection;
   private final HttpRoutes routes;
@@ -34,6 +45,9 @@ final class Http2Requests extends Http2FrameListenerDecorator {
 
   /** The open plain POST requests, by stream ID. */
   private final IntObjectMap<Http2Post> posts = new IntObjectHashMap<>();
+
+  /** The size of the routes' replies that have not been written yet. */
+  private long unreadBytes;
 
   private Http2Requests(
       Http2FrameListener calls,
@@ -97,11 +111,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     if (post == null) {
       return super.onDataRead(ctx, stream, data, padding, end);
     }
-    post.append(data, limits.bodyBytes());
-    if (end) {
-      post.handle(routes.posts());
-    }
-    return data.readableBytes() + padding;
+    return post.receive(data, end) + padding;
   }
 
   private boolean tryServe(
@@ -111,20 +121,49 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     if (method == null || path == null) {
       Http2Post post = posts.get(stream);
       if (post != null) {
-        post.handle(routes.posts()); // These are the request's trailers.
+        post.receive(Unpooled.EMPTY_BUFFER, true); // These are the request's trailers.
       }
       return post != null;
     }
     if (HttpMethod.POST.asciiName().contentEquals(method)) {
-      if (isGrpc(headers)) {
+      if (Http2Admission.isGrpc(headers)) {
         return false;
       }
       if (tryPost(ctx, stream, headers, end)) {
         return true;
       }
     }
+    route(ctx, stream, headers);
+    return true;
+  }
+
+  private void route(ChannelHandlerContext ctx, int stream, Http2Headers headers) {
+    if (unreadBytes > MAX_UNREAD_BYTES) {
+      HttpReply rejection =
+          HttpReply.text(429, "the connection has too many unread responses; read them first\n");
+      write(ctx, connection, stream, HttpHandler.response(rejection, false));
+      return;
+    }
+    CharSequence method = headers.method();
+    CharSequence path = headers.path();
     CharSequence authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
     boolean head = HttpMethod.HEAD.asciiName().contentEquals(method);
+    MemoryPool pool = ClientConnection.of(ctx.channel()).pool(Purpose.REQUESTS);
+    Reservation memory = pool.newReservation();
+    memory.add(
+        PENDING_BYTES + 2L * path.length() + (authorization == null ? 0 : authorization.length()));
+    LongPredicate reserve =
+        connection.connection().numActiveStreams() == 1
+            ? memory::tryReserveEssential
+            : memory::tryReserve;
+    Executor loop =
+        task -> {
+          if (ctx.executor().inEventLoop()) {
+            task.run();
+          } else {
+            ctx.executor().execute(task);
+          }
+        };
     var unused =
         RouteHandler.answer(
                 routes,
@@ -132,14 +171,16 @@ final class Http2Requests extends Http2FrameListenerDecorator {
                 path.toString(),
                 authorization == null ? "" : authorization.toString())
             .thenAcceptAsync(
-                reply -> write(ctx, connection, stream, HttpHandler.response(reply, head)),
-                ctx.executor());
-    return true;
-  }
-
-  private static boolean isGrpc(Http2Headers headers) {
-    CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
-    return type != null && AsciiString.regionMatchesAscii(type, true, 0, GRPC, 0, GRPC.length());
+                reply -> {
+                  HttpReply admitted = RouteHandler.admit(reply, reserve, pool);
+                  unreadBytes += admitted.body().length;
+                  write(ctx, connection, stream, HttpHandler.response(admitted, head))
+                      .addListener(written -> {
+                        unreadBytes -= admitted.body().length;
+                        memory.close();
+                      });
+                },
+                loop);
   }
 
   private boolean tryPost(
@@ -148,29 +189,37 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     if (!routes.posts().serves(path)) {
       return false;
     }
-    var post = new Http2Post(ctx, connection, stream, path, headers);
-    // A second set of request headers on one stream must not start a second request.
-    if (posts.putIfAbsent(stream, post) == null && end) {
-      post.handle(routes.posts());
+    var post =
+        new Http2Post(ctx, connection, stream, path, headers, routes.posts(), limits.bodyBytes());
+    posts.put(stream, post);
+    if (end) {
+      post.receive(Unpooled.EMPTY_BUFFER, true);
     }
     return true;
   }
 
-  static void write(
+  static ChannelFuture write(
       ChannelHandlerContext ctx,
       Http2ConnectionHandler connection,
       int id,
       FullHttpResponse response) {
     if (connection.connection().stream(id) == null) {
       response.release();
-      return; // The client has canceled the request.
+      return ctx.newSucceededFuture(); // The client has canceled the request.
     }
     Http2Headers headers = HttpConversionUtil.toHttp2Headers(response, false);
     Http2ConnectionEncoder encoder = connection.encoder();
     encoder.writeHeaders(ctx, id, headers, 0, false, ctx.newPromise());
-    encoder.writeData(ctx, id, response.content(), 0, true, ctx.newPromise());
+    ClientConnection client = ClientConnection.of(ctx.channel());
+    int bytes = response.content().readableBytes();
+    client.replyQueued(bytes);
+    ChannelFuture written =
+        encoder
+            .writeData(ctx, id, response.content(), 0, true, ctx.newPromise())
+            .addListener(unused -> client.replySent(bytes));
     // Flush the connection handler, because flushing only the context would leave the data queued
     // in the HTTP/2 flow controller.
     connection.flush(ctx);
+    return written;
   }
 }

@@ -21,6 +21,7 @@ final class HttpBackpressure extends ChannelDuplexHandler {
 
   private boolean newestIsLongLived;
   private boolean discarding;
+  private boolean isWaitingForMemory;
 
   /**
    * Records the start of a request.
@@ -47,8 +48,14 @@ final class HttpBackpressure extends ChannelDuplexHandler {
     update(ctx);
   }
 
+  void setWaitingForMemory(ChannelHandlerContext ctx, boolean isWaiting) {
+    isWaitingForMemory = isWaiting;
+    update(ctx);
+  }
+
   private boolean shouldRead() {
-    return discarding || pendingRequests == 0 || (pendingRequests == 1 && newestIsLongLived);
+    boolean acceptsRequest = pendingRequests == 0 || (pendingRequests == 1 && newestIsLongLived);
+    return discarding || (acceptsRequest && !isWaitingForMemory);
   }
 
   private void update(ChannelHandlerContext ctx) {

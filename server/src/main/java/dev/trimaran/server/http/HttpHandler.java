@@ -2,6 +2,7 @@ package dev.trimaran.server.http;
 
 import static io.netty.handler.codec.http.HttpHeaderNames.CONNECTION;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -67,11 +68,29 @@ abstract class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
    */
   final void enqueue(
       ChannelHandlerContext ctx, boolean isLongLived, Supplier<CompletionStage<Void>> response) {
+    RequestAdmission.Ticket memory = ctx.pipeline().get(RequestAdmission.class).take();
     backpressure.requestStarted(ctx, isLongLived);
     last =
-        last.thenCompose(unused ->
-                ctx.channel().isActive() ? response.get() : CompletableFuture.completedFuture(null))
-            .thenRun(() -> backpressure.requestFinished(ctx));
+        last.thenCompose(
+                unused -> {
+                  CompletionStage<Void> written =
+                      ctx.channel().isActive()
+                          ? response.get()
+                          : CompletableFuture.completedFuture(null);
+                  if (isLongLived) {
+                    memory.body.close(); // Its handler has parsed the body.
+                  }
+                  return written;
+                })
+            .thenRun(() -> {
+              memory.close();
+              backpressure.requestFinished(ctx);
+            });
+  }
+
+  /** Returns the array that {@link RequestAdmission} has counted, instead of a copy. */
+  static byte[] body(FullHttpRequest request) {
+    return ByteBufUtil.getBytes(request.content(), 0, request.content().readableBytes(), false);
   }
 
   final boolean hasUnansweredRequests() {
@@ -105,6 +124,7 @@ abstract class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
 
   private static HttpReply malformedRequestReply(Throwable cause) {
     return switch (cause) {
+      case RequestAdmission.Rejection rejection -> rejection.reply;
       case TooLongHttpLineException ignored ->
           HttpReply.text(414, "the request line is too long\n");
       case TooLongHttpHeaderException ignored -> HttpReply.text(431, "the headers are too long\n");

@@ -1,5 +1,6 @@
 package dev.trimaran.server.http;
 
+import dev.trimaran.server.admission.ClientConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -19,11 +20,15 @@ final class HttpPipeline {
   private HttpPipeline() {}
 
   static void addRoutes(ChannelPipeline pipeline, HttpLimits limits, HttpRoutes routes) {
-    var handler = new RouteHandler(routes);
+    var handler = new RouteHandler(routes, ClientConnection.of(pipeline.channel()));
+    var admission =
+        new RequestAdmission(pipeline.channel(), handler.backpressure, limits.bodyBytes());
     pipeline.addLast(
         handler.backpressure,
         idleTimer(limits),
+        admission.partialHead,
         codec(limits),
+        admission,
         new HttpObjectAggregator(limits.bodyBytes()),
         handler,
         handler.gracefulClose());
@@ -37,10 +42,13 @@ final class HttpPipeline {
       ChannelPipeline pipeline, HttpLimits limits, BlockingExchange.Responder responder) {
     var handler = new BlockingHandler(responder);
     int keptBytes = limits.bodyBytes() + 1;
+    var admission = new RequestAdmission(pipeline.channel(), handler.backpressure, keptBytes);
     pipeline.addLast(
         handler.backpressure,
+        admission.partialHead,
         codec(limits),
         new BodyTruncator(keptBytes),
+        admission,
         new HttpObjectAggregator(keptBytes),
         idleTimer(limits),
         handler);

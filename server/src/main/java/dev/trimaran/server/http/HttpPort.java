@@ -1,6 +1,7 @@
 package dev.trimaran.server.http;
 
 import dev.trimaran.base.hosting.Hosting;
+import dev.trimaran.server.admission.Admission;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -35,7 +36,8 @@ public final class HttpPort implements AutoCloseable {
   private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
   private final Channel listener;
 
-  private HttpPort(InetSocketAddress address, int maxConnections, Consumer<Channel> addHandlers)
+  private HttpPort(
+      InetSocketAddress address, PortTls tls, Admission admission, Consumer<Channel> addHandlers)
       throws IOException {
     ChannelFactory<NioServerSocketChannel> factory = () -> new NioServerSocketChannel(socket);
     ChannelFuture bound =
@@ -46,9 +48,7 @@ public final class HttpPort implements AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    if (connections.size() >= maxConnections) {
-                      channel.close();
-                    } else if (ConnectionLimit.INSTANCE.admit(channel)) {
+                    if (admission.admit(channel, tls.listener().isPresent())) {
                       connections.add(channel);
                       addHandlers.accept(channel);
                     }
@@ -68,11 +68,13 @@ public final class HttpPort implements AutoCloseable {
    *
    * @throws IOException if the address cannot be bound
    */
-  public static HttpPort open(InetSocketAddress address, PortTls tls, HttpRoutes routes)
+  public static HttpPort open(
+      InetSocketAddress address, PortTls tls, HttpRoutes routes, Admission admission)
       throws IOException {
     return new HttpPort(
         address,
-        Integer.MAX_VALUE,
+        tls,
+        admission,
         channel -> {
           tls.install(channel, HttpLimits.DEFAULT);
           HttpPipeline.addRoutes(channel.pipeline(), HttpLimits.DEFAULT, routes);
@@ -84,19 +86,19 @@ public final class HttpPort implements AutoCloseable {
    *
    * @param limits the limits of a request; {@link HttpLimits#idle} is the time that a client has to
    *     send each complete request
-   * @param maxConnections the maximum number of connections; further connections are closed
    * @throws IOException if the address cannot be bound
    */
   public static HttpPort openBlocking(
       InetSocketAddress address,
       PortTls tls,
       HttpLimits limits,
-      int maxConnections,
+      Admission admission,
       BlockingExchange.Responder responder)
       throws IOException {
     return new HttpPort(
         address,
-        maxConnections,
+        tls,
+        admission,
         channel -> {
           tls.install(channel, limits);
           HttpPipeline.addBlocking(channel.pipeline(), limits, responder);

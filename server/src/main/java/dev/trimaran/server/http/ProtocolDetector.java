@@ -3,6 +3,8 @@ package dev.trimaran.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.raft.client.frame.Frames;
+import dev.trimaran.server.admission.Admission;
+import dev.trimaran.server.admission.ClientConnection;
 import io.grpc.Attributes;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.ProtocolNegotiationEvent;
@@ -13,6 +15,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,9 @@ final class ProtocolDetector extends ByteToMessageDecoder {
   private final HttpRoutes routes;
   private final HttpLimits limits;
   private final ChannelGroup open;
+  private final Admission admission;
+  private final Attributes grpcAttributes;
+  private boolean isProbe;
   private @Nullable ProtocolNegotiationEvent negotiation;
   private boolean decided;
 
@@ -46,7 +52,11 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       Optional<Supplier<ChannelHandler>> frames,
       HttpRoutes routes,
       HttpLimits limits,
-      ChannelGroup open) {
+      ChannelGroup open,
+      Admission admission,
+      Attributes grpcAttributes) {
+    this.admission = admission;
+    this.grpcAttributes = grpcAttributes;
     this.tls = tls;
     this.grpc = grpc;
     this.frames = frames;
@@ -57,21 +67,29 @@ final class ProtocolDetector extends ByteToMessageDecoder {
 
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
-    if (!ConnectionLimit.INSTANCE.admit(ctx.channel())) {
+    if (!admission.admit(ctx.channel(), tls.listener().isPresent())) {
       decided = true;
       return;
     }
     open.add(ctx.channel());
-    tls.installWithHttp2(ctx.channel(), limits);
-    ctx.executor()
-        .schedule(
-            () -> {
-              if (!decided) {
-                ctx.close();
-              }
-            },
-            limits.firstBytes().toMillis(),
-            TimeUnit.MILLISECONDS);
+    isProbe = ClientConnection.of(ctx.channel()).isProbe();
+    if (isProbe) {
+      tls.install(ctx.channel(), limits);
+    } else {
+      tls.installWithHttp2(ctx.channel(), limits);
+    }
+    Future<?> timeout =
+        ctx.executor()
+            .schedule(
+                () -> {
+                  if (!decided) {
+                    ctx.close();
+                  }
+                },
+                limits.firstBytes().toMillis(),
+                TimeUnit.MILLISECONDS);
+    // The task would keep the handlers of a closed connection on the heap.
+    ctx.channel().closeFuture().addListener(unused -> timeout.cancel(false));
   }
 
   /**
@@ -92,7 +110,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     if (decided) {
       return;
     }
-    if (frames.isPresent() && mayStartWith(in, GREETING)) {
+    if (!isProbe && frames.isPresent() && mayStartWith(in, GREETING)) {
       if (in.readableBytes() >= GREETING.length) {
         decided = true;
         in.skipBytes(GREETING.length);
@@ -101,6 +119,9 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       }
     } else if (!mayStartWith(in, PREFACE)) {
       handleNonHttp2(ctx, in);
+    } else if (isProbe) {
+      decided = true;
+      ctx.close();
     } else if (in.readableBytes() >= PREFACE.length) {
       decided = true;
       ctx.pipeline().addAfter(ctx.name(), null, grpc.get());
@@ -108,6 +129,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       if (negotiation != null) {
         Attributes attributes =
             InternalProtocolNegotiationEvent.getAttributes(negotiation).toBuilder()
+                .setAll(grpcAttributes)
                 .setAll(ConnectionAttributes.of(ctx.channel()))
                 .build();
         ctx.fireUserEventTriggered(

@@ -1,6 +1,9 @@
 package dev.trimaran.server.http;
 
-import io.netty.buffer.ByteBufUtil;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
+import dev.trimaran.server.admission.ClientConnection;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -13,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +27,11 @@ final class RouteHandler extends HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(RouteHandler.class);
 
   private final HttpRoutes routes;
+  private final ClientConnection connection;
   private @Nullable HttpResponseStream answer;
 
-  RouteHandler(HttpRoutes routes) {
+  RouteHandler(HttpRoutes routes, ClientConnection connection) {
+    this.connection = connection;
     this.routes = routes;
   }
 
@@ -33,7 +39,7 @@ final class RouteHandler extends HttpHandler {
   void received(ChannelHandlerContext ctx, FullHttpRequest request) {
     String path = RequestTarget.parse(request.uri()).path();
     if (request.method().equals(HttpMethod.POST) && routes.posts().serves(path)) {
-      byte[] body = ByteBufUtil.getBytes(request.content());
+      byte[] body = body(request);
       enqueue(ctx, true, () -> startPost(ctx, request, path, body));
     } else {
       enqueue(ctx, false, () -> route(ctx, request));
@@ -46,8 +52,17 @@ final class RouteHandler extends HttpHandler {
     return answer(routes, request.method().name(), request.uri(), authorization)
         .thenCompose(reply -> {
           var written = new CompletableFuture<Void>();
-          write(ctx, reply, head, HttpUtil.isKeepAlive(request))
-              .addListener(unused -> written.complete(null));
+          Reservation memory = connection.pool(Purpose.SEND_BUFFERS).newReservation();
+          HttpReply admitted =
+              admit(
+                  reply,
+                  bytes -> connection.hasReserve() || memory.tryReserveEssential(bytes),
+                  connection.pool(Purpose.SEND_BUFFERS));
+          write(ctx, admitted, head, HttpUtil.isKeepAlive(request))
+              .addListener(unused -> {
+                memory.close();
+                written.complete(null);
+              });
           return written;
         });
   }
@@ -91,6 +106,14 @@ final class RouteHandler extends HttpHandler {
   @Override
   boolean isClientWaiting() {
     return answer != null && !answer.isComplete();
+  }
+
+  /** Reserves the memory of a reply, or replaces the reply with an error. */
+  static HttpReply admit(HttpReply reply, LongPredicate reserve, MemoryPool pool) {
+    return reply.body().length <= ClientConnection.SMALL_REPLY_BYTES
+            || reserve.test(reply.body().length)
+        ? reply
+        : HttpReply.text(429, pool.describeLimit() + "\n");
   }
 
   /** Routes a request, and converts a failure into an error response. */

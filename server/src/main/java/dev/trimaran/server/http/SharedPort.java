@@ -1,5 +1,10 @@
 package dev.trimaran.server.http;
 
+import dev.trimaran.server.admission.Admission;
+import dev.trimaran.server.admission.Http2Admission;
+import dev.trimaran.server.admission.RequestType;
+import dev.trimaran.server.admission.UnreadResponse;
+import io.grpc.Attributes;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalNettyServerCredentials;
@@ -11,6 +16,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -21,20 +27,32 @@ public final class SharedPort implements AutoCloseable {
 
   private final HttpRoutes routes;
   private final HttpLimits limits;
+  private final Admission admission;
+  private final Map<String, RequestType> types;
   private final Optional<Supplier<ChannelHandler>> frames;
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
-  /** Creates a shared port that serves the given routes. */
-  public SharedPort(HttpRoutes routes, HttpLimits limits) {
-    this(routes, limits, Optional.empty());
-  }
-
-  /** Also serves plain frames, with a new handler for each connection. */
+  /**
+   * Creates a shared port that serves the given routes.
+   *
+   * @param frames creates the handler of a connection that asks for plain frames
+   * @param types all gRPC methods of the port
+   */
   public SharedPort(
-      HttpRoutes routes, HttpLimits limits, Optional<Supplier<ChannelHandler>> frames) {
+      HttpRoutes routes,
+      HttpLimits limits,
+      Optional<Supplier<ChannelHandler>> frames,
+      Admission admission,
+      Map<String, RequestType> types) {
+    this.admission = admission;
+    this.types = types;
     this.frames = frames;
     this.routes = routes;
     this.limits = limits;
+  }
+
+  public Admission admission() {
+    return admission;
   }
 
   /** Returns server credentials. Pass them to the gRPC server's builder to enable port sharing. */
@@ -78,8 +96,19 @@ public final class SharedPort implements AutoCloseable {
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
       Http2Requests.listen(connection, routes, limits);
+      Attributes attributes =
+          Attributes.newBuilder()
+              .set(UnreadResponse.TRANSPORT, Http2Admission.listen(connection, types))
+              .build();
       return new ProtocolDetector(
-          tls, () -> grpc.newHandler(connection), frames, routes, limits, open);
+          tls,
+          () -> grpc.newHandler(connection),
+          frames,
+          routes,
+          limits,
+          open,
+          admission,
+          attributes);
     }
 
     @Override

@@ -160,7 +160,7 @@ public final class KvServer implements AutoCloseable {
     Ports ports =
         Ports.open(
             ClientLoops.start(),
-            portOptions(config, host.tls(), limits, calls)
+            portOptions(host.tls())
                 .withFrames(() -> new FrameHandler(plain, config.client().maxConcurrentStreams())),
             services,
             new HttpRoutes(routes(health, onClientPort), HttpGuard.OPEN, gateway),
@@ -259,9 +259,9 @@ public final class KvServer implements AutoCloseable {
     return Math.min(quota, heapShare);
   }
 
-  private static Ports.PortOptions portOptions(
-      ServerConfig config, ServerTls tls, ApiLimits limits, GrpcMetrics calls) {
+  private Ports.PortOptions portOptions(ServerTls tls) {
     return new Ports.PortOptions(
+        host.memory(),
         "--listen-client",
         Ports.Address.ofClients(config, tls),
         Ports.Address.ofMetrics(config, tls),
@@ -366,7 +366,7 @@ public final class KvServer implements AutoCloseable {
   /** Waits after {@link #drain} until the accepted calls have finished, for a limited time. */
   public void awaitCalls() {
     if (listening instanceof Listening open) {
-      open.ports.awaitCalls(() -> open.gateway.isIdle() && plain.isIdle(), node.stopped());
+      open.ports.awaitCalls(List.of(open.gateway.streams(), plain.streams()), node.stopped());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.trimaran.server.plain;
 
+import com.google.protobuf.MessageLite;
 import dev.trimaran.base.hosting.DirectPort;
 import dev.trimaran.events.node.api.Replies;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
@@ -77,9 +78,9 @@ public final class DirectCalls implements DirectPort {
     }
 
     @Override
-    public void write(byte @Nullable [] message, @Nullable Status end, Runnable onWritten) {
+    public void write(@Nullable MessageLite message, @Nullable Status end, Runnable onWritten) {
       if (message != null) {
-        replies.message(message);
+        replies.message(message.toByteArray());
       }
       if (end != null) {
         replies.end(end.getCode().value(), Objects.requireNonNullElse(end.getDescription(), ""));

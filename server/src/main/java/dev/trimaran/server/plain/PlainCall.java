@@ -2,6 +2,7 @@ package dev.trimaran.server.plain;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import dev.trimaran.raft.client.frame.Frames;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /** A call with one request message. It notifies its service in order, as gRPC does. */
 final class PlainCall<Q, R> extends ServerCall<Q, R> {
   private static final Logger LOG = LoggerFactory.getLogger(PlainCall.class);
-  private static final int MAX_UNWRITTEN_BYTES = 256 << 10;
+  private static final int READY_THRESHOLD_BYTES = 32 << 10;
 
   /** The way to the client of one call. */
   interface Client {
@@ -36,7 +37,10 @@ final class PlainCall<Q, R> extends ServerCall<Q, R> {
     /**
      * Sends a message, the end of the call, or both. The executor runs this and {@code onWritten}.
      */
-    void write(byte @Nullable [] message, @Nullable Status end, Runnable onWritten);
+    void write(@Nullable MessageLite message, @Nullable Status end, Runnable onWritten);
+
+    /** Called once the request has been parsed. */
+    default void parsed() {}
   }
 
   private final ServerMethodDefinition<Q, R> method;
@@ -50,7 +54,8 @@ final class PlainCall<Q, R> extends ServerCall<Q, R> {
 
   private final AtomicLong unwrittenBytes = new AtomicLong();
   private final AtomicBoolean isClosed = new AtomicBoolean();
-  private volatile byte @Nullable [] onlyResponse;
+  private volatile @Nullable MessageLite onlyResponse;
+  private volatile int readyThresholdBytes = READY_THRESHOLD_BYTES;
   private volatile boolean isCanceled;
   private Listener<Q> listener = new Listener<>() {};
 
@@ -66,18 +71,30 @@ final class PlainCall<Q, R> extends ServerCall<Q, R> {
     this.open = open;
   }
 
-  void start(Metadata headers, byte[] request) {
+  /**
+   * Passes the request to the service, unless the call has ended, and then runs {@code onStarted}.
+   */
+  void start(Metadata headers, byte[] request, Runnable onStarted) {
+    if (isClosed.get()) {
+      onStarted.run();
+      return;
+    }
     tracer.inboundMessage(0);
     tracer.inboundWireSize(request.length);
-    executor.execute(() ->
-        notifyService(() -> {
-          if (!isClosed.get()) {
-            Q message = parse(request);
-            listener = method.getServerCallHandler().startCall(this, headers);
-            listener.onMessage(message);
-            listener.onHalfClose();
-          }
-        }));
+    executor.execute(() -> {
+      notifyService(() -> callService(headers, request));
+      onStarted.run();
+    });
+  }
+
+  private void callService(Metadata headers, byte[] request) {
+    if (!isClosed.get()) {
+      Q message = parse(request);
+      client.parsed();
+      listener = method.getServerCallHandler().startCall(this, headers);
+      listener.onMessage(message);
+      listener.onHalfClose();
+    }
   }
 
   @SuppressWarnings("unchecked") // The prototype is the method's own.
@@ -112,20 +129,21 @@ final class PlainCall<Q, R> extends ServerCall<Q, R> {
     if (isClosed.get()) {
       return;
     }
-    byte[] bytes = ((MessageLite) message).toByteArray();
+    var response = (MessageLite) message;
     tracer.outboundMessage(0);
-    tracer.outboundWireSize(bytes.length);
+    tracer.outboundWireSize(response.getSerializedSize());
     if (getMethodDescriptor().getType().serverSendsOneMessage()) {
-      onlyResponse = bytes;
+      onlyResponse = response;
     } else {
-      unwrittenBytes.addAndGet(bytes.length);
-      executor.execute(() -> client.write(bytes, null, () -> written(bytes.length)));
+      int bytes = Frames.HEADER_BYTES + response.getSerializedSize();
+      unwrittenBytes.addAndGet(bytes);
+      executor.execute(() -> client.write(response, null, () -> written(bytes)));
     }
   }
 
   private void written(int bytes) {
     long before = unwrittenBytes.getAndAdd(-bytes);
-    if (before >= MAX_UNWRITTEN_BYTES && before - bytes < MAX_UNWRITTEN_BYTES && !isClosed.get()) {
+    if (before >= readyThresholdBytes && before - bytes < readyThresholdBytes && !isClosed.get()) {
       notifyService(listener::onReady);
     }
   }
@@ -140,8 +158,11 @@ final class PlainCall<Q, R> extends ServerCall<Q, R> {
     if (isClosed.compareAndSet(false, true)) {
       isCanceled = cancels;
       tracer.streamClosed(status);
-      executor.execute(
-          () -> client.write(status.isOk() ? onlyResponse : null, status, this::finish));
+      executor.execute(() -> {
+        MessageLite response = status.isOk() ? onlyResponse : null;
+        onlyResponse = null;
+        client.write(response, status, this::finish);
+      });
     }
   }
 
@@ -155,11 +176,16 @@ final class PlainCall<Q, R> extends ServerCall<Q, R> {
   public void request(int messages) {}
 
   @Override
+  public void setOnReadyThreshold(int bytes) {
+    readyThresholdBytes = bytes;
+  }
+
+  @Override
   public void sendHeaders(Metadata headers) {}
 
   @Override
   public boolean isReady() {
-    return !isClosed.get() && unwrittenBytes.get() < MAX_UNWRITTEN_BYTES;
+    return !isClosed.get() && unwrittenBytes.get() < readyThresholdBytes;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.trimaran.server.plain;
 
+import dev.trimaran.server.admission.RequestType;
 import dev.trimaran.server.port.OpenStreams;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -27,6 +28,8 @@ public final class PlainCalls {
   final Map<String, Attributes> connections = new ConcurrentHashMap<>();
 
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+  final Map<String, RequestType> types;
+
   private final OpenStreams streams = new OpenStreams();
   private final Set<PlainCall<?, ?>> open = ConcurrentHashMap.newKeySet();
   private final ServerStreamTracer.Factory tracers;
@@ -37,6 +40,7 @@ public final class PlainCalls {
       ServerStreamTracer.Factory tracers,
       int maxMessageBytes) {
     this.tracers = tracers;
+    types = RequestType.of(services, maxMessageBytes);
     this.maxMessageBytes = maxMessageBytes;
     for (ServerServiceDefinition service : services) {
       for (var method : ServerInterceptors.intercept(service, streams).getMethods()) {
@@ -49,8 +53,7 @@ public final class PlainCalls {
   Runnable start(String name, String token, byte[] request, PlainCall.Client client) {
     ServerMethodDefinition<?, ?> method = methods.get(name);
     if (method == null) {
-      client.write(
-          null, Status.UNIMPLEMENTED.withDescription("Method not found: " + name), () -> {});
+      client.write(null, notFound(name), () -> {});
       return () -> {};
     }
     var headers = new Metadata();
@@ -59,14 +62,16 @@ public final class PlainCalls {
       headers.put(TOKEN, token);
     }
     var call = new PlainCall<>(method, client, tracers.newServerStreamTracer(name, headers), open);
-    open.add(call); // First, so that a concurrent drain either waits for the call or rejects it.
+    open.add(call);
+    streams
+        .expectCall(); // First, so that a concurrent drain either waits for the call or rejects it.
+
     if (isDraining) {
       call.end(notExecuted("this server is shutting down"), true);
     } else if (request.length > maxMessageBytes) {
       call.end(tooLarge(request.length), true);
-    } else {
-      call.start(headers, request);
     }
+    call.start(headers, request, streams::callStarted);
     return () -> call.end(Status.CANCELLED, true);
   }
 
@@ -75,9 +80,12 @@ public final class PlainCalls {
     return Status.UNAVAILABLE.withDescription("trimaran: node unavailable: " + reason);
   }
 
+  static Status notFound(String method) {
+    return Status.UNIMPLEMENTED.withDescription("Method not found: " + method);
+  }
+
   Status tooLarge(int bytes) {
-    return Status.RESOURCE_EXHAUSTED.withDescription(
-        "gRPC message exceeds maximum size " + maxMessageBytes + ": " + bytes);
+    return RequestType.tooLarge(maxMessageBytes, bytes);
   }
 
   boolean isDraining() {
@@ -90,7 +98,11 @@ public final class PlainCalls {
     streams.drain();
   }
 
-  public boolean isIdle() {
+  public OpenStreams streams() {
+    return streams;
+  }
+
+  boolean isIdle() {
     return open.isEmpty();
   }
 

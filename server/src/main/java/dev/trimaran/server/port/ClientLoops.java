@@ -84,6 +84,16 @@ public record ClientLoops(
   }
 
   /**
+   * Returns an option that limits the unsent data in the kernel, where the transport has one. A
+   * small reply cannot overtake that data, which could otherwise be megabytes for each connection.
+   */
+  Map<ChannelOption<Long>, Long> unsentLimit() {
+    return type.equals(EpollServerSocketChannel.class)
+        ? Map.of(EpollChannelOption.TCP_NOTSENT_LOWAT, 256L << 10)
+        : Map.of();
+  }
+
+  /**
    * Returns the event loop of the calling thread, or null if the thread is not an event loop. A
    * task submitted to the loop runs after the loop has read all sockets that have data.
    */

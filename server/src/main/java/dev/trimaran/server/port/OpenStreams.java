@@ -1,7 +1,10 @@
 package dev.trimaran.server.port;
 
+import com.google.protobuf.MessageLite;
 import dev.trimaran.events.client.streams.BatchAppendReq;
 import dev.trimaran.events.client.streams.ReadReq;
+import dev.trimaran.server.admission.ClientConnection;
+import dev.trimaran.server.admission.UnreadResponse;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -50,6 +53,10 @@ public final class OpenStreams implements ServerInterceptor {
 
   private final Set<Stream<?, ?>> open = ConcurrentHashMap.newKeySet();
   private final AtomicInteger unaryCalls = new AtomicInteger();
+
+  /** The expected calls, and the unary calls that have their whole request, but no reply yet. */
+  private final AtomicInteger executingCalls = new AtomicInteger();
+
   private volatile boolean stopping;
 
   @Override
@@ -58,9 +65,10 @@ public final class OpenStreams implements ServerInterceptor {
     MethodDescriptor<Q, R> method = call.getMethodDescriptor();
     Debt debt = DEBTS.get(method.getFullMethodName());
     if (debt == null && method.getType().serverSendsOneMessage()) {
-      return counted(next.startCall(call, headers));
+      var unary = new Unary<>(call, headers);
+      return counted(unary, next.startCall(unary, headers));
     }
-    Stream<Q, R> stream = new Stream<>(call, debt == null ? Debt.NOTHING : debt);
+    Stream<Q, R> stream = new Stream<>(call, headers, debt == null ? Debt.NOTHING : debt);
     open.add(stream);
     ServerCall.Listener<Q> listener = next.startCall(stream, headers);
     if (stopping) {
@@ -100,21 +108,38 @@ public final class OpenStreams implements ServerInterceptor {
     };
   }
 
-  private <Q> ServerCall.Listener<Q> counted(ServerCall.Listener<Q> listener) {
+  private <Q> ServerCall.Listener<Q> counted(Unary<Q, ?> call, ServerCall.Listener<Q> listener) {
     unaryCalls.incrementAndGet();
     return new SimpleForwardingServerCallListener<>(listener) {
       @Override
+      public void onHalfClose() {
+        call.startExecuting();
+        super.onHalfClose();
+      }
+
+      @Override
       public void onComplete() {
+        call.stopExecuting();
         unaryCalls.decrementAndGet();
         super.onComplete();
       }
 
       @Override
       public void onCancel() {
+        call.stopExecuting();
         unaryCalls.decrementAndGet();
         super.onCancel();
       }
     };
+  }
+
+  /** Makes a stop wait for an accepted call that has yet to arrive, until {@link #callStarted}. */
+  public void expectCall() {
+    executingCalls.incrementAndGet();
+  }
+
+  public void callStarted() {
+    executingCalls.decrementAndGet();
   }
 
   /** Closes each stream once it owes no reply, including the streams that are opened later. */
@@ -125,7 +150,14 @@ public final class OpenStreams implements ServerInterceptor {
 
   /** Returns whether every call has been answered, or closed by {@link #drain}. */
   public boolean isIdle() {
-    return unaryCalls.get() == 0 && open.stream().allMatch(Stream::isIdle);
+    return executingCalls.get() == 0
+        && unaryCalls.get() == 0
+        && open.stream().allMatch(Stream::isIdle);
+  }
+
+  /** Returns whether a call waits for this node. All other open calls wait for their clients. */
+  public boolean isWorking() {
+    return executingCalls.get() > 0 || open.stream().anyMatch(Stream::isWorking);
   }
 
   /** Closes the streams that still owe a reply. */
@@ -133,23 +165,73 @@ public final class OpenStreams implements ServerInterceptor {
     open.forEach(Stream::end);
   }
 
+  private final class Unary<Q, R> extends SimpleForwardingServerCall<Q, R> {
+    private final Metadata headers;
+    private boolean isExecuting;
+    private boolean isAnswered;
+    private int replyBytes;
+
+    Unary(ServerCall<Q, R> call, Metadata headers) {
+      super(call);
+      this.headers = headers;
+    }
+
+    synchronized void startExecuting() {
+      if (!isAnswered) {
+        isExecuting = true;
+        executingCalls.incrementAndGet();
+      }
+    }
+
+    synchronized void stopExecuting() {
+      isAnswered = true;
+      if (isExecuting) {
+        isExecuting = false;
+        executingCalls.decrementAndGet();
+      }
+    }
+
+    @Override
+    public void sendMessage(R message) {
+      replyBytes =
+          message instanceof MessageLite reply ? reply.getSerializedSize() : Integer.MAX_VALUE;
+      super.sendMessage(message);
+    }
+
+    /**
+     * gRPC does not flush the only reply before the close, so {@code isReady} says nothing here.
+     */
+    @Override
+    public void close(Status status, Metadata trailers) {
+      stopExecuting();
+      if (replyBytes > ClientConnection.SMALL_REPLY_BYTES) {
+        UnreadResponse.watch(delegate(), headers);
+      }
+      super.close(status, trailers);
+    }
+  }
+
   /** A call that ignores any messages that the service sends after the call has been closed. */
   private static final class Stream<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
+    private final Metadata requestHeaders;
     private final Debt debt;
+    private boolean hasRequest;
     private int owed;
     private boolean isDraining;
     private boolean closed;
     private volatile boolean ended;
 
-    Stream(ServerCall<Q, R> call, Debt debt) {
+    Stream(ServerCall<Q, R> call, Metadata requestHeaders, Debt debt) {
       super(call);
+      this.requestHeaders = requestHeaders;
       this.debt = debt;
       owed = debt == Debt.ALL_REPLIES ? 1 : 0;
     }
 
     /** Returns whether the service may receive the message. A draining stream starts no request. */
     synchronized boolean accept(Q message) {
+      hasRequest = true;
       if (debt == Debt.ALL_REPLIES) {
         owed = message instanceof ReadReq read && read.getOptions().hasSubscription() ? 0 : 1;
         endIfDrained();
@@ -164,6 +246,10 @@ public final class OpenStreams implements ServerInterceptor {
     /** A last reply may still be queued, so its stream is busy until it has been written. */
     boolean isIdle() {
       return ended && debt != Debt.ONE_REPLY;
+    }
+
+    synchronized boolean isWorking() {
+      return hasRequest && !closed && super.isReady();
     }
 
     synchronized void drain() {
@@ -206,6 +292,9 @@ public final class OpenStreams implements ServerInterceptor {
     public synchronized void close(Status status, Metadata trailers) {
       if (!closed) {
         closed = true;
+        if (!super.isReady()) {
+          UnreadResponse.watch(delegate(), requestHeaders);
+        }
         super.close(status, trailers);
       }
     }

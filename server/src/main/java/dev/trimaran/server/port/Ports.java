@@ -1,5 +1,11 @@
 package dev.trimaran.server.port;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.server.admission.Admission;
+import dev.trimaran.server.admission.Http2Admission;
+import dev.trimaran.server.admission.RequestType;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.HttpLimits;
@@ -22,10 +28,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,10 +59,19 @@ public final class Ports implements AutoCloseable {
    */
   private static final Duration GOAWAY_GRACE = Duration.ofMillis(250);
 
+  /**
+   * How long a stop waits for clients that neither finish their requests nor read their replies.
+   */
+  private static final Duration STALL_GRACE = Duration.ofSeconds(2);
+
+  /** The heap of a virtual thread that waits, and of the call that it refers to. */
+  private static final int TASK_BYTES = 4 << 10;
+
   private static final long POLL_MS = 10;
 
   private final ClientLoops loops;
   private final SharedPort shared;
+  private final Admission admission;
   private final OpenStreams streams;
 
   /** One gRPC server for each address, because the addresses can differ in their TLS. */
@@ -74,6 +88,7 @@ public final class Ports implements AutoCloseable {
       @Nullable HttpPort metrics) {
     this.loops = loops;
     this.shared = shared;
+    this.admission = shared.admission();
     this.streams = streams;
     this.servers = servers;
     this.metrics = metrics;
@@ -112,6 +127,7 @@ public final class Ports implements AutoCloseable {
    * @param frames creates the handler of a connection that asks for plain frames
    */
   public record PortOptions(
+      MemoryAccount memory,
       String flag,
       List<Address> listen,
       Optional<Address> metrics,
@@ -124,6 +140,7 @@ public final class Ports implements AutoCloseable {
 
     /** Creates options with etcd's keepalive interval of two hours. */
     public PortOptions(
+        MemoryAccount memory,
         String flag,
         List<Address> listen,
         Optional<Address> metrics,
@@ -132,6 +149,7 @@ public final class Ports implements AutoCloseable {
         int maxCalls,
         Optional<ServerStreamTracer.Factory> tracers) {
       this(
+          memory,
           flag,
           listen,
           metrics,
@@ -145,6 +163,7 @@ public final class Ports implements AutoCloseable {
 
     public PortOptions withFrames(Supplier<ChannelHandler> handlers) {
       return new PortOptions(
+          memory,
           flag,
           listen,
           metrics,
@@ -200,7 +219,13 @@ public final class Ports implements AutoCloseable {
             ? HttpLimits.DEFAULT
             // Allow larger bodies for JSON requests, because base64 makes data a third larger.
             : HttpLimits.DEFAULT.withMaxBodyBytes(2 * options.maxMessageBytes());
-    SharedPort shared = new SharedPort(routes, limits, options.frames());
+    SharedPort shared =
+        new SharedPort(
+            routes,
+            limits,
+            options.frames(),
+            new Admission(options.memory()),
+            RequestType.of(services, options.maxMessageBytes()));
     OpenStreams streams = new OpenStreams();
     List<ServerServiceDefinition> intercepted =
         services.stream().map(each -> ServerInterceptors.intercept(each, streams)).toList();
@@ -214,7 +239,8 @@ public final class Ports implements AutoCloseable {
         servers.add(start(builder.addServices(intercepted).build(), address, options.flag()));
       }
       Address address = options.metrics().orElse(null);
-      HttpPort metrics = address == null ? null : openMetrics(address, metricsRoutes);
+      HttpPort metrics =
+          address == null ? null : openMetrics(address, metricsRoutes, options.memory());
       return new Ports(loops, shared, streams, servers, metrics);
     } catch (IOException e) {
       servers.forEach(Server::shutdownNow);
@@ -232,15 +258,31 @@ public final class Ports implements AutoCloseable {
         .keepAliveTime(options.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
         .permitKeepAliveTime(MIN_PING_INTERVAL_SECONDS, TimeUnit.SECONDS)
         .permitKeepAliveWithoutCalls(true)
+        .flowControlWindow(Http2Admission.STREAM_WINDOW_BYTES)
         .maxInboundMessageSize(options.maxMessageBytes())
         .maxConcurrentCallsPerConnection(options.maxCalls());
     loops.keepAlive().forEach(builder::withChildOption);
+    loops.unsentLimit().forEach(builder::withChildOption);
     options.tracers().ifPresent(builder::addStreamTracerFactory);
     if (options.blocking()) {
-      builder.executor(Executors.newVirtualThreadPerTaskExecutor());
+      builder.executor(virtualThreads(options.memory().pool(Purpose.REQUESTS)));
     } else {
       builder.directExecutor();
     }
+  }
+
+  /** A task can outlast its canceled call, so it is counted too, which holds back new calls. */
+  private static Executor virtualThreads(MemoryPool pool) {
+    return task -> {
+      pool.add(TASK_BYTES);
+      Thread.startVirtualThread(() -> {
+        try {
+          task.run();
+        } finally {
+          pool.release(TASK_BYTES);
+        }
+      });
+    };
   }
 
   private static Server start(Server server, Address address, String flag) throws IOException {
@@ -256,11 +298,12 @@ public final class Ports implements AutoCloseable {
   }
 
   /** Listens on the address for metrics and health probes. */
-  public static HttpPort openMetrics(Address metrics, HttpRoutes routes) throws IOException {
+  public static HttpPort openMetrics(Address metrics, HttpRoutes routes, MemoryAccount memory)
+      throws IOException {
     HostPort address = metrics.hostPort();
     StartupProbes.release(address);
     try {
-      return HttpPort.open(address.resolve(), metrics.tls(), routes);
+      return HttpPort.open(address.resolve(), metrics.tls(), routes, new Admission(memory));
     } catch (IOException e) {
       throw new IOException(
           "cannot listen for metrics on %s: %s; is another server running there? %s"
@@ -293,15 +336,25 @@ public final class Ports implements AutoCloseable {
    * Waits after {@link #drain} until the accepted calls have finished, for at most {@link
    * #DRAIN_TIMEOUT}. Then closes the remaining streams.
    *
-   * @param isOtherWorkDone whether the calls that bypass gRPC have finished
+   * @param others the calls that bypass gRPC
    * @param stopped the end of the node behind the port, after which no call can succeed
    */
-  public void awaitCalls(BooleanSupplier isOtherWorkDone, Future<?> stopped) {
+  public void awaitCalls(List<OpenStreams> others, Future<?> stopped) {
+    long traffic = admission.traffic();
+    long progressNanos = System.nanoTime();
     try {
       while (!stopped.isDone()) {
-        boolean isDone = isOtherWorkDone.getAsBoolean();
+        long trafficBefore = traffic;
+        traffic = admission.traffic();
+        if (traffic != trafficBefore
+            || streams.isWorking()
+            || others.stream().anyMatch(OpenStreams::isWorking)) {
+          progressNanos = System.nanoTime();
+        }
+        boolean isDone = others.stream().allMatch(OpenStreams::isIdle);
         Duration waited = Duration.ofNanos(System.nanoTime() - drainedNanos);
         if ((isDone && servers.stream().allMatch(Server::isTerminated))
+            || System.nanoTime() - progressNanos >= STALL_GRACE.toNanos()
             || waited.compareTo(isDone && streams.isIdle() ? GOAWAY_GRACE : DRAIN_TIMEOUT) >= 0) {
           break;
         }

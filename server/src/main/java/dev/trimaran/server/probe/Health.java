@@ -127,12 +127,13 @@ public final class Health {
                 return all;
               });
     }
+    boolean isVerbose = parameters.containsKey("verbose");
     return lines.thenApply(all -> {
       String text = String.join("", all);
       if (all.stream().anyMatch(line -> line.startsWith("[-]"))) {
         return HttpReply.text(503, text);
       }
-      return HttpReply.text(200, (parameters.containsKey("verbose") ? text : "") + "ok\n");
+      return HttpReply.text(200, (isVerbose ? text : "") + "ok\n");
     });
   }
 

@@ -1,6 +1,9 @@
 package dev.trimaran.server.probe;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.tls.ListenerTls;
+import dev.trimaran.server.admission.Admission;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +62,9 @@ public final class StartupProbes implements AutoCloseable {
   private static volatile String status = STARTING;
 
   private final Map<HostPort, HttpPort> openedPorts = new HashMap<>();
+
+  /** The node's account does not exist yet, and nearly all of the heap is for the data. */
+  private final MemoryAccount memory = new MemoryAccount(MemoryPlan.of(32 << 20, Set.of()));
 
   private StartupProbes() {}
 
@@ -107,7 +114,7 @@ public final class StartupProbes implements AutoCloseable {
               address.resolve(),
               new PortTls(tls),
               LIMITS,
-              MAX_CONNECTIONS,
+              new Admission(memory, MAX_CONNECTIONS),
               exchange -> respond(exchange, replies));
       openedPorts.put(address, port);
       OPEN_PORTS.put(address, port);

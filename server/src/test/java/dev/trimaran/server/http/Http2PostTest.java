@@ -3,6 +3,9 @@ package dev.trimaran.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.server.admission.Admission;
+import dev.trimaran.server.http.HttpPostHandler.ResponseStream;
 import io.grpc.Attributes;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
@@ -30,6 +33,7 @@ import io.netty.handler.codec.http2.Http2StreamFrame;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -78,7 +82,10 @@ class Http2PostTest {
     var port =
         new SharedPort(
             new HttpRoutes(Map.of(), HttpGuard.OPEN, new Handler()),
-            HttpLimits.DEFAULT.withMaxBodyBytes(MAX_BODY_BYTES));
+            HttpLimits.DEFAULT.withMaxBodyBytes(MAX_BODY_BYTES),
+            Optional.empty(),
+            new Admission(MemoryAccount.forRoles()),
+            Map.of());
     server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress("127.0.0.1", 0), port.credentials(PortTls.NONE))

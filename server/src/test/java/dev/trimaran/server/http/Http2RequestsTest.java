@@ -2,8 +2,10 @@ package dev.trimaran.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.PutRequest;
+import dev.trimaran.server.admission.Admission;
 import dev.trimaran.testsupport.Await;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -35,6 +37,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +77,13 @@ class Http2RequestsTest {
     server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress("127.0.0.1", 0),
-                new SharedPort(routes, HttpLimits.DEFAULT).credentials(PortTls.NONE))
+                new SharedPort(
+                        routes,
+                        HttpLimits.DEFAULT,
+                        Optional.empty(),
+                        new Admission(MemoryAccount.forRoles()),
+                        Map.of())
+                    .credentials(PortTls.NONE))
             .directExecutor()
             .build()
             .start();

@@ -2,6 +2,8 @@ package dev.trimaran.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.server.admission.Admission;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -47,6 +49,7 @@ class HttpBackpressureTest {
         new ChannelInitializer<>() {
           @Override
           protected void initChannel(Channel added) {
+            new Admission(MemoryAccount.forRoles()).admit(added, false);
             HttpPipeline.addRoutes(added.pipeline(), HttpLimits.DEFAULT, routes);
           }
         });

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.server.admission.Admission;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -23,7 +25,7 @@ class HttpPortTest {
         new InetSocketAddress("127.0.0.1", 0),
         PortTls.NONE,
         limits,
-        8,
+        new Admission(MemoryAccount.forRoles()),
         exchange -> exchange.respond(200, "text/plain", exchange.body()));
   }
 

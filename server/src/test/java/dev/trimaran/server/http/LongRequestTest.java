@@ -3,6 +3,8 @@ package dev.trimaran.server.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.server.admission.Admission;
 import dev.trimaran.server.http.HttpPostHandler.ResponseStream;
 import io.grpc.Attributes;
 import io.netty.buffer.ByteBuf;
@@ -48,6 +50,7 @@ class LongRequestTest {
         new ChannelInitializer<>() {
           @Override
           protected void initChannel(Channel added) {
+            new Admission(MemoryAccount.forRoles()).admit(added, false);
             HttpPipeline.addRoutes(added.pipeline(), HttpLimits.DEFAULT, routes);
           }
         });

@@ -2,9 +2,11 @@ package dev.trimaran.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.PutResponse;
+import dev.trimaran.server.admission.Admission;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.netty.NettyChannelBuilder;
@@ -17,6 +19,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +50,13 @@ class SharedPortTest {
     server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress("127.0.0.1", 0),
-                new SharedPort(routes, limits).credentials(PortTls.NONE))
+                new SharedPort(
+                        routes,
+                        limits,
+                        Optional.empty(),
+                        new Admission(MemoryAccount.forRoles()),
+                        Map.of())
+                    .credentials(PortTls.NONE))
             .directExecutor()
             .addService(new Echo())
             .build()

@@ -5,6 +5,7 @@ import dev.trimaran.server.memory.eventdata.EventDataBook;
 import dev.trimaran.server.memory.events.EventsBook;
 import dev.trimaran.server.memory.model.RecipeBook;
 import dev.trimaran.server.memory.model.Target;
+import dev.trimaran.server.memory.ports.PortsBook;
 import dev.trimaran.server.memory.redis.RedisBook;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class Books {
 
     books.put("etcd", new EtcdBook(target));
 
-    // ports
+    books.put("ports", new PortsBook(target));
 
     // gateway, dashboard
 

@@ -4,6 +4,7 @@ import static dev.trimaran.server.InProcessCluster.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -92,6 +93,7 @@ class PlainCallsTest {
   private Ports listen(Route route) throws IOException {
     var options =
         new Ports.PortOptions(
+            MemoryAccount.forRoles(),
             "",
             List.of(new Ports.Address(address, PortTls.NONE)),
             Optional.empty(),
@@ -169,7 +171,7 @@ class PlainCallsTest {
     ports.drain();
     var stopped =
         CompletableFuture.runAsync(
-            () -> ports.awaitCalls(plain::isIdle, new CompletableFuture<>()),
+            () -> ports.awaitCalls(List.of(plain.streams()), new CompletableFuture<>()),
             Thread::startVirtualThread);
     Await.pause(Duration.ofMillis(400)); // A port that does not wait would stop meanwhile.
     assertThat(stopped).isNotDone();

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.events.client.log.AwaitEventsRequest;
 import dev.trimaran.events.client.log.EventLogGrpc;
 import dev.trimaran.events.client.streams.BatchAppendReq;
@@ -137,7 +138,7 @@ class DrainTest {
       stopped =
           CompletableFuture.runAsync(
               () -> {
-                ports.awaitCalls(() -> true, new CompletableFuture<>());
+                ports.awaitCalls(List.of(), new CompletableFuture<>());
                 ports.close();
               },
               Thread.ofVirtual()::start);
@@ -160,7 +161,15 @@ class DrainTest {
       var addresses = Ports.Address.ofClients(config, ServerTls.load(config));
       return Ports.open(
           ClientLoops.start(),
-          new Ports.PortOptions("", addresses, Optional.empty(), false, 1024, 9, Optional.empty()),
+          new Ports.PortOptions(
+              MemoryAccount.forRoles(),
+              "",
+              addresses,
+              Optional.empty(),
+              false,
+              1024,
+              9,
+              Optional.empty()),
           List.of(service.build()),
           new HttpRoutes(Map.of(), HttpGuard.OPEN));
     }

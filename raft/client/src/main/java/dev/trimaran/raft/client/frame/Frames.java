@@ -46,8 +46,9 @@ public final class Frames {
         .array();
   }
 
-  public static byte[] message(int id, byte[] message) {
-    return start(MESSAGE, id, message.length).put(message).array();
+  /** Returns the start of a frame whose body is written separately. */
+  public static byte[] header(byte type, int id, int bodyBytes) {
+    return ByteBuffer.allocate(HEADER_BYTES).putInt(bodyBytes).put(type).putInt(id).array();
   }
 
   public static byte[] end(int id, int code, String description) {

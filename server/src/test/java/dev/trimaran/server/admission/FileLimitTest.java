@@ -1,4 +1,4 @@
-package dev.trimaran.server.http;
+package dev.trimaran.server.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,19 +6,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class ConnectionLimitTest {
+class FileLimitTest {
 
   private static final long FILES = 1_024;
 
   private final AtomicLong open = new AtomicLong(100);
   private final AtomicLong now = new AtomicLong(Long.MAX_VALUE); // it may run over
 
-  private ConnectionLimit connections(long maxConnections) {
-    return new ConnectionLimit(FILES, maxConnections, open::get, now::get);
+  private FileLimit connections() {
+    return new FileLimit(FILES, open::get, now::get);
   }
 
   /** Each connection that is taken opens a file. */
-  private int takeAll(ConnectionLimit connections) {
+  private int takeAll(FileLimit connections) {
     int taken = 0;
     while (taken < 10 * FILES && connections.tryAcquire()) {
       taken++;
@@ -29,17 +29,17 @@ class ConnectionLimitTest {
 
   @Test
   void theNodeKeepsFilesForItself() {
-    ConnectionLimit connections = connections(Long.MAX_VALUE);
+    FileLimit connections = connections();
     assertThat(takeAll(connections)).isEqualTo(774);
-    assertThat(open).hasValue(FILES - ConnectionLimit.RESERVED_FILES);
+    assertThat(open).hasValue(FILES - FileLimit.RESERVED_FILES);
   }
 
   @Test
   void whatIsClosedMakesRoomAfterAWhile() {
-    ConnectionLimit connections = connections(Long.MAX_VALUE);
+    FileLimit connections = connections();
     takeAll(connections);
     for (int i = 0; i < 5; i++) {
-      connections.release();
+
       open.decrementAndGet();
     }
     assertThat(takeAll(connections)).as("files are not counted for each refusal").isZero();
@@ -49,18 +49,10 @@ class ConnectionLimitTest {
 
   @Test
   void filesOfOthersCount() {
-    ConnectionLimit connections = connections(Long.MAX_VALUE);
+    FileLimit connections = connections();
     assertThat(connections.tryAcquire()).isTrue();
     open.addAndGet(700); // clients of the cache, say
     takeAll(connections);
-    assertThat(open.get()).isLessThan(FILES - ConnectionLimit.RESERVED_FILES + 100);
-  }
-
-  @Test
-  void memoryIsALimitToo() {
-    ConnectionLimit connections = connections(10);
-    assertThat(takeAll(connections)).isEqualTo(10);
-    connections.release();
-    assertThat(takeAll(connections)).isEqualTo(1);
+    assertThat(open.get()).isLessThan(FILES - FileLimit.RESERVED_FILES + 100);
   }
 }

@@ -1,0 +1,292 @@
+package dev.trimaran.server.admission;
+
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the open calls, the undecoded input and the unread replies of one connection. This handler
+ * sits between TLS and the protocol's handlers, and belongs to the connection's event loop.
+ */
+public final class ClientConnection extends ChannelDuplexHandler {
+
+  /** A connection with fewer calls may open one even if other connections have too many. */
+  static final int FEW_CALLS = 8;
+
+  /** The heap of a queued write: its promise, its listeners and its buffer's object. */
+  private static final int WRITE_BYTES = 384;
+
+  /**
+   * The backlog is counted in such steps, so that a client that keeps up touches no shared state.
+   */
+  private static final int STEP_BYTES = 8 << 10;
+
+  /** The cost of its call covers a reply up to this size. */
+  public static final int SMALL_REPLY_BYTES = 2 << 10;
+
+  private static final int LARGE_BACKLOG_BYTES = 256 << 10;
+
+  /** It exceeds the time for which a connection may pause to wait for memory. */
+  private static final int MAX_STALL_SECONDS = 6;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
+
+  final Admission admission;
+  private final Channel channel;
+  private final boolean isProbe;
+  private final Reservation calls;
+  private final Reservation input;
+  private final Reservation output;
+  private final Reservation writes;
+  private final StallTimer stalls = new StallTimer(this, new Backlog());
+  private @Nullable ChannelHandlerContext context;
+  private volatile int openCalls;
+  private volatile long readBytes;
+  private volatile long writtenBytes;
+  private int unsentReplies;
+  private long unsentBytes;
+
+  /** The part of {@link #unsentBytes} that no service counts. */
+  private long smallUnsentBytes;
+
+  private boolean isPaused;
+
+  ClientConnection(Admission admission, Channel channel, boolean isProbe) {
+    this.admission = admission;
+    this.channel = channel;
+    this.isProbe = isProbe;
+    calls = admission.heap.pool.newReservation();
+    writes = admission.heap.pool.newReservation();
+    input = admission.buffers.pool.newReservation();
+    output = admission.memory.pool(Purpose.SEND_BUFFERS).newReservation();
+  }
+
+  /** Returns the handler of an open channel that has been admitted. */
+  public static ClientConnection of(Channel channel) {
+    return Objects.requireNonNull(channel.pipeline().get(ClientConnection.class));
+  }
+
+  /** Returns whether the connection exceeds the limit, and may send only one GET request. */
+  public boolean isProbe() {
+    return isProbe;
+  }
+
+  /**
+   * Returns whether this is one of a bounded number of connections that always get their metrics.
+   */
+  public boolean hasReserve() {
+    return isProbe || admission.hasFewClients();
+  }
+
+  public MemoryPool pool(Purpose purpose) {
+    return admission.memory.pool(purpose);
+  }
+
+  EventExecutor loop() {
+    return channel.eventLoop();
+  }
+
+  ByteBufAllocator allocator() {
+    return channel.alloc();
+  }
+
+  int openCalls() {
+    return openCalls;
+  }
+
+  long callBytes() {
+    return calls.bytes();
+  }
+
+  /** Returns whether the calls of all connections have used up their share of the heap. */
+  public boolean hasNodeTooManyCalls() {
+    return admission.hasTooManyCalls();
+  }
+
+  /** Reserves the heap of a call. Returns false if the call must be rejected. */
+  public boolean tryOpenCall(int bytes, boolean isEssential) {
+    if ((openCalls >= FEW_CALLS && admission.hasTooManyCalls())
+        || (output.bytes() > MemoryPool.SMALL_BYTES && admission.hasExcess())) {
+      admission.heap.pool.countDenial();
+      return false;
+    }
+    if (isEssential && openCalls == 0 && bytes <= STEP_BYTES) {
+      calls.add(bytes); // The limit on connections bounds these calls.
+    } else if (!(isEssential ? calls.tryReserveEssential(bytes) : calls.tryReserve(bytes))) {
+      return false;
+    }
+    openCalls++;
+    return true;
+  }
+
+  public void closeCall(int bytes) {
+    openCalls--;
+    calls.release(bytes);
+  }
+
+  /** Returns why {@link #tryOpenCall} has failed. */
+  public String describeCallLimit() {
+    return "too many calls are open, and " + admission.heap.pool.describeLimit();
+  }
+
+  /** Counts a reply until {@link #replySent}. A service counts its large replies itself. */
+  public void replyQueued(int bytes) {
+    unsentReplies++;
+    unsentBytes += bytes;
+    smallUnsentBytes += bytes <= SMALL_REPLY_BYTES ? bytes : 0;
+    countBacklog();
+  }
+
+  public void replySent(int bytes) {
+    unsentReplies--;
+    unsentBytes -= bytes;
+    smallUnsentBytes -= bytes <= SMALL_REPLY_BYTES ? bytes : 0;
+    countBacklog();
+  }
+
+  public int unsentReplies() {
+    return unsentReplies;
+  }
+
+  /** Counts a change in the size of the input that a decoder retains. */
+  public void inputChanged(int deltaBytes) {
+    if (deltaBytes != 0) {
+      input.set(input.bytes() + deltaBytes);
+      stalls.update();
+    }
+  }
+
+  private void countBacklog() {
+    long unreportedBytes = Math.max(0, channel.bytesBeforeWritable() - unsentBytes);
+    output.set(roundDown(smallUnsentBytes + unreportedBytes));
+    writes.set(
+        roundDown(
+            (long) unsentReplies * WRITE_BYTES + Math.min(unreportedBytes, LARGE_BACKLOG_BYTES)));
+    stalls.update();
+  }
+
+  private static long roundDown(long bytes) {
+    return bytes / STEP_BYTES * STEP_BYTES;
+  }
+
+  /** Stops or resumes reading. A paused connection also ignores a decoder's requests for input. */
+  public void setPaused(boolean pauses) {
+    if (isPaused != pauses) {
+      isPaused = pauses;
+      channel.config().setAutoRead(!pauses);
+    }
+  }
+
+  /**
+   * Returns the number of bytes that the socket has accepted, with an error of one write buffer.
+   */
+  private long sentBytes() {
+    return writtenBytes - channel.bytesBeforeWritable();
+  }
+
+  long traffic() {
+    return readBytes + sentBytes();
+  }
+
+  /** Closes the connection without waiting for its calls. Any thread may call this method. */
+  public void abort() {
+    Objects.requireNonNull(context).close();
+  }
+
+  void release() {
+    stalls.stop();
+    List.of(calls, input, output, writes).forEach(Reservation::close);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext ctx) {
+    context = ctx;
+  }
+
+  @Override
+  public void read(ChannelHandlerContext ctx) {
+    if (!isPaused) {
+      ctx.read();
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    ChannelHandlerContext tls = readBytes == 0 ? ctx.pipeline().context(SslHandler.class) : null;
+    if (tls != null && ((ByteBuf) message).isReadable()) {
+      PartialInput.install(tls);
+    }
+    readBytes += ((ByteBuf) message).readableBytes();
+    ctx.fireChannelRead(message);
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    ctx.fireChannelReadComplete();
+    countBacklog();
+  }
+
+  @Override
+  public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+    if (message instanceof ByteBuf bytes) {
+      writtenBytes += bytes.readableBytes();
+    }
+    ctx.write(message, promise);
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+    countBacklog();
+    ctx.fireChannelWritabilityChanged();
+  }
+
+  private final class Backlog implements StallTimer.Holder {
+    private long usefulReadBytes;
+
+    private long bytes() {
+      return input.bytes() + unsentBytes + writes.bytes();
+    }
+
+    @Override
+    public boolean isHolding() {
+      return bytes() >= STEP_BYTES && channel.isActive();
+    }
+
+    /** Sending more requests is no progress for a client that does not read its replies. */
+    @Override
+    public long progress() {
+      if (unsentReplies == 0 && channel.isWritable()) {
+        usefulReadBytes = readBytes;
+      }
+      return sentBytes() + usefulReadBytes;
+    }
+
+    @Override
+    public void stalled(int seconds) {
+      boolean isInTheWay = bytes() >= LARGE_BACKLOG_BYTES || admission.isExhausted();
+      if ((seconds >= MAX_STALL_SECONDS && isInTheWay) || (seconds > 1 && admission.hasExcess())) {
+        LOG.info(
+            "closing the connection from {}: memory is short, and the client holds {} KiB but has"
+                + " made no progress for {} s",
+            channel.remoteAddress(),
+            bytes() >> 10,
+            seconds);
+        stalls.stop();
+        abort();
+      }
+    }
+  }
+}

@@ -1,0 +1,276 @@
+package dev.trimaran.server.admission;
+
+import dev.trimaran.base.memory.Purpose;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.buffer.UnpooledHeapByteBuf;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the messages of one call to gRPC as their memory is granted. gRPC parses a message when it
+ * has the last byte, so the last chunk is held back until the heap is reserved. Data that is held
+ * back does not reopen the stream's flow-control window, which delays the client.
+ */
+final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
+
+  /** A compression flag (u8) and the length (u32). */
+  private static final int PREFIX_BYTES = 5;
+
+  /** The number of complete messages that may wait for the service. */
+  private static final int MAX_UNPARSED = 256;
+
+  private static final int MIN_WIDE_WINDOW_BYTES = 1 << 20;
+  private static final int MAX_RETRY_MS = 250;
+  private static final int MAX_STALL_SECONDS = 10;
+
+  final Http2Stream stream;
+
+  /** The sum of the client's window updates for the response. */
+  long grantedBytes;
+
+  @Nullable StallTimer responseStalls;
+
+  private final Http2Admission transport;
+  private final RequestType type;
+  private final HeldInput held;
+  private final StallTimer stalls;
+  private final ByteBuf prefix = Unpooled.wrappedBuffer(new byte[PREFIX_BYTES]).clear();
+  private final AtomicInteger unparsed = new AtomicInteger();
+  private @Nullable IncomingMessage message;
+  private int forwardedChunks;
+  private long admittedBytes;
+  private long retryMs;
+
+  /** The request of a method that takes only one. Its service may keep it until the call ends. */
+  private @Nullable LastChunk onlyRequest;
+
+  /** Whether a call of {@link #resume} is pending. Only then does {@link #held} have data. */
+  private boolean isWaiting;
+
+  private boolean hasReceivedEnd;
+
+  /** Whether gRPC gets no more data. */
+  private boolean isFinished;
+
+  private volatile boolean isClosed;
+
+  GrpcRequest(Http2Admission transport, Http2Stream stream, RequestType type) {
+    this.transport = transport;
+    this.stream = stream;
+    this.type = type;
+    held = new HeldInput(transport.connection());
+    stalls = new StallTimer(transport.connection(), this);
+  }
+
+  void receive(ByteBuf data, boolean end) {
+    hasReceivedEnd |= end;
+    consume(data);
+    if (!isFinished && !held.tryAdd(data)) {
+      reject(held.describeLimit());
+    }
+    finishIfComplete();
+  }
+
+  @Override
+  public void resume() {
+    isWaiting = false;
+    consume(Unpooled.EMPTY_BUFFER);
+    held.drainTo(this::consume);
+    finishIfComplete();
+  }
+
+  private void finishIfComplete() {
+    if (hasReceivedEnd && !isWaiting && !isFinished) {
+      if (prefix.isReadable()) {
+        transport.reject(
+            stream, Status.INTERNAL.withDescription("Encountered end-of-stream mid-frame"), false);
+      } else {
+        isFinished = true;
+        transport.forward(stream, Unpooled.EMPTY_BUFFER, true);
+      }
+    }
+    stalls.update();
+  }
+
+  private void consume(ByteBuf data) {
+    while (!isWaiting && !isFinished) {
+      IncomingMessage current = message;
+      if (current == null) {
+        if (data.isReadable()) {
+          prefix.writeBytes(data, Math.min(data.readableBytes(), prefix.writableBytes()));
+        }
+        if (prefix.isWritable()) {
+          return;
+        }
+        startMessage();
+      } else if (!current.reserveBuffers()) {
+        isWaiting = true;
+      } else {
+        append(current, data);
+        if (isFinished) {
+          return;
+        }
+        if (current.missingBytes() > 0) {
+          current.awaitData();
+          return;
+        }
+        deliver(current);
+      }
+    }
+  }
+
+  private void startMessage() {
+    int length = prefix.getInt(1);
+    if (length > type.maxBytes() && type.maxBytes() == RequestType.MAX_NAMES_BYTES) {
+      transport.reject(stream, RequestType.tooLarge(type.maxBytes(), length), false);
+    } else if (length < 0 || length > type.maxBytes()) {
+      isFinished = true;
+      transport.forward(stream, prefix.retainedDuplicate(), false); // gRPC reports its own limit.
+    } else if (unparsed.get() >= MAX_UNPARSED
+        || (type.isBidirectional() && !transport.tryStartExchange(stream))) {
+      isWaiting = true;
+      var unused =
+          transport.connection().loop().schedule(this::resume, retryMs, TimeUnit.MILLISECONDS);
+      retryMs = Math.min(MAX_RETRY_MS, retryMs + retryMs / 2 + 1);
+    } else {
+      retryMs = 0;
+      forwardedChunks = 0;
+      message =
+          new IncomingMessage(
+              transport.connection(), PREFIX_BYTES + length, type.isEssential(), this);
+    }
+  }
+
+  private void append(IncomingMessage current, ByteBuf data) {
+    if (current.receivedBytes() == 0) {
+      admittedBytes += current.missingBytes();
+      if (admittedBytes > Http2Admission.STREAM_WINDOW_BYTES && !hasReceivedEnd) {
+        transport.widenWindow(
+            stream,
+            Math.clamp(
+                current.missingBytes() / 4,
+                MIN_WIDE_WINDOW_BYTES,
+                Http2Admission.MAX_WINDOW_BYTES));
+      }
+      if (isFinished) {
+        return;
+      } // The window update has found the connection closed.
+      current.append(prefix.duplicate());
+    }
+    current.append(data);
+    while (forwardedChunks < current.chunks().size() - 1) {
+      ByteBuf chunk = current.chunks().get(forwardedChunks);
+      forwardedChunks++;
+      transport.forward(stream, chunk.retainedDuplicate(), false);
+    }
+  }
+
+  private void deliver(IncomingMessage current) {
+    if (!current.reserveParsed(type, PREFIX_BYTES, prefix.getByte(0) == 1)) {
+      isWaiting = true;
+      return;
+    }
+    boolean isKept = onlyRequest == null && type.method().getType().clientSendsOneMessage();
+    var last = new LastChunk(current, isKept);
+    if (isKept) {
+      onlyRequest = last;
+    }
+    current.dropChunks();
+    message = null;
+    prefix.clear();
+    unparsed.incrementAndGet();
+    transport.forward(stream, last, false);
+  }
+
+  @Override
+  public void reject(String reason) {
+    transport.reject(stream, type.rejection(reason), type.reportsNothingWritten());
+  }
+
+  @Override
+  public void rejectInvalid(String reason) {
+    transport.reject(stream, Status.RESOURCE_EXHAUSTED.withDescription(reason), false);
+  }
+
+  void close() {
+    isFinished = true;
+    isClosed = true;
+    stalls.stop();
+    if (responseStalls != null) {
+      responseStalls.stop();
+    }
+    held.clear();
+    if (message != null) {
+      message.close();
+    }
+    if (onlyRequest != null && onlyRequest.isParsed) {
+      onlyRequest.owner.close();
+    }
+  }
+
+  /** A call with one response is never rejected after its end, because it may be executing. */
+  @Override
+  public boolean isHolding() {
+    if (isClosed || (isFinished && !type.isBidirectional())) {
+      return false;
+    }
+    return !held.isEmpty() || unparsed.get() > 0 || onlyRequest != null;
+  }
+
+  @Override
+  public long progress() {
+    return admittedBytes
+        - (message == null || message.receivedBytes() == 0 ? 0 : message.missingBytes());
+  }
+
+  @Override
+  public long minProgress() {
+    return 1;
+  }
+
+  @Override
+  public void stalled(int seconds) {
+    if (seconds >= MAX_STALL_SECONDS) {
+      reject(
+          "the call made no progress, and "
+              + transport.connection().pool(Purpose.REQUESTS).describeLimit());
+    }
+  }
+
+  /**
+   * gRPC releases this buffer when it has read or discarded the message. A message therefore stays
+   * counted while it waits in an executor's queue, even if its call has been canceled.
+   */
+  private final class LastChunk extends UnpooledHeapByteBuf {
+    private final IncomingMessage owner;
+    private final boolean isKept;
+    private volatile boolean isParsed;
+
+    LastChunk(IncomingMessage owner, boolean isKept) {
+      super(
+          UnpooledByteBufAllocator.DEFAULT,
+          ByteBufUtil.getBytes(owner.chunks().getLast()),
+          IncomingMessage.CHUNK_BYTES);
+      this.owner = owner;
+      this.isKept = isKept;
+    }
+
+    @Override
+    protected void deallocate() {
+      super.deallocate();
+      unparsed.decrementAndGet();
+      isParsed = true;
+      if (isKept && !isClosed) {
+        owner.parsed();
+      } else {
+        owner.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,264 @@
+package dev.trimaran.server.admission;
+
+import com.google.common.io.ByteStreams;
+import com.google.common.io.CountingInputStream;
+import com.google.protobuf.CodedInputStream;
+import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.base.memory.MemoryPlan;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request on its way in, and its memory. A transport calls {@link #reserveBuffers}, appends the
+ * data, reserves the heap, and passes the request on. If a reservation returns false, the {@link
+ * Receiver} either has been rejected, or is resumed later and then repeats the call.
+ *
+ * <p>The data is copied into chunks, because a slice would pin the whole buffer of its read. This
+ * class belongs to the event loop, except that any thread may release a message that was passed on.
+ */
+public final class IncomingMessage {
+
+  /** The transport's side of a message. */
+  public interface Receiver {
+    void resume();
+
+    /** Must close the message. */
+    void reject(String reason);
+
+    /** Like {@link #reject}, for a message that no retry can help. */
+    default void rejectInvalid(String reason) {
+      reject(reason);
+    }
+  }
+
+  public static final int CHUNK_BYTES = 16 << 10;
+
+  /** The cost of its call covers the buffer of a message up to this size. */
+  private static final int TINY_BYTES = 480;
+
+  /** The objects that carry a message to its service. */
+  private static final int MESSAGE_BYTES = 384;
+
+  /** The size up to which gRPC copies a whole message to the heap before it parses the message. */
+  private static final int MAX_COPIED_BYTES = 4 << 20;
+
+  /**
+   * It is shorter than the wait for memory, so that a waiting message gets what a stalled one held.
+   */
+  private static final int MAX_STALL_SECONDS = 3;
+
+  private final ClientConnection connection;
+  private final int length;
+  private final boolean isEssential;
+  private final Receiver receiver;
+  private final List<ByteBuf> chunks = new ArrayList<>(1);
+  private MemoryQueue.@Nullable Claim buffers;
+  private MemoryQueue.@Nullable Claim heap;
+  private @Nullable StallTimer stalls;
+  private int receivedBytes;
+  private long parsedBytes;
+
+  /** Takes the length of the message, or its maximum if the length is unknown. */
+  public IncomingMessage(
+      ClientConnection connection, int length, boolean isEssential, Receiver receiver) {
+    this.connection = connection;
+    this.length = length;
+    this.isEssential = isEssential;
+    this.receiver = receiver;
+  }
+
+  public int receivedBytes() {
+    return receivedBytes;
+  }
+
+  public int missingBytes() {
+    return length - receivedBytes;
+  }
+
+  public boolean reserveBuffers() {
+    if (length <= TINY_BYTES) {
+      return true;
+    }
+    if (buffers == null) {
+      buffers = claim(connection.admission.buffers, length);
+    }
+    return isGranted(buffers, connection.admission.buffers);
+  }
+
+  /** Takes as many bytes as the message lacks. */
+  public void append(ByteBuf data) {
+    while (data.isReadable() && receivedBytes < length) {
+      if (chunks.isEmpty() || !chunks.getLast().isWritable()) {
+        int size = Math.min(CHUNK_BYTES, missingBytes());
+        chunks.add(
+            length <= TINY_BYTES
+                ? Unpooled.wrappedBuffer(new byte[size]).clear()
+                : connection.allocator().directBuffer(size, size));
+      }
+      int bytes = Math.min(data.readableBytes(), chunks.getLast().writableBytes());
+      chunks.getLast().writeBytes(data, bytes);
+      receivedBytes += bytes;
+    }
+  }
+
+  /** Starts to watch for a stall. Call this method when the message waits for its client. */
+  public void awaitData() {
+    if (stalls == null && buffers != null) {
+      stalls = new StallTimer(connection, new Upload());
+      stalls.update();
+    }
+  }
+
+  /** Returns the data so far. All chunks but the last have {@link #CHUNK_BYTES}. */
+  public List<ByteBuf> chunks() {
+    return chunks;
+  }
+
+  /** Reserves the heap for {@link #toByteArray}. */
+  public boolean reserveArray() {
+    if (heap == null) {
+      parsedBytes = HeapSizes.ofArray(receivedBytes);
+      heap = claim(connection.admission.heap, parsedBytes);
+    }
+    return isGranted(heap, connection.admission.heap);
+  }
+
+  /** Reserves the heap to parse the protobuf message that starts at the given offset. */
+  public boolean reserveParsed(RequestType type, int offset, boolean isCompressed) {
+    Admission admission = connection.admission;
+    if (heap == null) {
+      long copiedBytes = 0;
+      if (length <= TINY_BYTES
+          && !isCompressed
+          && admission.heap.pool.usedBytes() < admission.memory.plan().workBytes() / 64) {
+        // Assuming the worst is faster, and a quiet node never has to load the descriptors.
+        parsedBytes = MESSAGE_BYTES + (long) length * ParsedSize.MAX_EXPANSION;
+      } else {
+        ParsedSize size = measure(type, offset, isCompressed);
+        if (size == null) {
+          receiver.rejectInvalid(
+              "the compressed message is invalid or exceeds maximum size " + type.maxBytes());
+          return false;
+        }
+        parsedBytes = MESSAGE_BYTES + size.bytes();
+        copiedBytes = Math.max(size.largestField(), length <= MAX_COPIED_BYTES ? length : 0);
+      }
+      heap = claim(admission.heap, parsedBytes + HeapSizes.ofArray(copiedBytes));
+    }
+    return isGranted(heap, admission.heap);
+  }
+
+  private @Nullable ParsedSize measure(RequestType type, int offset, boolean isCompressed) {
+    // Work never gets more than this, so a message that reaches it is rejected.
+    MemoryPlan plan = connection.admission.memory.plan();
+    long maxBytes = plan.workBytes() + plan.dataBytes();
+    if (chunks.size() == 1 && chunks.getFirst().hasArray() && !isCompressed) {
+      return ParsedSize.of(
+          type.descriptor(),
+          CodedInputStream.newInstance(chunks.getFirst().array(), offset, length - offset),
+          maxBytes);
+    }
+    ByteBuf[] parts = chunks.stream().map(ByteBuf::retainedDuplicate).toArray(ByteBuf[]::new);
+    try (var raw = new ByteBufInputStream(Unpooled.wrappedBuffer(parts).skipBytes(offset), true);
+        InputStream plain = isCompressed ? new GZIPInputStream(raw, CHUNK_BYTES) : raw) {
+      var counted = new CountingInputStream(ByteStreams.limit(plain, type.maxBytes() + 1L));
+      ParsedSize size =
+          ParsedSize.of(
+              type.descriptor(), CodedInputStream.newInstance(counted, TINY_BYTES), maxBytes);
+      return counted.getCount() > type.maxBytes() ? null : size;
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  private MemoryQueue.Claim claim(MemoryQueue queue, long bytes) {
+    return queue.claim(bytes, isEssential, connection.loop(), receiver::resume);
+  }
+
+  private boolean isGranted(MemoryQueue.Claim claim, MemoryQueue queue) {
+    if (claim.state() == MemoryQueue.State.DENIED) {
+      receiver.reject(queue.pool.describeLimit());
+    }
+    return claim.state() == MemoryQueue.State.GRANTED;
+  }
+
+  /** Moves the data to the heap. */
+  public byte[] toByteArray() {
+    byte[] bytes = new byte[receivedBytes];
+    for (int i = 0; i < chunks.size(); i++) {
+      chunks.get(i).getBytes(0, bytes, i * CHUNK_BYTES, chunks.get(i).readableBytes());
+    }
+    dropChunks();
+    releaseBuffers();
+    return bytes;
+  }
+
+  /** Drops this object's references to the data, which stays counted until {@link #parsed}. */
+  public void dropChunks() {
+    if (stalls != null) {
+      stalls.stop();
+      stalls = null;
+    }
+    if (!chunks.isEmpty()) {
+      chunks.forEach(ByteBuf::release);
+      chunks.clear();
+    }
+  }
+
+  private void releaseBuffers() {
+    if (buffers != null) {
+      buffers.close();
+    }
+  }
+
+  /** Releases all memory except that of the parsed form. */
+  public void parsed() {
+    releaseBuffers();
+    if (heap != null) {
+      heap.shrinkTo(parsedBytes);
+    }
+  }
+
+  /** Releases all memory. Calling this method again has no effect. */
+  public void close() {
+    dropChunks();
+    releaseBuffers();
+    if (heap != null) {
+      heap.close();
+    }
+  }
+
+  private final class Upload implements StallTimer.Holder {
+    @Override
+    public boolean isHolding() {
+      return heap == null;
+    }
+
+    @Override
+    public long progress() {
+      return receivedBytes;
+    }
+
+    /** A trickle of bytes must not keep a large reservation for hours. */
+    @Override
+    public long minProgress() {
+      return length / 64;
+    }
+
+    @Override
+    public void stalled(int seconds) {
+      if (seconds >= MAX_STALL_SECONDS) {
+        receiver.reject(
+            "the message arrived too slowly, and "
+                + connection.admission.buffers.pool.describeLimit());
+      }
+    }
+  }
+}
