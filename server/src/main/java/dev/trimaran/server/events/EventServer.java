@@ -149,7 +149,8 @@ public final class EventServer implements AutoCloseable {
     this.checks = withKeyCheck(checks, host.members());
     this.probes = new EventProbes(node, NodeChecks.of(host, this.checks).values());
     this.members =
-        new MemberDiscovery(node.raft(), new NodeAddress(advertised.host(), advertised.port()));
+        new MemberDiscovery(
+            node.raft(), new NodeAddress(advertised.host(), advertised.port()), node.tables());
     ClientLoops loops = ClientLoops.start();
     EventServices services =
         new EventServices(
@@ -226,7 +227,8 @@ public final class EventServer implements AutoCloseable {
               host.groups(),
               host.nodeConfig(HostedGroups.SUBJECT_KEYS),
               masters,
-              host.agreement()::masterKeyObstacle);
+              host.agreement()::masterKeyObstacle,
+              node.tables());
     } catch (IOException | RuntimeException e) {
       node.close();
       throw e;

@@ -122,7 +122,7 @@ final class EmbeddedNode implements AutoCloseable {
           RaftNodeConfig.of(context.self(), EventNodeConfig.EMBEDDED_CLUSTER, context.all());
       node = EventNode.start(groups, world, EventNodeConfig.of(raft));
       if (context.masterKeys() != null) {
-        vault = Vault.start(groups, raft, context.masterKeys(), () -> "");
+        vault = Vault.start(groups, raft, context.masterKeys(), () -> "", node.tables());
         vault.verify();
       }
       return new EmbeddedNode(disk, groups, node, vault, serve(context.name(), node, vault, world));

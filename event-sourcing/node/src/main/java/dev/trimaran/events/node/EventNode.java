@@ -9,6 +9,7 @@ import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.events.node.cluster.VersionNegotiation;
 import dev.trimaran.events.node.machine.EventMachine;
 import dev.trimaran.events.node.machine.NameKey;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.Heads;
@@ -20,6 +21,7 @@ import dev.trimaran.events.node.scavenge.ScavengeHistory;
 import dev.trimaran.events.node.scavenge.ScavengeRuns;
 import dev.trimaran.events.node.scavenge.Scavenger;
 import dev.trimaran.events.node.storage.EventIndex;
+import dev.trimaran.events.node.write.Admission;
 import dev.trimaran.events.node.write.LogWriter;
 import dev.trimaran.raft.node.EntrySource;
 import dev.trimaran.raft.node.RaftGroups;
@@ -97,10 +99,15 @@ public final class EventNode implements AutoCloseable {
         NameKey.of(indexEnvironment(world).disk(), config.hash(), storageFailure::complete);
     Supplier<EventState> emptyState =
         () -> new EventState(hash, config.limits().deduplicationEvents(), bugs);
+    TableMemory tables = new TableMemory(memory);
     EventIndex index =
         new EventIndex(
-            indexEnvironment(world), config.index(), secret(hash), storageFailure::complete);
-    EventMachine machine = new EventMachine(emptyState, index);
+            indexEnvironment(world),
+            config.index(),
+            secret(hash),
+            tables,
+            storageFailure::complete);
+    EventMachine machine = new EventMachine(emptyState, index, tables);
     RaftNode raft;
     try {
       raft = groups.start(config.raft(), machine);
@@ -118,7 +125,9 @@ public final class EventNode implements AutoCloseable {
     IndexRepair.start(raft, index, emptyState);
     raft.healing().include(index.scrubbedFiles());
     VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
-    EventWriter writer = new LogWriter(raft, config.limits(), versions::version, versions::require);
+    var admission = new Admission(tables, command -> machine.growth(command, index::hasOpenTerm));
+    EventWriter writer =
+        new LogWriter(raft, config.limits(), versions::version, versions::require, admission);
     Scavenger scavenger;
     try {
       scavenger =
@@ -182,10 +191,16 @@ public final class EventNode implements AutoCloseable {
         NameKey.of(indexEnvironment(world).disk(), config.hash(), done::completeExceptionally);
     EventIndex index =
         new EventIndex(
-            indexEnvironment(world), config.index(), secret(hash), done::completeExceptionally);
+            indexEnvironment(world),
+            config.index(),
+            secret(hash),
+            TableMemory.standalone(),
+            done::completeExceptionally);
     EventMachine machine =
         new EventMachine(
-            () -> new EventState(hash, config.limits().deduplicationEvents(), Set.of()), index);
+            () -> new EventState(hash, config.limits().deduplicationEvents(), Set.of()),
+            index,
+            index.tables());
     try {
       RaftGroups.importLog(world, config.raft(), machine, source)
           .whenComplete((result, failure) -> {
@@ -246,6 +261,11 @@ public final class EventNode implements AutoCloseable {
   /** Returns the memory account of the node. */
   public MemoryAccount memory() {
     return memory;
+  }
+
+  /** Returns the limit for the tables, which the key store shares. */
+  public TableMemory tables() {
+    return index.tables();
   }
 
   /** Returns the Raft node. */

@@ -1,6 +1,8 @@
 package dev.trimaran.events.node;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.io.loopback.FreePorts;
@@ -30,9 +32,18 @@ public record NodeOnFiles(RealWorld real, RaftGroups groups, EventNode node)
   public static NodeOnFiles start(
       Path directory, EventNodeConfig config, Map<NodeId, InetSocketAddress> members)
       throws IOException {
+    return start(directory, config, members, MemoryAccount.forRoles(Purpose.EVENT_DATA));
+  }
+
+  public static NodeOnFiles start(
+      Path directory,
+      EventNodeConfig config,
+      Map<NodeId, InetSocketAddress> members,
+      MemoryAccount memory)
+      throws IOException {
     RealWorld real = openWorld(directory, config.raft().self(), members);
     RaftGroups groups = RaftGroups.open(real.world());
-    return new NodeOnFiles(real, groups, EventNode.start(groups, real.world(), config));
+    return new NodeOnFiles(real, groups, EventNode.start(groups, real.world(), config, memory));
   }
 
   /** Picks an address for each member, on which the member can be restarted. */

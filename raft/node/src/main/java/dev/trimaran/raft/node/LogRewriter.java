@@ -72,8 +72,8 @@ public interface LogRewriter {
   /**
    * Starts a rewrite without waiting for the disk. This method is like {@link #rewrite}, but
    * returns as soon as {@code rewriter} has been called for every entry. Data that has not been
-   * written yet is buffered in memory. The future completes with the new file size or fails with an
-   * {@link IOException}.
+   * written yet is buffered in memory, and the method pauses when that exceeds 4 MiB. The future
+   * completes with the new file size or fails with an {@link IOException}.
    */
   CompletableFuture<Long> start(long number, UnaryOperator<Entry> rewriter) throws IOException;
 

@@ -4,19 +4,19 @@ import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.stream.StreamKey;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Remembers the id, revision and position of the most recent events in order to detect retried
- * appends. The events are kept in a hash table that holds {@code capacity} events at about 60 bytes
- * each. An id is compared only with ids in the same stream. If a stream contains the same id twice,
- * a lookup returns the earlier event.
+ * appends. The events are kept in a hash table that holds {@code capacity} events at 44 bytes each.
+ * An id is compared only with ids in the same stream. If a stream contains the same id twice, a
+ * lookup returns the earlier event.
  */
 public final class Deduplication {
 
@@ -52,18 +52,32 @@ public final class Deduplication {
   private static final int ID_HIGH = 0;
   private static final int ID_LOW = 1;
   private static final int STREAM = 2;
-  private static final int PREVIOUS = 3; // number of the previous event in the same bucket
+
+  /**
+   * The high half is the distance to the previous event in the same bucket, or 0 if there is none.
+   * The low half is the low half of the position, which {@link #lastPosition} completes.
+   */
+  private static final int LINK = 3;
+
   private static final int REVISION = 4;
-  private static final int POSITION = 5;
-  private static final int ROW_LENGTH = 6;
+  private static final int ROW_LENGTH = 5;
+  private static final int PAGE_ROWS = 256;
 
   private final int capacity;
 
   /** Grows until it has {@code capacity} rows, so that an unused store needs little memory. */
-  private long[] rows = {};
+  private final long[][] pages;
 
-  /** For each bucket, the number of its latest event, or {@link #NONE}. */
-  private long[] buckets = {NONE};
+  /** The pages that a checkpoint has captured. They are copied before they are modified. */
+  private final BitSet shared = new BitSet();
+
+  /**
+   * For each bucket, the low half of the number of its latest event. An unused or outdated bucket
+   * may lead to the events of another bucket, which is harmless because none of them matches.
+   */
+  private int[] buckets = new int[1];
+
+  private long lastPosition;
 
   /**
    * The total number of events added. Events numbered {@code count - capacity} or higher are still
@@ -78,20 +92,34 @@ public final class Deduplication {
    */
   public Deduplication(int capacity) {
     this.capacity = capacity;
+    this.pages = new long[Math.ceilDiv(capacity, PAGE_ROWS)][];
   }
 
-  /** Doubles the table, whose rows have not wrapped around yet, and rebuilds the buckets. */
+  public long heapBytes() {
+    return rowBytes(count) + (long) buckets.length * Integer.BYTES;
+  }
+
+  /** Returns the memory of the rows that a number of events occupy. */
+  public long rowBytes(long events) {
+    return Math.min(events, capacity) * ROW_LENGTH * Long.BYTES;
+  }
+
+  /** Doubles and rebuilds the buckets. The rows have not wrapped around yet. */
   private void grow() {
-    int size = (int) Math.min(capacity, Math.max(1, 2 * count));
-    rows = Arrays.copyOf(rows, Math.multiplyExact(size, ROW_LENGTH));
-    buckets = new long[Integer.highestOneBit(size) * 2];
-    Arrays.fill(buckets, NONE);
+    buckets = new int[(int) Math.min(capacity, 2 * count)];
     for (int number = 0; number < count; number++) {
-      int row = row(number);
-      int bucket = bucket(rows[row + STREAM], new EventId(rows[row + ID_HIGH], rows[row + ID_LOW]));
-      rows[row + PREVIOUS] = buckets[bucket];
-      buckets[bucket] = number;
+      link(number, position(number));
     }
+  }
+
+  /** Makes an event the latest in its bucket. */
+  private void link(long number, long position) {
+    long[] page = writablePage(number);
+    int row = row(number);
+    int bucket = bucket(page[row + STREAM], new EventId(page[row + ID_HIGH], page[row + ID_LOW]));
+    long distance = (int) number - buckets[bucket];
+    page[row + LINK] = distance << 32 | Integer.toUnsignedLong((int) position);
+    buckets[bucket] = (int) number;
   }
 
   /** Checks whether the given events are already recorded anywhere in the stream. */
@@ -110,7 +138,7 @@ public final class Deduplication {
       return new LookupResult.New();
     }
     return inOrder
-        ? new LookupResult.Repeated(get(first, REVISION), get(last, POSITION))
+        ? new LookupResult.Repeated(get(first, REVISION), position(last))
         : new LookupResult.Overlapping();
   }
 
@@ -129,7 +157,7 @@ public final class Deduplication {
       if (found == NONE) {
         return new LookupResult.New();
       }
-      position = get(found, POSITION);
+      position = position(found);
     }
     return new LookupResult.Repeated(first, position);
   }
@@ -150,7 +178,7 @@ public final class Deduplication {
     long next = previous + 1;
     boolean follows =
         next < count
-            && get(next, POSITION) == get(previous, POSITION) + 1
+            && position(next) == position(previous) + 1
             && get(next, REVISION) == get(previous, REVISION) + 1
             && matches(next, key, id);
     return follows ? next : NONE;
@@ -164,9 +192,9 @@ public final class Deduplication {
   private long number(StreamKey key, EventId id, long revision) {
     long found = NONE;
     long oldest = oldest();
-    for (long number = buckets[bucket(key.low(), id)];
+    for (long number = complete(buckets[bucket(key.low(), id)], count - 1);
         number >= oldest;
-        number = get(number, PREVIOUS)) {
+        number = previous(number)) {
       if (matches(number, key, id)
           && (revision == ANY_REVISION || get(number, REVISION) == revision)) {
         found = number;
@@ -180,18 +208,48 @@ public final class Deduplication {
   }
 
   private boolean matches(long number, StreamKey key, EventId id) {
+    long[] page = pages[page(number)];
     int row = row(number);
-    return rows[row + ID_HIGH] == id.high()
-        && rows[row + ID_LOW] == id.low()
-        && rows[row + STREAM] == key.low();
+    return page[row + ID_HIGH] == id.high()
+        && page[row + ID_LOW] == id.low()
+        && page[row + STREAM] == key.low();
+  }
+
+  private long previous(long number) {
+    long distance = get(number, LINK) >>> 32;
+    return distance == 0 ? NONE : number - distance;
+  }
+
+  private long position(long number) {
+    return complete((int) get(number, LINK), lastPosition);
+  }
+
+  /** Returns the greatest number up to {@code max} that has the given low half. */
+  private static long complete(int lowHalf, long max) {
+    return max - Integer.toUnsignedLong((int) max - lowHalf);
   }
 
   private long get(long number, int field) {
-    return rows[row(number) + field];
+    return pages[page(number)][row(number) + field];
+  }
+
+  private int page(long number) {
+    return (int) (number % capacity) / PAGE_ROWS;
   }
 
   private int row(long number) {
-    return (int) (number % capacity) * ROW_LENGTH;
+    return (int) (number % capacity) % PAGE_ROWS * ROW_LENGTH;
+  }
+
+  private long[] writablePage(long number) {
+    int page = page(number);
+    if (pages[page] == null) {
+      pages[page] = new long[PAGE_ROWS * ROW_LENGTH];
+    } else if (shared.get(page)) {
+      pages[page] = pages[page].clone();
+      shared.clear(page);
+    }
+    return pages[page];
   }
 
   private int bucket(long low, EventId id) {
@@ -199,48 +257,50 @@ public final class Deduplication {
     // which depends on a secret key. A client therefore cannot choose ids that all fall into one
     // bucket.
     long mixed = SeededRandomness.mix(id.high() + low) + SeededRandomness.mix(id.low() ^ low);
-    return (int) (mixed >>> 33) & buckets.length - 1;
+    return (int) ((mixed >>> 32) * buckets.length >>> 32);
   }
 
   /** Adds a recorded event, and drops the oldest one when {@code capacity} is reached. */
   public void add(StreamKey key, EventId id, long revision, long position) {
-    int row = row(count);
-    if (row == rows.length) {
+    if (count == buckets.length && count < capacity) {
       grow();
     }
-    int bucket = bucket(key.low(), id);
-    rows[row + ID_HIGH] = id.high();
-    rows[row + ID_LOW] = id.low();
-    rows[row + STREAM] = key.low();
-    rows[row + PREVIOUS] = buckets[bucket];
-    rows[row + REVISION] = revision;
-    rows[row + POSITION] = position;
-    buckets[bucket] = count++;
+    long[] page = writablePage(count);
+    int row = row(count);
+    page[row + ID_HIGH] = id.high();
+    page[row + ID_LOW] = id.low();
+    page[row + STREAM] = key.low();
+    page[row + REVISION] = revision;
+    link(count, position);
+    lastPosition = position;
+    count++;
   }
 
-  /**
-   * Takes a snapshot of the remembered events, oldest first. The returned supplier encodes the
-   * snapshot when it is called.
-   */
-  public Supplier<ByteBuffer> checkpoint() {
-    long oldest = oldest();
-    int size = (int) (count - oldest);
-    long[] snapshot = rows.clone();
-    return () -> {
-      var out = new Encoder(16 + size * 40);
-      out.varint(size);
-      for (int n = 0; n < size; n++) {
-        int row = row(oldest + n);
-        out.i64(snapshot[row + ID_HIGH]).i64(snapshot[row + ID_LOW]).i64(snapshot[row + STREAM]);
-        out.varint(snapshot[row + REVISION]).varint(snapshot[row + POSITION]);
-      }
-      return out.toBuffer();
-    };
+  /** Takes a snapshot of the remembered events, oldest first. */
+  public CheckpointPiece checkpoint() {
+    var frozen = new Deduplication(capacity);
+    System.arraycopy(pages, 0, frozen.pages, 0, pages.length);
+    frozen.count = count;
+    frozen.lastPosition = lastPosition;
+    shared.set(0, pages.length);
+    int size = (int) (count - oldest());
+    return CheckpointPiece.ofVarint(size)
+        .then(new CheckpointPiece(Math.ceilDiv(size, PAGE_ROWS), frozen::encode));
+  }
+
+  private ByteBuffer encode(int part) {
+    long first = oldest() + (long) part * PAGE_ROWS;
+    var out = new Encoder(PAGE_ROWS * 36);
+    for (long number = first; number < Math.min(count, first + PAGE_ROWS); number++) {
+      out.i64(get(number, ID_HIGH)).i64(get(number, ID_LOW)).i64(get(number, STREAM));
+      out.varint(get(number, REVISION)).varint(position(number));
+    }
+    return out.toBuffer();
   }
 
   /** Replaces the contents of the table with a snapshot produced by {@link #checkpoint}. */
   public void restore(ByteBuffer encoded) throws DecodeException {
-    Arrays.fill(buckets, NONE);
+    buckets = new int[1];
     count = 0;
     var in = new Decoder(encoded);
     for (int remaining = in.count(26); remaining > 0; remaining--) {

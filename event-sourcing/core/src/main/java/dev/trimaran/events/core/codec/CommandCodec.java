@@ -46,10 +46,15 @@ public final class CommandCodec {
   /** The type of the event that marks a stream as permanently deleted (tombstoned). */
   public static final String TOMBSTONE_TYPE = "$streamDeleted";
 
+  static final int TOMBSTONE_DATA_BYTES = 2;
+
+  /** The size above which a command is measured first, so that it is allocated only once. */
+  private static final int LARGE_BYTES = 64 << 10;
+
   private static final int ANY = 0;
   private static final int NO_STREAM = 1;
   private static final int STREAM_EXISTS = 2;
-  private static final int EXACTLY = 3;
+  static final int EXACTLY = 3;
   private static final int SOFT_DELETED = 4;
   private static final int TOMBSTONED = 5;
 
@@ -77,14 +82,24 @@ public final class CommandCodec {
   }
 
   /**
-   * Encodes a command, omitting the data and metadata of selected events. Used by scavenging, which
-   * reclaims the disk space of deleted events (see {@link ScavengedCommand}).
+   * Encodes a command, omitting the data and metadata of selected events. The result equals that of
+   * {@link ScavengedCommand}.
    *
    * @param scavenged tests whether to omit an event's payload, given the event's index in the
    *     command
    */
   public static byte[] encode(EventCommand command, int version, Predicate<Integer> scavenged) {
-    var out = new Encoder(size(command));
+    int size = size(command);
+    if (size > LARGE_BYTES) {
+      return ExactEncoder.encode(out -> encode(out, command, version, scavenged));
+    }
+    var out = new Encoder(size);
+    encode(out, command, version, scavenged);
+    return out.copy();
+  }
+
+  private static void encode(
+      Encoder out, EventCommand command, int version, Predicate<Integer> scavenged) {
     out.u8(version);
     switch (command) {
       case EventCommand.Append append -> append(out, append, scavenged);
@@ -96,10 +111,6 @@ public final class CommandCodec {
         out.i64(tombstone.id().high()).i64(tombstone.id().low());
       }
     }
-    ByteBuffer encoded = out.toBuffer();
-    byte[] bytes = new byte[encoded.remaining()];
-    encoded.get(bytes);
-    return bytes;
   }
 
   /** Estimates the encoded size of a command in bytes. */
@@ -109,15 +120,36 @@ public final class CommandCodec {
       for (StreamAppend write : append.writes()) {
         size += 32 + 3L * write.stream().length();
         for (ProposedEvent event : write.events()) {
-          size += 48 + 3L * event.type().length() + event.data().length + event.metadata().length;
+          size += size(event);
+        }
+      }
+      if (append.condition() != null) {
+        for (EventQuery.Item item : append.condition().none().items()) {
+          size += size(item.types()) + size(item.tags());
         }
       }
     } else if (command instanceof EventCommand.Import imported) {
       for (ImportedEvent item : imported.events()) {
-        size += 128L + item.event().data().length + item.event().metadata().length;
+        size += 32 + 3L * item.stream().length() + size(item.event());
       }
     }
     return (int) Math.min(size, Integer.MAX_VALUE / 2);
+  }
+
+  private static long size(ProposedEvent event) {
+    return 48
+        + 3L * event.type().length()
+        + size(event.tags())
+        + event.data().length
+        + event.metadata().length;
+  }
+
+  private static long size(List<String> texts) {
+    long size = 0;
+    for (String text : texts) {
+      size += 3 + text.length();
+    }
+    return size;
   }
 
   private static void append(
@@ -192,7 +224,7 @@ public final class CommandCodec {
   private static EventCommand decode(ByteBuffer command, Predicate<String> payload)
       throws DecodeException {
     var in = new Decoder(command);
-    int kind = kind(in);
+    int kind = kind(in.u8(), in.u8());
     long created = in.i64();
     EventCommand decoded =
         switch (kind) {
@@ -209,10 +241,8 @@ public final class CommandCodec {
     return command.get(command.position());
   }
 
-  /** Reads a command's version and kind, checks that both are supported, and returns the kind. */
-  static int kind(Decoder in) throws DecodeException {
-    int version = in.u8();
-    int kind = in.u8();
+  /** Checks that a command's version and kind are supported, and returns the kind. */
+  static int kind(int version, int kind) throws DecodeException {
     boolean known =
         kind == APPEND || kind == TOMBSTONE || (kind == IMPORT && version >= CommandVersion.IMPORT);
     if (version < CommandVersion.FIRST || version > CommandVersion.LATEST || !known) {
@@ -240,7 +270,7 @@ public final class CommandCodec {
       int events = in.count(EventBytes.MIN_BYTES);
       List<ProposedEvent> decoded = new ArrayList<>(events);
       for (int n = 0; n < events; n++) {
-        decoded.add(EventBytes.decode(in, stream, created, needsPayload).event());
+        decoded.add(EventBytes.decode(in, n == 0 ? "" : decoded.getLast().type(), needsPayload));
       }
       writes.add(new StreamAppend(stream, expected, decoded));
     }

@@ -1,8 +1,6 @@
 package dev.trimaran.events.core.codec;
 
 import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.events.core.model.EventId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,34 +21,11 @@ public final class CommandEvents {
    */
   public static List<StoredEvent> read(ByteBuffer command, int first, int count)
       throws DecodeException {
-    var in = new Decoder(command);
-    int kind = CommandCodec.kind(in);
-    long created = in.i64();
-    if (kind == CommandCodec.IMPORT) {
-      return ImportBytes.read(in, first, count, true);
-    }
-    List<StoredEvent> events = new ArrayList<>(Math.min(count, 16));
-    if (kind == CommandCodec.TOMBSTONE) {
-      String stream = in.string();
-      CommandCodec.expected(in);
-      var event = CommandCodec.tombstoneEvent(new EventId(in.i64(), in.i64()));
-      if (first == 0 && count > 0) {
-        events.add(new StoredEvent(stream, created, event, false));
-      }
-      return events;
-    }
-    int number = 0;
-    for (int writes = in.count(3); writes > 0 && events.size() < count; writes--) {
-      String stream = in.string();
-      CommandCodec.expected(in);
-      for (int remaining = in.count(EventBytes.MIN_BYTES);
-          remaining > 0 && events.size() < count;
-          remaining--) {
-        if (number++ < first) {
-          EventBytes.skip(in);
-        } else {
-          events.add(EventBytes.decode(in, stream, created, true));
-        }
+    EventCursor<RuntimeException> cursor = EventCursor.over(command);
+    List<StoredEvent> events = new ArrayList<>();
+    while (events.size() < count && cursor.next()) {
+      if (cursor.nextNumber() > first) {
+        events.add(cursor.read(Integer.MAX_VALUE));
       }
     }
     return events;

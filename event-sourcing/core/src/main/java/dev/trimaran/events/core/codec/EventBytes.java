@@ -27,10 +27,10 @@ final class EventBytes {
   // ---- the flags
 
   private static final int JSON = 1;
-  private static final int TAGS = 2;
+  static final int TAGS = 2;
 
   /** Set if a scavenge (the cleanup of deleted events) removed the event's data and metadata. */
-  private static final int SCAVENGED = 0x80;
+  static final int SCAVENGED = 0x80;
 
   private EventBytes() {}
 
@@ -50,9 +50,10 @@ final class EventBytes {
   /**
    * Decodes an event.
    *
+   * @param likelyType a string that the event shares if it equals the type
    * @param payload whether to read the data and metadata; if false, they are returned empty
    */
-  static StoredEvent decode(Decoder in, String stream, long created, boolean payload)
+  static ProposedEvent decode(Decoder in, String likelyType, boolean payload)
       throws DecodeException {
     int flags = in.u8();
     var id = new EventId(in.i64(), in.i64());
@@ -60,15 +61,13 @@ final class EventBytes {
     List<String> tags = (flags & TAGS) == 0 ? List.of() : tags(in);
     ByteBuffer data = in.bytes();
     ByteBuffer metadata = in.bytes();
-    var event =
-        new ProposedEvent(
-            id,
-            type,
-            (flags & JSON) == 0 ? ContentType.BINARY : ContentType.JSON,
-            payload ? array(data) : EMPTY,
-            payload ? array(metadata) : EMPTY,
-            tags);
-    return new StoredEvent(stream, created, event, (flags & SCAVENGED) != 0);
+    return new ProposedEvent(
+        id,
+        type.equals(likelyType) ? likelyType : type,
+        contentType(flags),
+        payload ? array(data) : EMPTY,
+        payload ? array(metadata) : EMPTY,
+        tags);
   }
 
   private static List<String> tags(Decoder in) throws DecodeException {
@@ -80,20 +79,8 @@ final class EventBytes {
     return tags;
   }
 
-  /** Skips an event and returns whether it was scavenged. */
-  static boolean skip(Decoder in) throws DecodeException {
-    int flags = in.u8();
-    in.i64();
-    in.i64();
-    in.bytes();
-    if ((flags & TAGS) != 0) {
-      for (int remaining = in.count(1); remaining > 0; remaining--) {
-        in.bytes();
-      }
-    }
-    in.bytes();
-    in.bytes();
-    return (flags & SCAVENGED) != 0;
+  static ContentType contentType(int flags) {
+    return (flags & JSON) == 0 ? ContentType.BINARY : ContentType.JSON;
   }
 
   private static byte[] array(ByteBuffer view) {

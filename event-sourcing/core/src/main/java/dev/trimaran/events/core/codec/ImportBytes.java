@@ -42,29 +42,10 @@ final class ImportBytes {
     for (int i = 0; i < count; i++) {
       String stream = in.string();
       long revision = in.varint();
-      StoredEvent stored = EventBytes.decode(in, stream, in.i64(), payload.test(stream));
-      events.add(new ImportedEvent(stream, revision, stored.created(), stored.event()));
+      events.add(
+          new ImportedEvent(
+              stream, revision, in.i64(), EventBytes.decode(in, "", payload.test(stream))));
     }
     return new EventCommand.Import(created, events);
-  }
-
-  /** Reads up to {@code count} consecutive events, starting with event number {@code first}. */
-  static List<StoredEvent> read(Decoder in, int first, int count, boolean payload)
-      throws DecodeException {
-    List<StoredEvent> events = new ArrayList<>();
-    int total = in.count(MIN_BYTES);
-    for (int number = 0; number < total && events.size() < count; number++) {
-      if (number < first) {
-        in.bytes();
-        in.varint();
-        in.i64();
-        EventBytes.skip(in);
-      } else {
-        String stream = in.string();
-        in.varint();
-        events.add(EventBytes.decode(in, stream, in.i64(), payload));
-      }
-    }
-    return events;
   }
 }

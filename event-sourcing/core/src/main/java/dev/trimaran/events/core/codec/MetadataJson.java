@@ -14,6 +14,9 @@ public final class MetadataJson {
 
   private static final int MAX_DEPTH = 64;
 
+  /** Strings are cut off at this length, which is greater than that of every key of interest. */
+  private static final int MAX_STRING_LENGTH = 16;
+
   private final String text;
   private int offset;
 
@@ -134,7 +137,10 @@ public final class MetadataJson {
       if (c == '"') {
         return out.toString();
       }
-      out.append(c == '\\' ? escaped() : c);
+      char decoded = c == '\\' ? escaped() : c;
+      if (out.length() < MAX_STRING_LENGTH) {
+        out.append(decoded);
+      }
     }
   }
 

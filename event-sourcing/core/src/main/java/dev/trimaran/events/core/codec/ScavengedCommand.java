@@ -1,9 +1,11 @@
 package dev.trimaran.events.core.codec;
 
 import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
+import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.events.core.model.StreamNames;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,38 +36,57 @@ public final class ScavengedCommand {
    * Returns null if there is no payload to remove.
    */
   public static byte @Nullable [] of(ByteBuffer command, ScavengeRule rule) throws DecodeException {
-    var in = new Decoder(command.duplicate());
-    int kind = CommandCodec.kind(in);
-    if (kind == CommandCodec.TOMBSTONE) {
-      return null;
-    }
-    long created = in.i64();
+    return of(command, rule, byte[]::new);
+  }
+
+  /**
+   * Like {@link #of(ByteBuffer, ScavengeRule)}, with an array from the caller.
+   *
+   * @param allocate returns an array of at least the given size, at whose end the command is
+   *     written
+   */
+  public static byte @Nullable [] of(
+      ByteBuffer command, ScavengeRule rule, IntFunction<byte[]> allocate) throws DecodeException {
     var removed = new BitSet();
-    boolean changed = false;
-    int number = 0;
-    if (kind == CommandCodec.IMPORT) {
-      for (StoredEvent event : ImportBytes.read(in, 0, Integer.MAX_VALUE, false)) {
-        boolean removeNow =
-            !event.scavenged() && rule.shouldRemove(number, event.stream(), event.created());
-        changed |= removeNow;
-        removed.set(number++, event.scavenged() || removeNow);
-      }
-    } else {
-      for (int writes = in.count(3); writes > 0; writes--) {
-        String stream = in.string();
-        CommandCodec.expected(in);
-        for (int remaining = in.count(EventBytes.MIN_BYTES); remaining > 0; remaining--) {
-          boolean alreadyRemoved = EventBytes.skip(in);
-          boolean removeNow = !alreadyRemoved && rule.shouldRemove(number, stream, created);
-          changed |= removeNow;
-          removed.set(number++, alreadyRemoved || removeNow);
-        }
+    int size = command.remaining();
+    EventCursor<RuntimeException> events = EventCursor.over(command);
+    for (int number = 0; !events.isTombstone() && events.next(); number++) {
+      if (!events.isScavenged() && rule.shouldRemove(number, events.stream(), events.created())) {
+        removed.set(number);
+        size += remainingPayload(events).remaining() - (events.end() - events.payloadStart());
       }
     }
-    if (!changed) {
+    if (removed.isEmpty()) {
       return null;
     }
-    int version = CommandCodec.version(command);
-    return CommandCodec.encode(CommandCodec.decode(command), version, removed::get);
+    byte[] rewritten = allocate.apply(size);
+    copy(command.slice(), removed, ByteBuffer.wrap(rewritten, rewritten.length - size, size));
+    return rewritten;
+  }
+
+  private static void copy(ByteBuffer command, BitSet removed, ByteBuffer out)
+      throws DecodeException {
+    EventCursor<RuntimeException> events = EventCursor.over(command);
+    int copied = 0;
+    for (int number = 0; events.next(); number++) {
+      if (removed.get(number)) {
+        int flags = out.position() + events.start() - copied;
+        out.put(command.slice(copied, events.payloadStart() - copied))
+            .put(remainingPayload(events));
+        out.put(flags, (byte) (out.get(flags) | EventBytes.SCAVENGED));
+        copied = events.end();
+      }
+    }
+    out.put(command.slice(copied, command.limit() - copied));
+  }
+
+  /** Returns the encoded data and metadata that a removed event keeps. */
+  private static ByteBuffer remainingPayload(EventCursor<RuntimeException> event)
+      throws DecodeException {
+    byte[] data =
+        StreamNames.isMetadata(event.stream())
+            ? MetadataJson.limits(event.data())
+            : EventBytes.EMPTY;
+    return new Encoder(16).bytes(ByteBuffer.wrap(data)).varint(0).toBuffer();
   }
 }

@@ -15,20 +15,28 @@ final class PositionList {
 
   private static final int BLOCK_SIZE = 128;
 
+  /** The index of every list that has one block. It is never modified. */
+  private static final long[] FIRST_BLOCK = {-1, 0};
+
   private byte[] bytes = new byte[16];
   private int size;
   private int count;
   private long last = -1;
 
   /** Two values per block: the last position before the block, and the block's byte offset. */
-  private long[] blockIndex = new long[2];
+  private long[] blockIndex = FIRST_BLOCK;
 
   long last() {
     return last;
   }
 
+  /** Returns the memory of the positions, with their spare capacity and their index. */
+  long heapBytes() {
+    return 2L * size;
+  }
+
   void add(long position) {
-    if (count % BLOCK_SIZE == 0) {
+    if (count > 0 && count % BLOCK_SIZE == 0) {
       int offset = count / BLOCK_SIZE * 2;
       if (offset == blockIndex.length) {
         blockIndex = Arrays.copyOf(blockIndex, offset * 2);
@@ -120,14 +128,19 @@ final class PositionList {
    * Returns an immutable view of the current contents. No copy is needed, because later additions
    * are written after the captured bytes or to a new array.
    */
-  FrozenPositions capture() {
-    return new FrozenPositions(bytes, size, count);
+  FrozenPositions capture(String name) {
+    return new FrozenPositions(name, bytes, size, count);
   }
 
-  /** An immutable snapshot of a position list. */
-  record FrozenPositions(byte[] bytes, int size, int count) {
-    void encode(Encoder out) {
-      out.varint(count).bytes(ByteBuffer.wrap(bytes, 0, size));
+  /** An immutable snapshot of the positions of one tag or type. */
+  record FrozenPositions(String name, byte[] bytes, int size, int count) {
+
+    ByteBuffer header() {
+      return new Encoder(name.length() + 24).string(name).varint(count).varint(size).toBuffer();
+    }
+
+    ByteBuffer positions() {
+      return ByteBuffer.wrap(bytes, 0, size);
     }
   }
 

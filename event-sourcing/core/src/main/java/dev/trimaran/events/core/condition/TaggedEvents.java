@@ -4,9 +4,11 @@ import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.events.core.model.AppendCondition;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.core.model.TextSizes;
 import dev.trimaran.events.core.stream.NameHash;
 import dev.trimaran.events.core.stream.StreamKey;
 import java.nio.ByteBuffer;
@@ -15,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 
 /**
  * The in-memory index that evaluates append conditions. A condition rejects an append if an event
@@ -23,19 +25,28 @@ import java.util.function.Supplier;
  * of every tagged event under each of its tags and under its type. For untagged events, the index
  * remembers only the position of the latest event of each type.
  *
- * <p>A tagged event uses about three bytes per tag and three bytes for its type. Each distinct tag
- * or type uses about 200 bytes regardless of its length. Untagged events use no memory per event.
+ * <p>A tagged event uses up to six bytes for each tag and for its type. Each distinct tag or type
+ * uses 200 to 400 bytes. Untagged events use no memory per event.
  */
 public final class TaggedEvents {
 
   /** The maximum length of a tag or type name that is stored verbatim. Longer names are hashed. */
   private static final int MAX_NAME_LENGTH = 100;
 
+  private static final int DIGEST_LENGTH = 33;
+
+  /** The memory of a map entry with an empty list, and of its copy in a checkpoint. */
+  private static final int NAME_OVERHEAD_BYTES = 148;
+
+  /** The usual maximum memory of one position in a list. */
+  public static final int POSITION_BYTES = 6;
+
   private final Map<String, PositionList> tags = new HashMap<>();
   private final Map<String, PositionList> types = new HashMap<>();
   private final Map<String, Long> lastOfType = new HashMap<>();
   private final NameHash hash;
   private long last = -1;
+  private long heapBytes;
 
   /**
    * Creates an empty index.
@@ -44,6 +55,30 @@ public final class TaggedEvents {
    */
   public TaggedEvents(NameHash hash) {
     this.hash = hash;
+  }
+
+  public long heapBytes() {
+    return heapBytes;
+  }
+
+  /** Returns the memory that a tag or type needs in each map that contains it. */
+  public static long nameBytes(String name) {
+    return NAME_OVERHEAD_BYTES
+        + (name.length() <= MAX_NAME_LENGTH
+            ? TextSizes.of(name)
+            : TextSizes.STRING_BYTES + DIGEST_LENGTH);
+  }
+
+  public boolean hasTag(String tag) {
+    return tags.containsKey(key(tag));
+  }
+
+  /**
+   * Returns whether an event of this type, with or without tags, would add no map entry for its
+   * type.
+   */
+  public boolean hasType(String type, boolean isTagged) {
+    return (isTagged ? types : lastOfType).containsKey(key(type));
   }
 
   /** Returns the name, or its hash if the name is too long. */
@@ -64,16 +99,29 @@ public final class TaggedEvents {
     }
     last = position;
     String type = key(event.type());
-    lastOfType.put(type, position);
+    if (lastOfType.put(type, position) == null) {
+      heapBytes += nameBytes(type);
+    }
     if (event.tags().isEmpty()) {
       return;
     }
-    types.computeIfAbsent(type, unused -> new PositionList()).add(position);
+    add(types, type, position);
     for (String tag : event.tags()) {
-      PositionList list = tags.computeIfAbsent(key(tag), unused -> new PositionList());
-      if (list.last() < position) {
-        list.add(position);
-      }
+      add(tags, key(tag), position);
+    }
+  }
+
+  private void add(Map<String, PositionList> lists, String name, long position) {
+    PositionList list = lists.get(name);
+    if (list == null) {
+      list = new PositionList();
+      lists.put(name, list);
+      heapBytes += nameBytes(name);
+    }
+    if (list.last() < position) {
+      long before = list.heapBytes();
+      list.add(position);
+      heapBytes += list.heapBytes() - before;
     }
   }
 
@@ -158,51 +206,43 @@ public final class TaggedEvents {
     return -1;
   }
 
-  /**
-   * Takes a snapshot of the index. The returned supplier encodes the snapshot when it is called.
-   */
-  public Supplier<ByteBuffer> checkpoint() {
-    long lastNow = last;
-    List<FrozenTag> tagsNow = capture(tags);
-    List<FrozenTag> typesNow = capture(types);
-    Map<String, Long> lastOfTypeNow = Map.copyOf(lastOfType);
-    return () -> {
-      var out = new Encoder(1024);
-      out.varint(lastNow + 1);
-      encode(out, tagsNow);
-      encode(out, typesNow);
-      out.varint(lastOfTypeNow.size());
-      lastOfTypeNow.forEach((type, position) -> out.string(type).varint(position));
-      return out.toBuffer();
-    };
+  /** Takes a snapshot of the index. */
+  public CheckpointPiece checkpoint() {
+    List<Map.Entry<String, Long>> latest =
+        lastOfType.entrySet().stream().map(Map.Entry::copyOf).toList();
+    return CheckpointPiece.ofVarint(last + 1)
+        .then(capture(tags))
+        .then(capture(types))
+        .then(CheckpointPiece.ofVarint(latest.size()))
+        .then(new CheckpointPiece(latest.size(), part -> encode(latest.get(part))));
   }
 
-  /** An immutable copy of the positions of one tag or type. */
-  private record FrozenTag(String name, PositionList.FrozenPositions positions) {}
-
-  private static List<FrozenTag> capture(Map<String, PositionList> lists) {
-    List<FrozenTag> captured = new ArrayList<>(lists.size());
-    lists.forEach((name, list) -> captured.add(new FrozenTag(name, list.capture())));
-    return captured;
+  private static ByteBuffer encode(Map.Entry<String, Long> latest) {
+    return new Encoder(64).string(latest.getKey()).varint(latest.getValue()).toBuffer();
   }
 
-  private static void encode(Encoder out, List<FrozenTag> lists) {
-    out.varint(lists.size());
-    for (FrozenTag list : lists) {
-      out.string(list.name());
-      list.positions().encode(out);
-    }
+  /** Each list has two parts, so that its positions need not be copied. */
+  private static CheckpointPiece capture(Map<String, PositionList> lists) {
+    List<PositionList.FrozenPositions> frozen = new ArrayList<>(lists.size());
+    lists.forEach((name, list) -> frozen.add(list.capture(name)));
+    IntFunction<ByteBuffer> parts =
+        part -> part % 2 == 0 ? frozen.get(part / 2).header() : frozen.get(part / 2).positions();
+    return CheckpointPiece.ofVarint(frozen.size())
+        .then(new CheckpointPiece(2 * frozen.size(), parts));
   }
 
   /** Replaces the contents of the index with a snapshot produced by {@link #checkpoint}. */
   public void restore(ByteBuffer encoded) throws DecodeException {
     var in = new Decoder(encoded);
     last = in.varint() - 1;
+    heapBytes = 0;
     decode(in, tags);
     decode(in, types);
     lastOfType.clear();
     for (int remaining = in.count(2); remaining > 0; remaining--) {
-      lastOfType.put(key(in.string()), in.varint());
+      String type = key(in.string());
+      lastOfType.put(type, in.varint());
+      heapBytes += nameBytes(type);
     }
     in.end();
   }
@@ -210,7 +250,10 @@ public final class TaggedEvents {
   private void decode(Decoder in, Map<String, PositionList> lists) throws DecodeException {
     lists.clear();
     for (int remaining = in.count(3); remaining > 0; remaining--) {
-      lists.put(key(in.string()), PositionList.decode(in));
+      String name = key(in.string());
+      PositionList list = PositionList.decode(in);
+      lists.put(name, list);
+      heapBytes += nameBytes(name) + list.heapBytes();
     }
   }
 }

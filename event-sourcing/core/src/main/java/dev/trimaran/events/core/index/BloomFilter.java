@@ -28,6 +28,10 @@ final class BloomFilter {
     return new BloomFilter(new long[Math.max(1, blocks) * BLOCK_WORDS]);
   }
 
+  long heapBytes() {
+    return (long) words.length * Long.BYTES;
+  }
+
   void add(long hash) {
     int block = block(hash);
     long bits = Hashes.mix(hash);

@@ -3,6 +3,7 @@ package dev.trimaran.events.core.index;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,13 @@ public final class Journal {
 
   private static final int VERSION = 1;
 
-  private final Encoder events = new Encoder(1024);
+  private static final int CHUNK_BYTES = 16 << 10;
+
+  /** The bytes before {@link #events}. They are immutable, so checkpoints share them. */
+  private final List<byte[]> chunks = new ArrayList<>();
+
+  private long chunkBytes;
+  private Encoder events = new Encoder(1024);
   private long entry;
   private long created;
 
@@ -25,6 +32,7 @@ public final class Journal {
 
   /** Writes an event. The caller must then write each of the event's terms. */
   void event(EventLocation location, long newCreated, long streamHash, int terms) {
+    closeFullChunk();
     events.varint(location.entry() - entry).varint(location.number()).varint(location.revision());
     events.varint(zigzag(newCreated - created)).i64(streamHash).varint(terms);
     entry = location.entry();
@@ -36,6 +44,19 @@ public final class Journal {
    */
   void newTerm(IndexTerm term) {
     events.varint(0).u8(term.kind().ordinal()).string(term.name());
+    closeFullChunk();
+  }
+
+  private void closeFullChunk() {
+    if (events.size() >= CHUNK_BYTES) {
+      chunks.add(events.copy());
+      chunkBytes += events.size();
+      events = new Encoder(CHUNK_BYTES + 256);
+    }
+  }
+
+  long heapBytes() {
+    return chunkBytes + CHUNK_BYTES;
   }
 
   void term(int number) {
@@ -47,13 +68,12 @@ public final class Journal {
     return value << 1 ^ value >> 63;
   }
 
-  byte[] toBytes(long first, int size) {
-    ByteBuffer written = events.toBuffer();
-    ByteBuffer head = new Encoder(16).u8(VERSION).varint(first).varint(size).toBuffer();
-    byte[] bytes = new byte[head.remaining() + written.remaining()];
-    head.get(bytes, 0, head.remaining());
-    written.get(bytes, bytes.length - written.remaining(), written.remaining());
-    return bytes;
+  CheckpointPiece capture(long first, int size) {
+    List<byte[]> parts = new ArrayList<>();
+    parts.add(new Encoder(16).u8(VERSION).varint(first).varint(size).copy());
+    parts.addAll(chunks);
+    parts.add(events.copy());
+    return new CheckpointPiece(parts.size(), part -> ByteBuffer.wrap(parts.get(part)));
   }
 
   /**

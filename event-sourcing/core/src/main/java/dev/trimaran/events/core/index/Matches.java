@@ -17,6 +17,11 @@ public final class Matches<X extends Exception> {
   /** Returned when there are no more matches. */
   public static final long NONE = -1;
 
+  /** The number of positions that all cursors of a query hold together. */
+  private static final int MAX_POSITIONS = 16_384;
+
+  private static final int MAX_CHUNK_SIZE = 256;
+
   private final boolean forwards;
   private final List<ItemMatches<X>> items;
 
@@ -29,12 +34,13 @@ public final class Matches<X extends Exception> {
   public Matches(Segment<X> segment, EventQuery query, Direction direction) {
     this.forwards = direction == Direction.FORWARDS;
     this.items = new ArrayList<>();
+    int chunkSize = Math.clamp(MAX_POSITIONS / (query.terms() + 1), 1, MAX_CHUNK_SIZE);
     for (EventQuery.Item item : query.items()) {
-      items.add(new ItemMatches<>(segment, item, forwards));
+      items.add(new ItemMatches<>(segment, item, forwards, chunkSize));
     }
     if (items.isEmpty()) {
       var all = new EventQuery.Item(List.of(), List.of());
-      items.add(new ItemMatches<>(segment, all, forwards));
+      items.add(new ItemMatches<>(segment, all, forwards, chunkSize));
     }
     this.nextKeys = new long[items.size()];
     Arrays.fill(nextKeys, Long.MIN_VALUE);
@@ -68,12 +74,15 @@ public final class Matches<X extends Exception> {
     private final List<TermCursor<X>> all = new ArrayList<>();
     private final List<TermCursor<X>> any = new ArrayList<>();
 
-    ItemMatches(Segment<X> segment, EventQuery.Item item, boolean forwards) {
-      item.tags().forEach(tag -> all.add(new TermCursor<>(segment, IndexTerm.tag(tag), forwards)));
+    ItemMatches(Segment<X> segment, EventQuery.Item item, boolean forwards, int chunkSize) {
+      item.tags()
+          .forEach(
+              tag -> all.add(new TermCursor<>(segment, IndexTerm.tag(tag), forwards, chunkSize)));
       item.types()
-          .forEach(type -> any.add(new TermCursor<>(segment, IndexTerm.type(type), forwards)));
+          .forEach(type ->
+              any.add(new TermCursor<>(segment, IndexTerm.type(type), forwards, chunkSize)));
       if (all.isEmpty() && any.isEmpty()) {
-        all.add(new TermCursor<>(segment, IndexTerm.ORDINARY, forwards));
+        all.add(new TermCursor<>(segment, IndexTerm.ORDINARY, forwards, chunkSize));
       }
     }
 

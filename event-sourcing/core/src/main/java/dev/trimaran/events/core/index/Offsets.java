@@ -12,7 +12,7 @@ final class Offsets {
   /**
    * Creates an empty array.
    *
-   * @param number the number that identifies the indexed term or stream within its segment
+   * @param number the number that identifies the indexed term within its segment
    */
   Offsets(int number) {
     this.number = number;

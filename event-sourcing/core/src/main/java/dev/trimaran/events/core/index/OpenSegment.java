@@ -1,25 +1,42 @@
 package dev.trimaran.events.core.index;
 
 import dev.trimaran.base.Checks;
-import java.util.Arrays;
+import dev.trimaran.events.core.model.CheckpointPiece;
+import dev.trimaran.events.core.model.TextSizes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The newest index segment, which stays in memory until it is full. It uses about 30 bytes per
- * event, plus 60 bytes for each distinct stream, event type, category and tag.
+ * The newest index segment, which stays in memory until it is full. It uses about 45 bytes per
+ * event, plus its {@link #termBytes()}.
  */
 public final class OpenSegment implements Segment<RuntimeException> {
 
+  /** The memory for each use of a tag: in the postings, in the journal, and in the new file. */
+  public static final int TAG_USE_BYTES = 8;
+
+  /** The memory of a term apart from its name, including what sealing needs. */
+  private static final int TERM_OVERHEAD_BYTES = 160;
+
+  /** The memory of the postings of an event's terms other than tags. */
+  private static final int POSTING_BYTES = 8;
+
   private final long first;
   private final int capacity;
-  private long[] entries;
-  private int[] numbers;
-  private long[] revisions;
+  private final Column entries = new Column();
+  private final Column numbers = new Column();
+
+  /** For each full block of locations, the latest creation time up to the end of that block. */
+  private final Column blockTimes = new Column();
+
+  private long termBytes;
+
+  /** The part of the journal that {@link #termBytes} includes. */
+  private long termJournalBytes;
 
   /**
-   * The number of events, which is also the number of elements in use in each array. Invariant:
+   * The number of events, which is also the number of elements in each column of events. Invariant:
    * {@code 0 <= size <= capacity}.
    */
   private int size;
@@ -44,11 +61,7 @@ public final class OpenSegment implements Segment<RuntimeException> {
         "the segment capacity must be between 1 and 65,536 events");
     this.first = first;
     this.capacity = capacity;
-    this.streams = new StreamTable(secret);
-    int expected = Math.min(capacity, 1024);
-    this.entries = new long[expected];
-    this.numbers = new int[expected];
-    this.revisions = new long[expected];
+    this.streams = new StreamTable(capacity, secret);
   }
 
   /**
@@ -58,23 +71,17 @@ public final class OpenSegment implements Segment<RuntimeException> {
    */
   public void add(EventLocation location, long created, long streamHash, List<IndexTerm> terms) {
     Checks.that(size < capacity, "events must not be added to a full segment");
-    if (size == entries.length) {
-      int grown = Math.min(capacity, size * 2);
-      entries = Arrays.copyOf(entries, grown);
-      numbers = Arrays.copyOf(numbers, grown);
-      revisions = Arrays.copyOf(revisions, grown);
-    }
+
     if (size > 0) {
       boolean next =
-          location.entry() == entries[size - 1]
-              ? location.number() == numbers[size - 1] + 1
-              : location.entry() > entries[size - 1] && location.number() == 0;
+          location.entry() == entries.get(size - 1)
+              ? location.number() == numbers.get(size - 1) + 1
+              : location.entry() > entries.get(size - 1) && location.number() == 0;
       Checks.that(next, "events must be indexed in log order", location.entry(), first + size);
     }
-    entries[size] = location.entry();
-    numbers[size] = location.number();
-    revisions[size] = location.revision();
-    streams.add(streamHash, location.revision(), size);
+    entries.add(location.entry());
+    numbers.add(location.number());
+    streams.add(streamHash, location.revision());
     journal.event(location, created, streamHash, terms.size());
     for (IndexTerm term : terms) {
       Offsets offsets = postings.get(term);
@@ -82,13 +89,58 @@ public final class OpenSegment implements Segment<RuntimeException> {
         offsets = new Offsets(postings.size() + 1);
         postings.put(term, offsets);
         journal.newTerm(term);
+        termBytes += termBytes(term);
+        termJournalBytes += term.name().length();
       } else {
         journal.term(offsets.number());
       }
       offsets.add(size);
+      if (term.kind() == IndexTerm.Kind.TAG) {
+        termBytes += TAG_USE_BYTES;
+        termJournalBytes++;
+      }
     }
     latestCreated = Math.max(latestCreated, created);
     size++;
+    if (size % SegmentWriter.LOCATIONS_PER_BLOCK == 0) {
+      blockTimes.add(latestCreated);
+    }
+  }
+
+  /** Returns the memory of a term, whose name is also in the journal and in the new file. */
+  public static long termBytes(IndexTerm term) {
+    return TERM_OVERHEAD_BYTES + TextSizes.of(term.name()) + 2 * TextSizes.ofUtf8(term.name());
+  }
+
+  /**
+   * Returns the part of {@link #heapBytes} that depends on the events' types, categories and tags.
+   */
+  public long termBytes() {
+    return termBytes;
+  }
+
+  @Override
+  public long heapBytes() {
+    long columns = entries.heapBytes() + numbers.heapBytes() + streams.heapBytes();
+    return columns
+        + (long) size * POSTING_BYTES
+        + journal.heapBytes()
+        - termJournalBytes
+        + termBytes;
+  }
+
+  @Override
+  public int countCreatedBefore(long millis) {
+    int blocks = 0;
+    while (blocks < blockTimes.size() && blockTimes.get(blocks) < millis) {
+      blocks++;
+    }
+    return blocks * SegmentWriter.LOCATIONS_PER_BLOCK;
+  }
+
+  /** Returns the latest creation time up to the end of a block of locations. */
+  long latestCreatedThrough(int block) {
+    return block < blockTimes.size() ? blockTimes.get(block) : latestCreated;
   }
 
   /** Returns whether the segment has reached its capacity. */
@@ -97,8 +149,8 @@ public final class OpenSegment implements Segment<RuntimeException> {
   }
 
   /** Serializes the segment for a snapshot. {@link Journal#replay} restores the segment. */
-  public byte[] journal() {
-    return journal.toBytes(first, size);
+  public CheckpointPiece journal() {
+    return journal.capture(first, size);
   }
 
   @Override
@@ -118,7 +170,7 @@ public final class OpenSegment implements Segment<RuntimeException> {
 
   @Override
   public void find(long streamHash, Candidates into) {
-    streams.find(streamHash, revisions, first, into);
+    streams.find(streamHash, first, into);
   }
 
   @Override
@@ -126,12 +178,16 @@ public final class OpenSegment implements Segment<RuntimeException> {
     Checks.argument(
         from >= first && from < end() && max > 0, "the position must be in this segment");
     int start = (int) (from - first);
-    int end = (int) Math.min(size, (long) start + max);
-    return new EventLocations(
-        from,
-        Arrays.copyOfRange(entries, start, end),
-        Arrays.copyOfRange(numbers, start, end),
-        Arrays.copyOfRange(revisions, start, end));
+    int count = Math.min(size - start, max);
+    long[] foundEntries = new long[count];
+    int[] foundNumbers = new int[count];
+    long[] revisions = new long[count];
+    for (int i = 0; i < count; i++) {
+      foundEntries[i] = entries.get(start + i);
+      foundNumbers[i] = (int) numbers.get(start + i);
+      revisions[i] = revision(start + i);
+    }
+    return new EventLocations(from, foundEntries, foundNumbers, revisions);
   }
 
   @Override
@@ -169,6 +225,6 @@ public final class OpenSegment implements Segment<RuntimeException> {
   }
 
   long revision(int offset) {
-    return revisions[offset];
+    return streams.revision(offset);
   }
 }

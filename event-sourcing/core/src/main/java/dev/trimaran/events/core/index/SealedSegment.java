@@ -54,6 +54,16 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
   }
 
   @Override
+  public int countCreatedBefore(long millis) {
+    return directory.countCreatedBefore(millis);
+  }
+
+  @Override
+  public long heapBytes() {
+    return directory.heapBytes();
+  }
+
+  @Override
   public void find(long streamHash, Candidates into) throws X {
     if (!directory.mightContain(streamHash)) {
       return;

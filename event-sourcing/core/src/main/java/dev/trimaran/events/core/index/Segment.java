@@ -20,6 +20,15 @@ public interface Segment<X extends Exception> {
   /** Returns the latest creation time of any event in the segment, in milliseconds since 1970. */
   long latestCreated();
 
+  /**
+   * Returns a number of events at the start of the segment that were all created before a time. The
+   * result is rounded down to a block of 512 events, and is 0 for a file from before release 0.6.0.
+   */
+  int countCreatedBefore(long millis);
+
+  /** Returns an estimate of the memory that the segment uses. */
+  long heapBytes();
+
   /** Returns the end position, exclusive. */
   default long end() {
     return first() + size();

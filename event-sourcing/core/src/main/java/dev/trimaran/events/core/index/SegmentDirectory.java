@@ -39,6 +39,9 @@ public final class SegmentDirectory {
   /** Length of the footer, at the end of the file. */
   public static final int FOOTER_BYTES = SegmentWriter.FOOTER_BYTES;
 
+  private static final int OVERHEAD_BYTES = 512;
+  private static final int BYTES_PER_BLOCK = 44;
+
   private final Head head;
   private final BloomFilter filter;
   private final List<Fences> sections;
@@ -136,6 +139,25 @@ public final class SegmentDirectory {
   /** Returns the number of blocks in a section. */
   public int blocks(Section section) {
     return fences(section).blocks.length;
+  }
+
+  long heapBytes() {
+    long bytes = OVERHEAD_BYTES + filter.heapBytes();
+    for (Fences fences : sections) {
+      bytes += (long) fences.blocks.length * BYTES_PER_BLOCK;
+    }
+    return bytes;
+  }
+
+  int countCreatedBefore(long millis) {
+    Fences places = fences(Section.PLACES);
+    int blocks = 0;
+    while (blocks < places.blocks.length
+        && places.revisions[blocks] == SegmentWriter.HAS_TIME
+        && places.hashes[blocks] < millis) {
+      blocks++;
+    }
+    return Math.min(head.size, blocks * SegmentWriter.LOCATIONS_PER_BLOCK);
   }
 
   boolean mightContain(long hash) {

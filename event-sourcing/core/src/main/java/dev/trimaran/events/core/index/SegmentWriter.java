@@ -2,9 +2,9 @@ package dev.trimaran.events.core.index;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.events.core.model.TextSizes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,8 @@ import java.util.Map;
  * if there are more than 4,096 such events.
  *
  * <p>The {@link SegmentDirectory directory}, which readers keep in memory, contains the location
- * and first key of each block and a Bloom filter of all hashes.
+ * and first key of each block and a Bloom filter of all hashes. Blocks of locations have no key. In
+ * its place they have the latest creation time up to the end of the block, and {@link #HAS_TIME}.
  */
 public final class SegmentWriter {
 
@@ -45,21 +46,47 @@ public final class SegmentWriter {
   static final int MAX_ARRAY_LENGTH = 4096;
 
   static final int BITMAP_WORDS = Segment.MAX_EVENTS / Long.SIZE;
+
+  /** Marks a block of locations that has a time. Releases before 0.6.0 write 0, and ignore both. */
+  static final long HAS_TIME = 1;
+
   private static final int RUN_HEAD_BYTES = 24;
 
   private final OpenSegment segment;
-  private final Encoder file = new Encoder(1 << 20);
+  private final Encoder file;
+
+  /** The offsets of all events, by stream and revision. */
+  private final int[] sorted;
+
   private final SegmentDirectory.Builder directory;
   private Encoder block = new Encoder(BLOCK_BYTES + 64);
 
   private SegmentWriter(OpenSegment segment, long identity) {
     this.segment = segment;
+    this.sorted = segment.streams().sorted();
+    int streams = 0;
+    for (int from = 0; from < sorted.length; from = endOfStream(from)) {
+      streams++;
+    }
+    this.file = new Encoder(expectedBytes(segment, streams));
     long last = segment.locations(segment.end() - 1, 1).entry(segment.end() - 1);
     this.directory =
         new SegmentDirectory.Builder(
             new SegmentDirectory.Head(
                 identity, segment.first(), segment.size(), last, segment.latestCreated()),
-            BloomFilter.sizedFor(segment.streams().size() + segment.postings().size()));
+            BloomFilter.sizedFor(streams + segment.postings().size()));
+  }
+
+  /** Estimates the size of the file, because a buffer that doubles needs three times as much. */
+  private static int expectedBytes(OpenSegment segment, int streams) {
+    long bytes = BLOCK_BYTES + 14L * streams + 7L * segment.size();
+    for (Map.Entry<IndexTerm, Offsets> term : segment.postings().entrySet()) {
+      bytes +=
+          16
+              + TextSizes.ofUtf8(term.getKey().name())
+              + 2L * Math.min(MAX_ARRAY_LENGTH, term.getValue().size());
+    }
+    return (int) Math.min(bytes + bytes / 64, Integer.MAX_VALUE / 2);
   }
 
   /**
@@ -79,29 +106,35 @@ public final class SegmentWriter {
   }
 
   private void streams() {
-    StreamTable streams = segment.streams();
-    Integer[] order = new Integer[streams.size()];
-    Arrays.setAll(order, i -> i);
-    Arrays.sort(order, Comparator.comparingLong(streams::hash));
-    for (int stream : order) {
-      long hash = streams.hash(stream);
+    int from = 0;
+    while (from < sorted.length) {
+      long hash = segment.streams().hash(sorted[from]);
+      int end = endOfStream(from);
       directory.filter().add(hash);
-      stream(hash, streams.offsets(stream));
+      stream(hash, from, end);
+      from = end;
     }
     flush(Section.STREAMS);
   }
 
+  /** Returns the next index of {@link #sorted} that has another stream hash. */
+  private int endOfStream(int from) {
+    long hash = segment.streams().hash(sorted[from]);
+    int end = from + 1;
+    while (end < sorted.length && segment.streams().hash(sorted[end]) == hash) {
+      end++;
+    }
+    return end;
+  }
+
   /** Writes the events that have one stream hash, sorted by revision and then by position. */
-  private void stream(long hash, Offsets offsets) {
-    Integer[] sorted = new Integer[offsets.size()];
-    Arrays.setAll(sorted, offsets::get);
-    Arrays.sort(sorted, Comparator.comparingLong(segment::revision));
-    int from = 0;
-    while (from < sorted.length) {
+  private void stream(long hash, int start, int end) {
+    int from = start;
+    while (from < end) {
       int room = Math.max(1, (BLOCK_BYTES - block.size() - RUN_HEAD_BYTES) / Character.BYTES);
       long revision = segment.revision(sorted[from]);
       int to = from + 1;
-      while (to < sorted.length
+      while (to < end
           && to - from < room
           && segment.revision(sorted[to]) == revision + (to - from)) {
         to++;
@@ -121,7 +154,8 @@ public final class SegmentWriter {
   private void places() {
     for (long at = segment.first(); at < segment.end(); at += LOCATIONS_PER_BLOCK) {
       EventLocations places = segment.locations(at, LOCATIONS_PER_BLOCK);
-      directory.begin(Section.PLACES, 0, 0);
+      int number = (int) (at - segment.first()) / LOCATIONS_PER_BLOCK;
+      directory.begin(Section.PLACES, segment.latestCreatedThrough(number), HAS_TIME);
       long entry = places.entry(at);
       block.varint(entry).varint(places.number(at));
       for (long position = at; position < places.end(); position++) {
@@ -133,19 +167,20 @@ public final class SegmentWriter {
   }
 
   private void terms() {
-    List<Map.Entry<IndexTerm, Offsets>> terms = new ArrayList<>(segment.postings().entrySet());
-    terms.sort(
-        Comparator.<Map.Entry<IndexTerm, Offsets>>comparingLong(term -> term.getKey().hash())
-            .thenComparing(term -> term.getKey().kind())
-            .thenComparing(term -> term.getKey().name()));
-    for (Map.Entry<IndexTerm, Offsets> term : terms) {
-      long hash = term.getKey().hash();
+    record Hashed(long hash, IndexTerm term, Offsets offsets) {}
+    List<Hashed> terms = new ArrayList<>(segment.postings().size());
+    segment
+        .postings()
+        .forEach((term, offsets) -> terms.add(new Hashed(term.hash(), term, offsets)));
+    terms.sort(Comparator.comparingLong(Hashed::hash).thenComparing(Hashed::term));
+    for (Hashed hashed : terms) {
+      long hash = hashed.hash;
       directory.filter().add(hash);
       if (block.size() == 0) {
         directory.begin(Section.TERMS, hash, 0);
       }
-      block.i64(hash).u8(term.getKey().kind().ordinal()).string(term.getKey().name());
-      postings(term.getValue());
+      block.i64(hash).u8(hashed.term.kind().ordinal()).string(hashed.term.name());
+      postings(hashed.offsets);
       flushWhenFull(Section.TERMS);
     }
     flush(Section.TERMS);

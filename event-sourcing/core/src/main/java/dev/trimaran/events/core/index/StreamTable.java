@@ -1,137 +1,102 @@
 package dev.trimaran.events.core.index;
 
 import java.util.Arrays;
-import java.util.BitSet;
+import java.util.Comparator;
 
 /**
- * An open-addressing hash table that maps each stream in an {@link OpenSegment} to its events.
- * Clients choose stream names and therefore control the hashes. Many colliding names would make
- * insertions progressively slower (hash flooding). To prevent this, the first slot to probe also
- * depends on a secret that clients do not know.
+ * A chained hash table that finds the events of a stream in an {@link OpenSegment}. Its key is the
+ * hash of the stream name and a group of 64 revisions, so its size does not depend on the number of
+ * streams. Clients choose stream names and therefore control the hashes. Many names in one bucket
+ * would slow down reads (hash flooding). To prevent this, the bucket also depends on a secret that
+ * clients do not know.
  */
 final class StreamTable {
 
-  private static final int FREE = -1;
+  private static final int GROUP_BITS = 6;
+  private static final int NONE = -1;
 
   private final long secret;
-  private int[] slots = emptySlots(64);
-  private long[] hashes = new long[32];
-  private long[] lastRevisions = new long[32];
-  private Offsets[] offsets = new Offsets[32];
+  private final Column hashes = new Column();
+  private final Column revisions = new Column();
 
-  /** Marks rows shared by streams with colliding hashes. Revisions in these rows are not sorted. */
-  private final BitSet colliding = new BitSet();
+  /** For each event, the offset of the previous event in its bucket, or {@link #NONE}. */
+  private final Column previous = new Column();
 
-  private int size;
+  /** For each bucket, the offset of its latest event, or {@link #NONE}. */
+  private final int[] buckets;
 
   /**
    * Creates an empty table.
    *
    * @param secret any number that clients do not know
    */
-  StreamTable(long secret) {
+  StreamTable(int capacity, long secret) {
     this.secret = secret | 1;
+    this.buckets = new int[Math.max(2, Integer.highestOneBit(capacity) / 2)];
+    Arrays.fill(buckets, NONE);
   }
 
-  void add(long hash, long revision, int offset) {
-    int slot = slot(hash);
-    int stream = slots[slot];
-    if (stream == FREE) {
-      stream = size++;
-      slots[slot] = stream;
-      if (stream == hashes.length) {
-        hashes = Arrays.copyOf(hashes, stream * 2);
-        lastRevisions = Arrays.copyOf(lastRevisions, stream * 2);
-        offsets = Arrays.copyOf(offsets, stream * 2);
-      }
-      hashes[stream] = hash;
-      offsets[stream] = new Offsets(stream);
-      if (size * 2 > slots.length) {
-        grow();
-      }
-    } else if (revision <= lastRevisions[stream]) {
-      colliding.set(stream);
-    }
-    lastRevisions[stream] = revision;
-    offsets[stream].add(offset);
+  /** Adds the event at the next offset. */
+  void add(long hash, long revision) {
+    int bucket = bucket(hash, revision >>> GROUP_BITS);
+    previous.add(buckets[bucket]);
+    buckets[bucket] = hashes.size();
+    hashes.add(hash);
+    revisions.add(revision);
   }
 
-  void find(long hash, long[] revisions, long first, Candidates into) {
-    int stream = slots[slot(hash)];
-    if (stream == FREE) {
-      return;
-    }
-    Offsets found = offsets[stream];
-    boolean ascending = !colliding.get(stream);
-    for (int i = ascending ? lowerBound(found, revisions, into.low()) : 0; i < found.size(); i++) {
-      int offset = found.get(i);
-      long revision = revisions[offset];
-      if (revision >= into.low() && revision <= into.high()) {
-        into.add(revision, first + offset);
-      } else if (ascending) {
-        return;
+  void find(long hash, long first, Candidates into) {
+    for (long group = into.low() >>> GROUP_BITS; group <= into.high() >>> GROUP_BITS; group++) {
+      for (int at = buckets[bucket(hash, group)]; at != NONE; at = (int) previous.get(at)) {
+        long revision = revision(at);
+        boolean isWanted = revision >= into.low() && revision <= into.high();
+        if (isWanted && revision >>> GROUP_BITS == group && hash(at) == hash) {
+          into.add(revision, first + at);
+        }
       }
     }
   }
 
-  int size() {
-    return size;
+  long hash(int offset) {
+    return hashes.get(offset);
   }
 
-  long hash(int stream) {
-    return hashes[stream];
+  long revision(int offset) {
+    return revisions.get(offset);
   }
 
-  Offsets offsets(int stream) {
-    return offsets[stream];
+  long heapBytes() {
+    return hashes.heapBytes()
+        + revisions.heapBytes()
+        + previous.heapBytes()
+        + (long) buckets.length * Integer.BYTES;
+  }
+
+  /** Returns all offsets, sorted by hash, then by revision, and then by offset. */
+  int[] sorted() {
+    // Unless hashes collide, it is enough to sort by most of the hash and the offset.
+    long[] keys = new long[hashes.size()];
+    Arrays.setAll(keys, offset -> hash(offset) & ~0xffffL | offset);
+    Arrays.sort(keys);
+    int[] offsets = new int[keys.length];
+    Arrays.setAll(offsets, i -> (char) keys[i]);
+    Comparator<Integer> order =
+        Comparator.comparingLong(this::hash).thenComparingLong(this::revision);
+    for (int i = 1; i < offsets.length; i++) {
+      if (order.compare(offsets[i - 1], offsets[i]) > 0) {
+        return Arrays.stream(offsets).boxed().sorted(order).mapToInt(offset -> offset).toArray();
+      }
+    }
+    return offsets;
   }
 
   /**
-   * Returns the index of the first revision that is at least {@code low}. Revisions must be sorted.
+   * Returns the high bits of the product of the key and a secret odd multiplier. For a random
+   * multiplier, two different keys select the same bucket with a probability of at most {@code 2 /
+   * buckets.length} (Dietzfelbinger et al., "A reliable randomized algorithm for the closest-pair
+   * problem", 1997).
    */
-  private static int lowerBound(Offsets found, long[] revisions, long low) {
-    int from = 0;
-    int to = found.size();
-    while (from < to) {
-      int middle = (from + to) >>> 1;
-      if (revisions[found.get(middle)] < low) {
-        from = middle + 1;
-      } else {
-        to = middle;
-      }
-    }
-    return from;
-  }
-
-  /**
-   * Returns the first slot to probe for a hash: the high bits of the product of the hash and a
-   * secret odd multiplier. For a random multiplier, two different hashes select the same slot with
-   * a probability of at most {@code 2 / slots.length} (Dietzfelbinger et al., "A reliable
-   * randomized algorithm for the closest-pair problem", 1997).
-   */
-  int start(long hash) {
-    return (int) ((hash * secret) >>> (Long.numberOfLeadingZeros(slots.length) + 1));
-  }
-
-  private int slot(long hash) {
-    int mask = slots.length - 1;
-    int slot = start(hash);
-    while (slots[slot] != FREE && hashes[slots[slot]] != hash) {
-      slot = (slot + 1) & mask;
-    }
-    return slot;
-  }
-
-  private void grow() {
-    slots = emptySlots(slots.length * 2);
-    for (int stream = 0; stream < size; stream++) {
-      slots[slot(hashes[stream])] = stream;
-    }
-  }
-
-  private static int[] emptySlots(int length) {
-    int[] slots = new int[length];
-    Arrays.fill(slots, FREE);
-    return slots;
+  int bucket(long hash, long group) {
+    return (int) (((hash + group) * secret) >>> (Long.numberOfLeadingZeros(buckets.length) + 1));
   }
 }

@@ -12,11 +12,10 @@ final class TermCursor<X extends Exception> {
   /** The key that is returned when there are no more events. */
   static final long END = Long.MAX_VALUE;
 
-  private static final int CHUNK_SIZE = 256;
-
   private final Segment<X> segment;
   private final IndexTerm term;
   private final boolean forwards;
+  private final int chunkSize;
 
   /** The currently loaded part of the list of positions that have the term. */
   private long[] chunk = {};
@@ -24,7 +23,8 @@ final class TermCursor<X extends Exception> {
   /** The current key. */
   private long current = Long.MIN_VALUE;
 
-  TermCursor(Segment<X> segment, IndexTerm term, boolean forwards) {
+  TermCursor(Segment<X> segment, IndexTerm term, boolean forwards, int chunkSize) {
+    this.chunkSize = chunkSize;
     this.segment = segment;
     this.term = term;
     this.forwards = forwards;
@@ -67,7 +67,7 @@ final class TermCursor<X extends Exception> {
     int skip =
         forwards
             ? segment.rank(term, position)
-            : Math.max(0, segment.rank(term, position + 1) - CHUNK_SIZE);
-    chunk = segment.positions(term, skip, CHUNK_SIZE);
+            : Math.max(0, segment.rank(term, position + 1) - chunkSize);
+    chunk = segment.positions(term, skip, chunkSize);
   }
 }

@@ -8,11 +8,14 @@ import dev.trimaran.events.core.append.Deduplication;
 import dev.trimaran.events.core.append.ExpectedRevisions;
 import dev.trimaran.events.core.codec.CommandCodec;
 import dev.trimaran.events.core.condition.TaggedEvents;
+import dev.trimaran.events.core.index.IndexTerm;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandResult.StreamRevisions;
 import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.Growth;
 import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.model.ProposedEvent;
@@ -25,14 +28,14 @@ import dev.trimaran.events.core.stream.NameHash;
 import dev.trimaran.events.core.stream.StreamHeads;
 import dev.trimaran.events.core.stream.StreamKey;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /**
  * The deterministic state machine that evaluates commands in log order. The same commands produce
@@ -199,6 +202,62 @@ public final class EventState {
           nextPosition,
           before);
     }
+  }
+
+  // ---- memory
+
+  /** Returns the memory of the tables that grow with the history. */
+  public long tableBytes() {
+    return heads.heapBytes()
+        + tagged.heapBytes()
+        + firstRevisions.heapBytes()
+        + scavenges.latest().removed().extraHeapBytes();
+  }
+
+  /**
+   * Returns an upper bound for the pages that writes have copied since a checkpoint at a position.
+   */
+  public long copiedBytesSince(long position) {
+    long events = Math.max(0, nextPosition - position);
+    return recent.rowBytes(events)
+        + Math.min(events * StreamHeads.COPIED_BYTES, heads.count() * StreamHeads.STREAM_BYTES);
+  }
+
+  /** Returns the memory of the recent event IDs, which has a fixed maximum. */
+  public long recentIdBytes() {
+    return recent.heapBytes();
+  }
+
+  /**
+   * Estimates the memory that a command would add if it were applied now. A retry must get its
+   * original result even from a full store. An append with an outdated expected revision may be an
+   * older retry, so it may use the reserve for deletions, and will most likely need none of it.
+   *
+   * @param isIndexed tests whether the open index segment has a term
+   * @param maxBytes the growth beyond which the result need not be exact
+   */
+  public Growth growth(EventCommand command, Predicate<IndexTerm> isIndexed, long maxBytes) {
+    Growth growth = new GrowthEstimate(heads, tagged, isIndexed).of(command, maxBytes);
+    if (growth.total() == 0 || !(command instanceof EventCommand.Append append)) {
+      return growth;
+    }
+    List<StreamKey> keys =
+        append.writes().stream().map(write -> heads.key(write.stream())).toList();
+    if (duplicates(append.writes(), keys, CommandVersion.LATEST_FOR_APPENDS).isRetry()) {
+      return Growth.NONE;
+    }
+    return append.writes().stream().anyMatch(this::isOutdated)
+        ? new Growth(0, 0, growth.total(), 0)
+        : growth;
+  }
+
+  private boolean isOutdated(StreamAppend write) {
+    return switch (write.expected()) {
+      case ExpectedRevision.Exactly(long revision) -> revision < state(write.stream()).revision();
+      case ExpectedRevision.NoStream ignored ->
+          state(write.stream()).kind() == StreamState.Kind.LIVE;
+      default -> false;
+    };
   }
 
   // ---- append
@@ -406,37 +465,32 @@ public final class EventState {
   // ---- checkpoint
 
   /**
-   * Takes a snapshot of the state, called a checkpoint, as a sequence of buffers, called pieces.
-   * Each piece is encoded only when the iterator returns it. Commands may be applied during the
-   * iteration and do not affect the snapshot.
+   * Takes a snapshot of the state, called a checkpoint, as a sequence of pieces, which are encoded
+   * on demand. Commands may be applied during the iteration and do not affect the snapshot.
    */
-  public Iterator<ByteBuffer> checkpoint() {
+  public Iterator<CheckpointPiece> checkpoint() {
     StreamKey key = heads.key(PROBE);
-    Supplier<ByteBuffer> head = head(key);
+    CheckpointPiece head = head(key);
     boolean omitIds = bugs.contains(PlantedBug.IDS_FORGOTTEN);
     Deduplication ids = omitIds ? new Deduplication(1) : recent;
-    List<Supplier<ByteBuffer>> first =
-        List.of(head, ids.checkpoint(), tagged.checkpoint(), scavenges.checkpoint());
-    Iterator<ByteBuffer> rest = heads.checkpoint(bugs);
+    var first =
+        new ArrayDeque<>(
+            List.of(head, ids.checkpoint(), tagged.checkpoint(), scavenges.checkpoint()));
+    Iterator<CheckpointPiece> rest = heads.checkpoint(bugs);
     return new Iterator<>() {
-      private int next;
-
       @Override
       public boolean hasNext() {
-        return next < first.size() || rest.hasNext();
+        return rest.hasNext();
       }
 
       @Override
-      public ByteBuffer next() {
-        if (!hasNext()) {
-          throw new NoSuchElementException("the checkpoint has no more pieces");
-        }
-        return next < first.size() ? first.get(next++).get() : rest.next();
+      public CheckpointPiece next() {
+        return first.isEmpty() ? rest.next() : first.remove();
       }
     };
   }
 
-  private Supplier<ByteBuffer> head(StreamKey key) {
+  private CheckpointPiece head(StreamKey key) {
     // Use the oldest format that can hold the state, so that older releases can read it.
     int version =
         commandVersion == CommandVersion.FIRST
@@ -447,13 +501,8 @@ public final class EventState {
     if (version != VERSION) {
       head.varint(commandVersion);
     }
-    FirstRevisions gaps = firstRevisions.copy();
-    return () -> {
-      if (version == VERSION_WITH_GAPS) {
-        gaps.encode(head);
-      }
-      return head.toBuffer();
-    };
+    CheckpointPiece piece = CheckpointPiece.of(head.toBuffer());
+    return version == VERSION_WITH_GAPS ? piece.then(firstRevisions.checkpoint()) : piece;
   }
 
   /** Returns the number of pieces in a {@link #checkpoint}. */

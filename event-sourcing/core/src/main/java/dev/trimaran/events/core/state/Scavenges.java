@@ -3,6 +3,7 @@ package dev.trimaran.events.core.state;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.CommandResult.Written;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
@@ -11,7 +12,6 @@ import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.stream.StreamHeads;
 import java.nio.ByteBuffer;
-import java.util.function.Supplier;
 
 /**
  * Tracks the latest scavenge point: the event in the log that starts a cleanup of deleted and
@@ -58,20 +58,11 @@ final class Scavenges {
     }
   }
 
-  Supplier<ByteBuffer> checkpoint() {
-    Scavenge snapshot = latest;
-    return () -> {
-      ScavengePoint point = snapshot.point();
-      ByteBuffer encodedRemoved = snapshot.removed().encode();
-      return new Encoder(64 + encodedRemoved.remaining())
-          .i64(point.id().high())
-          .i64(point.id().low())
-          .varint(point.revision() + 1)
-          .varint(point.position() + 1)
-          .u8(point.stopped() ? 1 : 0)
-          .bytes(encodedRemoved)
-          .toBuffer();
-    };
+  CheckpointPiece checkpoint() {
+    ScavengePoint point = latest.point();
+    Encoder head = new Encoder(64).i64(point.id().high()).i64(point.id().low());
+    head.varint(point.revision() + 1).varint(point.position() + 1).flag(point.stopped());
+    return CheckpointPiece.of(head.toBuffer()).then(latest.removed().encode().withLength());
   }
 
   void restore(ByteBuffer encoded) throws DecodeException {

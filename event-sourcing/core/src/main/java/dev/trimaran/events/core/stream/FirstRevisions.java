@@ -2,7 +2,7 @@ package dev.trimaran.events.core.stream;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.StreamMetadata;
 
 /**
@@ -14,14 +14,11 @@ import dev.trimaran.events.core.model.StreamMetadata;
  * hides them too, whatever the stream's metadata says later.
  */
 public final class FirstRevisions {
-  private final HeadTable table;
+  private final HeadTable table = new HeadTable();
 
-  public FirstRevisions() {
-    this(new HeadTable());
-  }
-
-  private FirstRevisions(HeadTable table) {
-    this.table = table;
+  /** Returns the memory that the table needs while it grows. */
+  public long heapBytes() {
+    return 2L * table.used() * HeadTable.STREAM_BYTES;
   }
 
   public boolean isEmpty() {
@@ -41,21 +38,13 @@ public final class FirstRevisions {
         : limits.withTruncateBefore(table.revision(slot));
   }
 
-  /** Returns a copy that later changes do not affect. */
-  public FirstRevisions copy() {
-    return new FirstRevisions(table.copy());
+  /** Captures the number of streams, followed by the key and the first revision of each stream. */
+  public CheckpointPiece checkpoint() {
+    HeadTable frozen = table.copy();
+    return frozen.encode((out, slot) -> out.varint(frozen.revision(slot)));
   }
 
-  /** Writes the number of streams, followed by the key and the first revision of each stream. */
-  public void encode(Encoder out) {
-    out.varint(table.used());
-    for (int slot = table.next(0); slot >= 0; slot = table.next(slot + HeadTable.LONGS_PER_SLOT)) {
-      StreamKey key = table.key(slot);
-      out.i64(key.high()).i64(key.low()).varint(table.revision(slot));
-    }
-  }
-
-  /** Adds the streams that {@link #encode} wrote. */
+  /** Adds the streams of a {@link #checkpoint}. */
   public void restore(Decoder in) throws DecodeException {
     for (int remaining = in.count(17); remaining > 0; remaining--) {
       set(new StreamKey(in.i64(), in.i64()), in.varint());

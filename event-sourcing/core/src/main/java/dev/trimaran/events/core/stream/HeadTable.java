@@ -1,94 +1,139 @@
 package dev.trimaran.events.core.stream;
 
 import dev.trimaran.base.Checks;
-import java.util.Arrays;
+import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.events.core.model.CheckpointPiece;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.function.ObjIntConsumer;
 
 /**
  * A hash table that stores the current state of streams. {@link StreamHeads} distributes all
  * streams over several of these tables.
  *
- * <p>The table uses open addressing with linear probing in a single array. Each stream occupies
- * four longs: two for the key, one for the last revision, and one that combines the deletion state
- * with a reference to the metadata. At a load factor of 40 to 80%, the table uses 40 to 80 bytes
- * per stream. A snapshot can share the array, in which case the table copies the array before the
- * next write.
+ * <p>The table uses open addressing with linear probing. Each stream occupies four longs: two for
+ * the key, one for the last revision, and one that combines the deletion state with a reference to
+ * the metadata. The table grows by a quarter at a load factor of 80%, so its size follows the
+ * number of streams closely. The slots are stored in small pages, which a {@link #copy} shares
+ * until one of the two tables modifies them.
  */
 final class HeadTable {
 
   static final int LONGS_PER_SLOT = 4;
-  private static final int MIN_SLOTS = 8;
+  private static final int PAGE_SLOTS = 16;
+  private static final int PAGE_LONGS = PAGE_SLOTS * LONGS_PER_SLOT;
 
-  private long[] slots = new long[MIN_SLOTS * LONGS_PER_SLOT];
+  /** The memory of a page, with its header and the reference to it. */
+  static final int PAGE_BYTES = PAGE_LONGS * Long.BYTES + 20;
+
+  /** The memory for each stream at the lowest load factor, which is 64%. */
+  static final int STREAM_BYTES = 52;
+
+  private static final int LONGS_PER_ENCODED_PART = 4096;
+
+  private long[][] pages;
+
+  /** The pages that must be copied before they are modified. */
+  private final BitSet shared = new BitSet();
+
   private int used;
-  private boolean shared;
+
+  HeadTable() {
+    this(0);
+  }
+
+  HeadTable(int expectedStreams) {
+    pages = new long[1 + (expectedStreams + expectedStreams / 4) / PAGE_SLOTS][PAGE_LONGS];
+  }
+
+  private HeadTable(HeadTable original) {
+    pages = original.pages.clone();
+    used = original.used;
+    shared.set(0, pages.length);
+  }
 
   /**
    * Returns the slot of a stream. If the stream is absent, returns {@code -1 - s}, where {@code s}
    * is the free slot in which the stream would be inserted.
    */
   int find(StreamKey key) {
-    int mask = slots.length / LONGS_PER_SLOT - 1;
-    int at = (int) slotHash(key) & mask;
+    int slot = firstSlot(key);
     while (true) {
-      int slot = at * LONGS_PER_SLOT;
-      if (slots[slot] == key.high() && slots[slot + 1] == key.low()) {
+      long[] page = pages[slot / PAGE_LONGS];
+      int at = slot % PAGE_LONGS;
+      if (page[at] == key.high() && page[at + 1] == key.low()) {
         return slot;
       }
-      if (slots[slot] == 0 && slots[slot + 1] == 0) {
+      if (page[at] == 0 && page[at + 1] == 0) {
         return -1 - slot;
       }
-      at = at + 1 & mask;
+      slot += LONGS_PER_SLOT;
+      if (slot == end()) {
+        slot = 0;
+      }
     }
   }
 
   /**
-   * Derives the hash for this table from the low half of the key. The key's high bits are not used:
-   * {@link StreamHeads} chose this table by those bits, so they are the same for all keys in the
-   * table.
+   * Uses the low half of the key, because {@link StreamHeads} chose this table by the high bits.
+   * The hash depends on the size of the table. Otherwise, keys that are copied in order from a
+   * larger table would all compete for the first slots.
    */
-  private static long slotHash(StreamKey key) {
-    return key.low() * 0x9E3779B97F4A7C15L >>> 32;
+  private int firstSlot(StreamKey key) {
+    long hash = SeededRandomness.mix(key.low() + pages.length) >>> 32;
+    return (int) (hash * pages.length * PAGE_SLOTS >>> 32) * LONGS_PER_SLOT;
+  }
+
+  private int end() {
+    return pages.length * PAGE_LONGS;
+  }
+
+  private long get(int index) {
+    return pages[index / PAGE_LONGS][index % PAGE_LONGS];
   }
 
   long revision(int slot) {
-    return slots[slot + 2];
+    return get(slot + 2);
   }
 
   long state(int slot) {
-    return slots[slot + 3];
+    return get(slot + 3);
   }
 
   void set(StreamKey key, long revision, long state) {
-    copyIfShared();
     int slot = find(key);
     if (slot < 0) {
-      if ((used + 1) * 5L > slots.length / LONGS_PER_SLOT * 4L) {
+      if ((used + 1) * 5L > pages.length * 4L * PAGE_SLOTS) {
         grow();
       }
       slot = -1 - find(key);
       Checks.that(slot >= 0, "the table must have a free slot for a new stream");
-      slots[slot] = key.high();
-      slots[slot + 1] = key.low();
       used++;
     }
-    slots[slot + 2] = revision;
-    slots[slot + 3] = state;
-  }
-
-  private void copyIfShared() {
-    if (shared) {
-      slots = slots.clone();
-      shared = false;
+    int number = slot / PAGE_LONGS;
+    if (shared.get(number)) {
+      pages[number] = pages[number].clone();
+      shared.clear(number);
     }
+    long[] page = pages[number];
+    int at = slot % PAGE_LONGS;
+    page[at] = key.high();
+    page[at + 1] = key.low();
+    page[at + 2] = revision;
+    page[at + 3] = state;
   }
 
   private void grow() {
-    long[] old = slots;
-    slots = new long[Math.multiplyExact(old.length, 2)];
-    for (int from = 0; from < old.length; from += LONGS_PER_SLOT) {
-      if (old[from] != 0 || old[from + 1] != 0) {
-        int to = -1 - find(new StreamKey(old[from], old[from + 1]));
-        System.arraycopy(old, from, slots, to, LONGS_PER_SLOT);
+    long[][] old = pages;
+    pages = new long[old.length + Math.max(1, old.length / 4)][PAGE_LONGS];
+    shared.clear();
+    for (long[] page : old) {
+      for (int from = 0; from < PAGE_LONGS; from += LONGS_PER_SLOT) {
+        if (page[from] != 0 || page[from + 1] != 0) {
+          int to = -1 - find(new StreamKey(page[from], page[from + 1]));
+          System.arraycopy(page, from, pages[to / PAGE_LONGS], to % PAGE_LONGS, LONGS_PER_SLOT);
+        }
       }
     }
   }
@@ -101,8 +146,8 @@ final class HeadTable {
    * Returns the first used slot at or after {@code from}, or a negative number if there is none.
    */
   int next(int from) {
-    for (int slot = from; slot < slots.length; slot += LONGS_PER_SLOT) {
-      if (slots[slot] != 0 || slots[slot + 1] != 0) {
+    for (int slot = from; slot < end(); slot += LONGS_PER_SLOT) {
+      if (get(slot) != 0 || get(slot + 1) != 0) {
         return slot;
       }
     }
@@ -110,31 +155,33 @@ final class HeadTable {
   }
 
   StreamKey key(int slot) {
-    return new StreamKey(slots[slot], slots[slot + 1]);
+    return new StreamKey(get(slot), get(slot + 1));
   }
 
   /** Returns an independent copy. */
   HeadTable copy() {
-    HeadTable copy = new HeadTable();
-    copy.slots = share();
-    copy.used = used;
-    copy.shared = true;
-    return copy;
+    shared.set(0, pages.length);
+    return new HeadTable(this);
   }
 
   /**
-   * Returns the backing array as an immutable snapshot. The table copies the array before its next
-   * modification.
+   * Encodes the number of streams, and each stream's key and values. The table must not change
+   * afterward.
+   *
+   * @param values writes the values in a slot
    */
-  long[] share() {
-    shared = true;
-    return slots;
+  CheckpointPiece encode(ObjIntConsumer<Encoder> values) {
+    int parts = Math.ceilDiv(end(), LONGS_PER_ENCODED_PART);
+    return CheckpointPiece.ofVarint(used)
+        .then(new CheckpointPiece(parts, part -> encode(part * LONGS_PER_ENCODED_PART, values)));
   }
 
-  void clear() {
-    slots = new long[MIN_SLOTS * LONGS_PER_SLOT];
-    Arrays.fill(slots, 0);
-    used = 0;
-    shared = false;
+  private ByteBuffer encode(int from, ObjIntConsumer<Encoder> values) {
+    int to = Math.min(end(), from + LONGS_PER_ENCODED_PART);
+    var out = new Encoder(6 * (to - from));
+    for (int slot = next(from); slot >= 0 && slot < to; slot = next(slot + LONGS_PER_SLOT)) {
+      values.accept(out.i64(get(slot)).i64(get(slot + 1)), slot);
+    }
+    return out.toBuffer();
   }
 }

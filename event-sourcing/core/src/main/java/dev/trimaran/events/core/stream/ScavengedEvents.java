@@ -3,6 +3,7 @@ package dev.trimaran.events.core.stream;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.StreamNames;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
  * other nodes.
  *
  * <p>An instance is immutable once built. For each stream that was deleted or has retention limits,
- * it uses a 32-byte slot in a table with a load factor of 40 to 80%.
+ * it uses up to three slots of a {@link HeadTable}.
  */
 public final class ScavengedEvents {
 
@@ -32,6 +33,8 @@ public final class ScavengedEvents {
    * revision is less than {@code revision}.
    */
   private record AgeLimit(long created, long revision) {}
+
+  private static final int EARLIER_LIMIT_BYTES = 200;
 
   private final NameHash hash;
 
@@ -93,6 +96,11 @@ public final class ScavengedEvents {
         .anyMatch(limit -> created < limit.created && revision < limit.revision);
   }
 
+  /** Returns the memory that {@link StreamHeads#heapBytes} does not set aside for this set. */
+  public long extraHeapBytes() {
+    return (long) earlierAgeLimits.size() * EARLIER_LIMIT_BYTES;
+  }
+
   // ---- building
 
   /** Returns a copy to which the next scavenge can add events. This instance remains unchanged. */
@@ -131,24 +139,24 @@ public final class ScavengedEvents {
   // ---- checkpoint
 
   /** Encodes this set. {@link StreamHeads#scavenged(ByteBuffer)} decodes it. */
-  public ByteBuffer encode() {
-    var out = new Encoder(64 + 27 * (firstRetained.used() + aged.used()));
-    encode(out, firstRetained);
-    encode(out, aged);
+  public CheckpointPiece encode() {
+    return encode(firstRetained)
+        .then(encode(aged))
+        .then(new CheckpointPiece(1, unused -> encodeEarlierLimits()));
+  }
+
+  private static CheckpointPiece encode(HeadTable table) {
+    return table.encode((out, slot) -> out.i64(table.revision(slot)).varint(table.state(slot)));
+  }
+
+  private ByteBuffer encodeEarlierLimits() {
+    var out = new Encoder(64);
     out.varint(earlierAgeLimits.size());
     earlierAgeLimits.forEach((key, list) -> {
       out.i64(key.high()).i64(key.low()).varint(list.size());
       list.forEach(limit -> out.i64(limit.created).varint(limit.revision));
     });
     return out.toBuffer();
-  }
-
-  private static void encode(Encoder out, HeadTable table) {
-    out.varint(table.used());
-    for (int slot = table.next(0); slot >= 0; slot = table.next(slot + HeadTable.LONGS_PER_SLOT)) {
-      StreamKey key = table.key(slot);
-      out.i64(key.high()).i64(key.low()).i64(table.revision(slot)).varint(table.state(slot));
-    }
   }
 
   static ScavengedEvents decode(NameHash hash, ByteBuffer encoded) throws DecodeException {

@@ -5,11 +5,13 @@ import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.events.core.codec.MetadataJson;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -17,11 +19,25 @@ import java.util.Set;
 
 /**
  * The heads of all streams, keyed by the hash of the stream name. A <em>head</em> consists of the
- * stream's last revision, its deletion state and its retention limits. Each stream uses 40 to 80
- * bytes, and slightly more if it has metadata. The table is split into partitions that are resized
- * independently, so that resizing never delays a command for long.
+ * stream's last revision, its deletion state and its retention limits. The table is split into
+ * partitions that are resized independently, so that resizing never delays a command for long.
  */
 public final class StreamHeads {
+
+  /** The memory of a stream. Its metadata stream is a second stream. */
+  public static final int STREAM_BYTES = HeadTable.STREAM_BYTES;
+
+  /**
+   * The memory that is set aside for the scavenge of a stream that has metadata or a tombstone. It
+   * is counted in advance, so that a full store can be scavenged.
+   */
+  public static final int SCAVENGE_BYTES = 2 * STREAM_BYTES;
+
+  /** The memory of a stream's retention limits. */
+  public static final int METADATA_BYTES = 52 + SCAVENGE_BYTES;
+
+  /** The maximum memory that a write to a stream copies while a checkpoint shares the table. */
+  public static final int COPIED_BYTES = HeadTable.PAGE_BYTES;
 
   private static final int PARTITION_COUNT = 256;
   private static final long KIND_MASK = 3;
@@ -40,6 +56,11 @@ public final class StreamHeads {
   private final HeadTable[] parts = new HeadTable[PARTITION_COUNT];
   private final NameHash hash;
   private final List<StreamMetadata> metadata = new ArrayList<>();
+
+  /** The number of used slots in all partitions. */
+  private long count;
+
+  private long tombstones;
 
   public StreamHeads(NameHash hash) {
     this.hash = hash;
@@ -93,6 +114,7 @@ public final class StreamHeads {
 
   /** Records that a stream was tombstoned (permanently deleted). */
   public void recordTombstone(StreamKey key) {
+    tombstones++;
     set(key, StreamState.Kind.TOMBSTONED, ExpectedRevision.TOMBSTONE);
   }
 
@@ -124,6 +146,9 @@ public final class StreamHeads {
       return;
     }
     metadata.add(newMetadata);
+    if (slot < 0) {
+      count++;
+    }
     part.set(
         key,
         revision,
@@ -134,6 +159,9 @@ public final class StreamHeads {
     HeadTable part = part(key);
     int slot = part.find(key);
     long rest = slot < 0 ? 0 : part.state(slot) & ~KIND_MASK;
+    if (slot < 0) {
+      count++;
+    }
     part.set(key, revision, rest | kind.ordinal());
   }
 
@@ -203,43 +231,46 @@ public final class StreamHeads {
 
   /** Returns the number of known streams, including deleted streams. */
   public long count() {
-    long count = 0;
-    for (HeadTable part : parts) {
-      count += part.used();
-    }
     return count;
+  }
+
+  /** Returns an upper bound for the memory of the heads, including that of their scavenge. */
+  public long heapBytes() {
+    return (long) PARTITION_COUNT * HeadTable.PAGE_BYTES
+        + count * STREAM_BYTES
+        + (long) metadata.size() * METADATA_BYTES
+        + tombstones * SCAVENGE_BYTES;
+  }
+
+  public boolean contains(StreamKey key) {
+    return part(key).find(key) >= 0;
   }
 
   // ---- checkpoint
 
-  /**
-   * Takes a snapshot of the heads, called a checkpoint, as a sequence of buffers, called pieces.
-   * Each piece is encoded only when the iterator returns it.
-   */
-  public Iterator<ByteBuffer> checkpoint() {
+  /** Takes a snapshot of the heads, called a checkpoint, as a sequence of pieces. */
+  public Iterator<CheckpointPiece> checkpoint() {
     return checkpoint(Set.of());
   }
 
   /** Captures a checkpoint with deliberate bugs, which the tests must detect. */
-  public Iterator<ByteBuffer> checkpoint(Set<PlantedBug> bugs) {
+  public Iterator<CheckpointPiece> checkpoint(Set<PlantedBug> bugs) {
     long droppedBits = bugs.contains(PlantedBug.DELETIONS_FORGOTTEN) ? KIND_MASK : 0;
     List<StreamMetadata> described = List.copyOf(metadata);
-    long[][] shared = new long[PARTITION_COUNT][];
-    for (int i = 0; i < PARTITION_COUNT; i++) {
-      shared[i] = parts[i].share();
+    ArrayDeque<CheckpointPiece> pieces = new ArrayDeque<>();
+    pieces.add(new CheckpointPiece(1, unused -> encode(described)));
+    for (HeadTable part : parts) {
+      pieces.add(encode(part.copy(), droppedBits));
     }
     return new Iterator<>() {
-      private int next = -1;
-
       @Override
       public boolean hasNext() {
-        return next < PARTITION_COUNT;
+        return !pieces.isEmpty();
       }
 
       @Override
-      public ByteBuffer next() {
-        int part = next++;
-        return part < 0 ? encode(described) : encode(shared[part], droppedBits);
+      public CheckpointPiece next() {
+        return pieces.remove(); // Removal lets the pages that have been replaced become garbage.
       }
     };
   }
@@ -253,21 +284,11 @@ public final class StreamHeads {
     return out.toBuffer();
   }
 
-  private static ByteBuffer encode(long[] slots, long droppedBits) {
-    int used = 0;
-    for (int slot = 0; slot < slots.length; slot += HeadTable.LONGS_PER_SLOT) {
-      used += slots[slot] != 0 || slots[slot + 1] != 0 ? 1 : 0;
-    }
-    var out = new Encoder(8 + used * 26);
-    out.varint(used);
-    for (int slot = 0; slot < slots.length; slot += HeadTable.LONGS_PER_SLOT) {
-      if (slots[slot] != 0 || slots[slot + 1] != 0) {
-        out.i64(slots[slot]).i64(slots[slot + 1]);
-        long kept = slots[slot + 3] & ~droppedBits | droppedBits & StreamState.Kind.LIVE.ordinal();
-        out.varint(slots[slot + 2] + 1).varint(kept);
-      }
-    }
-    return out.toBuffer();
+  private static CheckpointPiece encode(HeadTable table, long droppedBits) {
+    return table.encode((out, slot) -> {
+      long kept = table.state(slot) & ~droppedBits | droppedBits & StreamState.Kind.LIVE.ordinal();
+      out.varint(table.revision(slot) + 1).varint(kept);
+    });
   }
 
   /** Returns the number of pieces in a {@link #checkpoint}. */
@@ -288,12 +309,18 @@ public final class StreamHeads {
         metadata.add(new StreamMetadata(in.varint(), in.varint(), in.varint()));
       }
     } else {
-      HeadTable part = parts[piece - 1];
-      part.clear();
-      for (int remaining = in.count(18); remaining > 0; remaining--) {
+      int streams = in.count(18);
+      var part = new HeadTable(streams);
+      for (int i = 0; i < streams; i++) {
         var key = new StreamKey(in.i64(), in.i64());
-        part.set(key, in.varint() - 1, in.varint());
+        long revision = in.varint() - 1;
+        part.set(key, revision, in.varint());
+        if (revision == ExpectedRevision.TOMBSTONE) {
+          tombstones++;
+        }
       }
+      parts[piece - 1] = part;
+      count += part.used();
     }
     in.end();
   }

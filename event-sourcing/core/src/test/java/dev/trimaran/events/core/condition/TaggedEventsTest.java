@@ -54,7 +54,7 @@ final class TaggedEventsTest {
               new EventId(0, i), name, ContentType.BINARY, new byte[0], new byte[0], List.of(name));
       tagged.add("s", event, i);
     }
-    assertThat(tagged.checkpoint().get().remaining()).isLessThan(200_000);
+    assertThat(tagged.checkpoint().toBuffer().remaining()).isLessThan(200_000);
   }
 
   static LongStream seeds() {
@@ -82,7 +82,7 @@ final class TaggedEventsTest {
       log.add(event);
       if (i == 700) {
         var restored = new TaggedEvents(HASH);
-        restored.restore(tagged.checkpoint().get());
+        restored.restore(tagged.checkpoint().toBuffer());
         tagged = restored;
       }
       for (int asked = 0; asked < 4; asked++) {

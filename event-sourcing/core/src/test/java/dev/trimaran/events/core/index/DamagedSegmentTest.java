@@ -60,7 +60,7 @@ final class DamagedSegmentTest {
 
   @Test
   void aCutJournalIsNotASegment() throws DecodeException {
-    byte[] journal = log.open.journal();
+    byte[] journal = log.open.journal().toBuffer().array();
     assertThat(Journal.replay(ByteBuffer.wrap(journal), 3000, 7).size()).isEqualTo(3000);
     for (int length = 0; length < journal.length; length += 101) {
       ByteBuffer cut = ByteBuffer.wrap(journal, 0, length);

@@ -9,6 +9,7 @@ import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class SegmentPropertyTest {
 
   private static void compare(long seed, long first, int size, int streams) throws Exception {
     SampleLog log = new SampleLog(seed, first, size, streams);
-    OpenSegment again = Journal.replay(ByteBuffer.wrap(log.open.journal()), size, ~seed);
+    OpenSegment again = Journal.replay(log.open.journal().toBuffer(), size, ~seed);
     SealedSegment<DecodeException> sealed = seal(log.open);
     for (Segment<? extends Exception> segment : List.of(log.open, again, sealed)) {
       assertThat(segment.first()).isEqualTo(first);
@@ -106,7 +107,8 @@ final class SegmentPropertyTest {
       List<Long> positions = expected.getOrDefault(revision, List.of());
       complete &= !positions.isEmpty();
       assertArrayEquals(
-          positions.stream().mapToLong(Long::longValue).toArray(), found.positionsOf(revision));
+          positions.stream().mapToLong(Long::longValue).toArray(),
+          Arrays.stream(found.positionsOf(revision)).sorted().toArray());
     }
     assertThat(found.isComplete()).isEqualTo(complete);
   }

@@ -13,11 +13,12 @@ class StreamTableTest {
 
   /** How many places there are at which some of the hashes begin to look for their slots. */
   private static long places(long secret, LongUnaryOperator hashes) {
-    var table = new StreamTable(secret);
-    for (int i = 0; i < STREAMS; i++) {
-      table.add(hashes.applyAsLong(i), 0, i);
-    }
-    return LongStream.range(0, STREAMS).map(hashes).mapToInt(table::start).distinct().count();
+    var table = new StreamTable(Segment.MAX_EVENTS, secret);
+    return LongStream.range(0, STREAMS)
+        .map(hashes)
+        .mapToInt(hash -> table.bucket(hash, 0))
+        .distinct()
+        .count();
   }
 
   /** Names of such hashes are found quickly: the hash is known, and has no secret. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamAppend;
@@ -45,9 +46,9 @@ final class CheckpointTest {
     }
   }
 
-  private static List<ByteBuffer> drain(Iterator<ByteBuffer> pieces) {
+  private static List<ByteBuffer> drain(Iterator<CheckpointPiece> pieces) {
     List<ByteBuffer> drained = new ArrayList<>();
-    pieces.forEachRemaining(drained::add);
+    pieces.forEachRemaining(piece -> drained.add(piece.toBuffer()));
     return drained;
   }
 
@@ -62,8 +63,8 @@ final class CheckpointTest {
     var random = new SplittableRandom(seed);
     for (int round = 0; round < 8; round++) {
       play(random, 300);
-      Iterator<ByteBuffer> now = story.state.checkpoint();
-      Iterator<ByteBuffer> later = story.state.checkpoint();
+      Iterator<CheckpointPiece> now = story.state.checkpoint();
+      Iterator<CheckpointPiece> later = story.state.checkpoint();
       List<ByteBuffer> expected = drain(now);
       play(random, 600);
       assertThat(drain(later)).as("seed %d round %d", seed, round).isEqualTo(expected);
@@ -76,14 +77,14 @@ final class CheckpointTest {
   void theFirstReleaseReadsThoseOfItsOwnCommands() {
     story.version = CommandVersion.FIRST;
     play(new SplittableRandom(1), 10);
-    assertThat(story.state.checkpoint().next().get(0)).isEqualTo((byte) 2);
+    assertThat(story.state.checkpoint().next().toBuffer().get(0)).isEqualTo((byte) 2);
   }
 
   @Test
   void hashesOfAnotherKeyAreRefused() {
     play(new SplittableRandom(1), 10);
     var other = new EventState(new SipHash(1, 3), 1_000);
-    assertThatThrownBy(() -> other.restore(0, story.state.checkpoint().next()))
+    assertThatThrownBy(() -> other.restore(0, story.state.checkpoint().next().toBuffer()))
         .isInstanceOf(DecodeException.class)
         .hasMessageContaining("a different key for hashing stream names");
   }

@@ -63,9 +63,9 @@ final class CommandVersionsTest {
   @Test
   void checkpointsStoreGapsInAFormatThatOnlyGapsRequire() {
     importEvent(0);
-    assertThat(story.state.checkpoint().next().get()).isEqualTo((byte) 3);
+    assertThat(story.state.checkpoint().next().toBuffer().get()).isEqualTo((byte) 3);
     importEvent(7);
-    assertThat(story.state.checkpoint().next().get()).isEqualTo((byte) 4);
+    assertThat(story.state.checkpoint().next().toBuffer().get()).isEqualTo((byte) 4);
     story.restart();
     assertThat(story.state.metadata("a").truncateBefore()).isEqualTo(7);
     assertThat(append(at(6), 7)).isEqualTo("again 7-7");

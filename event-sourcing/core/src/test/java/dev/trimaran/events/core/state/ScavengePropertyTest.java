@@ -23,7 +23,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -61,8 +60,8 @@ final class ScavengePropertyTest {
 
     List<ByteBuffer> checkpoint() {
       List<ByteBuffer> pieces = new ArrayList<>();
-      for (Iterator<ByteBuffer> each = state.checkpoint(); each.hasNext(); ) {
-        pieces.add(each.next());
+      for (var each = state.checkpoint(); each.hasNext(); ) {
+        pieces.add(each.next().toBuffer());
       }
       return pieces;
     }

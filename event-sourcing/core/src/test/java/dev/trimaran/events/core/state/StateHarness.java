@@ -109,7 +109,7 @@ final class StateHarness {
     int piece = 0;
     try {
       for (var pieces = state.checkpoint(); pieces.hasNext(); ) {
-        restored.restore(piece++, pieces.next());
+        restored.restore(piece++, pieces.next().toBuffer());
       }
     } catch (DecodeException e) {
       throw new AssertionError(e);

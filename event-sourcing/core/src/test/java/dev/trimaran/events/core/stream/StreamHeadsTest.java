@@ -10,7 +10,6 @@ import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -97,15 +96,15 @@ final class StreamHeadsTest {
       append(name, model.merge(name, 0L, (a, b) -> a + 1));
     }
     describe("s1", "{\"$maxAge\":60}");
-    Iterator<ByteBuffer> pieces = heads.checkpoint();
+    var pieces = heads.checkpoint();
     List<ByteBuffer> encoded = new ArrayList<>();
     // Half of the pieces are encoded, then everything changes.
     for (int i = 0; i < StreamHeads.pieces() / 2; i++) {
-      encoded.add(pieces.next());
+      encoded.add(pieces.next().toBuffer());
     }
     model.forEach((name, last) -> append(name, last + 100));
     append("later", 0);
-    pieces.forEachRemaining(encoded::add);
+    pieces.forEachRemaining(piece -> encoded.add(piece.toBuffer()));
     var restored = new StreamHeads(new SipHash(1, 2));
     for (int i = 0; i < encoded.size(); i++) {
       restored.restore(i, encoded.get(i));

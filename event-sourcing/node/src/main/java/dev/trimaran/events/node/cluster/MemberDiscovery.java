@@ -2,6 +2,7 @@ package dev.trimaran.events.node.cluster;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftNode;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Discovers the client-facing addresses of the other nodes by polling them once per second over the
  * Raft connections. A node's configuration therefore does not have to list those addresses. A node
- * that responds is considered alive.
+ * that responds is considered alive. Each poll also collects the {@link MemoryReports}.
  */
 public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
@@ -39,19 +40,22 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
   private final Map<NodeId, NodeAddress> addresses = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> lastResponseNanos = new ConcurrentHashMap<>();
   private final Thread poller;
+  private final MemoryReports reports;
 
   /**
    * Starts polling.
    *
    * @param localAddress the address at which this node serves clients
    */
-  public MemberDiscovery(RaftNode raft, NodeAddress localAddress) {
+  public MemberDiscovery(RaftNode raft, NodeAddress localAddress, TableMemory tables) {
+    this.reports = new MemoryReports(raft, tables);
     this.raft = raft;
     this.localAddress = localAddress;
 
     raft.onAsk(
         VersionNegotiation.versionHandler(
-            (from, request) -> CompletableFuture.completedFuture(this.localAddress.encode())));
+            reports.handler(
+                (from, request) -> CompletableFuture.completedFuture(this.localAddress.encode()))));
     this.poller = Thread.ofVirtual().name("event store members").start(this::run);
   }
 
@@ -69,10 +73,9 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
       while (!raft.stopped().isDone()) {
         Set<NodeId> nodes = nodes(raft.view());
         addresses.keySet().retainAll(nodes);
+        reports.tables().retainMembers(nodes::contains);
         lastResponseNanos.keySet().retainAll(nodes);
-        nodes.stream()
-            .filter(node -> !node.equals(raft.view().self()))
-            .forEach(this::requestAddress);
+        nodes.stream().filter(node -> !node.equals(raft.view().self())).forEach(this::poll);
         TimeUnit.NANOSECONDS.sleep(pauseNanos);
         pauseNanos = Math.min(2 * pauseNanos, PERIOD.toNanos());
       }
@@ -81,7 +84,8 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     }
   }
 
-  private void requestAddress(NodeId node) {
+  private void poll(NodeId node) {
+    reports.request(node, PERIOD);
     raft.ask(node, ADDRESS_REQUEST, PERIOD)
         .whenComplete((response, failure) -> {
           // A node that does not respond is treated as down, whatever the reason.

@@ -4,28 +4,31 @@ import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.events.core.codec.CommandCodec;
 import dev.trimaran.events.core.codec.ResultCodec;
+import dev.trimaran.events.core.index.IndexTerm;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.Growth;
 import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.core.state.Scavenge;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.IndexSink;
 import dev.trimaran.raft.node.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.StampedLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts the event store to Raft's state machine interface. A single thread applies commands in log
@@ -37,6 +40,15 @@ public final class EventMachine implements StateMachine, Heads {
 
   private final Supplier<EventState> emptyState;
   private final IndexSink index;
+  private final TableMemory tables;
+  private final TableMemory.Gauge gauge;
+
+  /** The latest snapshot, whose gauge is closed once it has been written. */
+  private @Nullable Capture capture;
+
+  /** The pages that writes have copied because a snapshot from {@code position} shares them. */
+  private record Capture(long position, TableMemory.Gauge copies) {}
+
   private final StampedLock lock = new StampedLock();
 
   /** The stamp of the write lock while a batch is applied; 0 between batches. */
@@ -58,7 +70,9 @@ public final class EventMachine implements StateMachine, Heads {
    * @param emptyState creates an empty state. The state must use the same key for hashing stream
    *     names every time the node starts on the same directory
    */
-  public EventMachine(Supplier<EventState> emptyState, IndexSink index) {
+  public EventMachine(Supplier<EventState> emptyState, IndexSink index, TableMemory tables) {
+    this.tables = tables;
+    this.gauge = tables.newGauge();
     this.emptyState = emptyState;
     this.index = index;
     this.state = emptyState.get();
@@ -67,18 +81,26 @@ public final class EventMachine implements StateMachine, Heads {
 
   @Override
   public EventResult apply(long raftIndex, long term, byte[] command) {
+    return applyInPlace(raftIndex, term, command, 0);
+  }
+
+  @Override
+  public EventResult applyInPlace(long raftIndex, long term, byte[] entry, int offset) {
+    ByteBuffer command = ByteBuffer.wrap(entry, offset, entry.length - offset);
     lockForBatch();
     boolean applied = false;
     try {
-      EventCommand decoded = CommandCodec.decodeToDecide(ByteBuffer.wrap(command));
-      List<RecordedEvent> events = new ArrayList<>(1);
+      EventCommand decoded = CommandCodec.decodeToDecide(command);
+      long before = state.nextPosition();
       Set<String> unstarted = unstartedStreams(decoded);
       CommandResult result =
           state.apply(
               decoded,
-              CommandCodec.version(ByteBuffer.wrap(command)),
+              CommandCodec.version(command),
               (position, number, stream, revision, event) ->
-                  events.add(
+                  index.recorded(
+                      raftIndex,
+                      number,
                       new RecordedEvent(
                           position,
                           stream,
@@ -86,8 +108,8 @@ public final class EventMachine implements StateMachine, Heads {
                           created(decoded, number),
                           event,
                           !unstarted.isEmpty() && unstarted.remove(stream) || revision == 0)));
-      if (!events.isEmpty()) {
-        index.recorded(raftIndex, command, events);
+      if (state.nextPosition() > before) {
+        index.cache(raftIndex, command);
       }
       applied = true;
       return new EventResult(result);
@@ -139,12 +161,21 @@ public final class EventMachine implements StateMachine, Heads {
     commandVersion = Math.max(commandVersion, state.commandVersion());
     try {
       index.publish();
+      publishSize();
     } finally {
       unlockAfterBatch();
     }
     if (latest != reported) {
       reported = latest;
       onScavenge.run();
+    }
+  }
+
+  private void publishSize() {
+    gauge.set(state.tableBytes(), state.recentIdBytes());
+    Capture open = capture;
+    if (open != null) {
+      open.copies.set(0, state.copiedBytesSince(open.position));
     }
   }
 
@@ -165,6 +196,7 @@ public final class EventMachine implements StateMachine, Heads {
    * batch, with the write lock still held.
    */
   public void onStopped() {
+    gauge.close();
     if (writeStamp != 0) {
       unlockAfterBatch();
     }
@@ -207,6 +239,16 @@ public final class EventMachine implements StateMachine, Heads {
     }
   }
 
+  /** See {@link EventState#growth}. This method is thread-safe. */
+  public Growth growth(EventCommand command, Predicate<IndexTerm> isIndexed) {
+    long stamp = lock.readLock();
+    try {
+      return state.growth(command, isIndexed, tables.maxGrowthBytes());
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
   /** Returns the highest {@link CommandVersion} in the log. This method is thread-safe. */
   public int commandVersion() {
     return commandVersion;
@@ -237,7 +279,9 @@ public final class EventMachine implements StateMachine, Heads {
 
   @Override
   public Snapshot snapshot() {
-    return new EventSnapshot(state, index.capture());
+    var open = new Capture(state.nextPosition(), tables.newGauge());
+    capture = open;
+    return new EventSnapshot(state, index.capture(), open.copies::close);
   }
 
   /**
@@ -256,6 +300,7 @@ public final class EventMachine implements StateMachine, Heads {
       state = emptyState.get();
       throw e;
     } finally {
+      publishSize();
       unlockAfterBatch();
     }
   }

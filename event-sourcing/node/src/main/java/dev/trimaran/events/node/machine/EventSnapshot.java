@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.machine;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.node.model.IndexSink;
 import dev.trimaran.raft.node.StateMachine;
@@ -11,7 +12,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of the event store, produced as a stream of chunks. The snapshot consists of the
@@ -26,18 +30,24 @@ final class EventSnapshot implements StateMachine.Snapshot {
   private static final int CHUNK_BYTES = 256 << 10;
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
-  private final Iterator<ByteBuffer> pieces;
-  private ByteBuffer head;
-  private ByteBuffer piece;
+  private static final CheckpointPiece NO_PIECE = new CheckpointPiece(0, unused -> EMPTY);
 
-  EventSnapshot(EventState state, byte[] index) {
-    head =
-        ByteBuffer.allocate(16)
-            .putInt(FORMAT)
-            .putLong(state.nextPosition())
-            .putInt(index.length)
-            .flip();
-    piece = ByteBuffer.wrap(index);
+  private final Runnable onClose;
+
+  /** The first piece, until it is started. */
+  private @Nullable CheckpointPiece index;
+
+  private Iterator<CheckpointPiece> pieces;
+  private CheckpointPiece piece = NO_PIECE;
+  private int nextPart;
+
+  /** The bytes that precede {@link #nextPart} and have not been returned yet. */
+  private ByteBuffer unsent;
+
+  EventSnapshot(EventState state, CheckpointPiece index, Runnable onClose) {
+    this.index = index;
+    this.onClose = onClose;
+    unsent = ByteBuffer.allocate(12).putInt(FORMAT).putLong(state.nextPosition()).flip();
     pieces = state.checkpoint();
   }
 
@@ -45,20 +55,20 @@ final class EventSnapshot implements StateMachine.Snapshot {
   public byte[] next() {
     ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
     while (chunk.hasRemaining()) {
-      move(head, chunk);
-      move(piece, chunk);
-      if (head.hasRemaining() || piece.hasRemaining()) {
-        continue;
+      if (unsent.hasRemaining()) {
+        move(unsent, chunk);
+      } else if (nextPart < piece.parts()) {
+        unsent = piece.part().apply(nextPart++);
+      } else if (pieces.hasNext()) {
+        piece = index == null ? pieces.next() : index;
+        index = null;
+        nextPart = 0;
+        unsent = ByteBuffer.allocate(4).putInt(piece.length()).flip();
+      } else {
+        return Arrays.copyOf(chunk.array(), chunk.position());
       }
-      if (!pieces.hasNext()) {
-        break;
-      }
-      piece = pieces.next();
-      head = ByteBuffer.allocate(4).putInt(piece.remaining()).flip();
     }
-    byte[] bytes = new byte[chunk.position()];
-    chunk.flip().get(bytes);
-    return bytes;
+    return chunk.array();
   }
 
   private static void move(ByteBuffer from, ByteBuffer to) {
@@ -69,8 +79,11 @@ final class EventSnapshot implements StateMachine.Snapshot {
 
   @Override
   public void close() {
-    head = EMPTY;
-    piece = EMPTY;
+    index = null;
+    unsent = EMPTY;
+    piece = NO_PIECE;
+    pieces = List.<CheckpointPiece>of().iterator();
+    onClose.run();
   }
 
   // ---- restoring

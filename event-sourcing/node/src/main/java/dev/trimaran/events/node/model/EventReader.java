@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.model;
 
+import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamMetadata;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * and, at the end of the log, {@link #awaitBeyond waits} for more events. No event can therefore be
  * lost or duplicated at the moment when the subscriber catches up. The most recent events are
  * served from memory.
+ *
+ * <p>A read counts its allocations in the {@link ReadMeter} of its thread. A page also ends when
+ * the names, tags and objects of its events exceed {@code maxBytes} or 128 KiB, whichever is
+ * larger.
  */
 public interface EventReader {
 
@@ -27,6 +32,14 @@ public interface EventReader {
    * still wait for the disk.
    */
   boolean isReady();
+
+  /** Returns the pool from which the users of this reader reserve their temporary memory. */
+  MemoryPool callMemory();
+
+  /** Returns a reader that may cut off the data and the metadata of each event after 64 bytes. */
+  default EventReader withoutPayloads() {
+    return this;
+  }
 
   /** Returns the position that the next event will be assigned. All events below it can be read. */
   long nextPosition();

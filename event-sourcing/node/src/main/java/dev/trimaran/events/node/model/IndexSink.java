@@ -1,24 +1,28 @@
 package dev.trimaran.events.node.model;
 
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.RecordedEvent;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /**
  * Receives recorded events from the state machine, in log order, on the thread that applies
- * commands. Only {@link #restore}, which runs at startup, may block on the disk.
+ * commands. Apart from a short pause if the disk falls far behind, only {@link #restore} may block.
  */
 public interface IndexSink {
 
   /**
-   * Adds the events of a command.
+   * Adds an event, whose data and metadata are ignored.
    *
    * @param entry the index of the command's log entry
-   * @param command the encoded command, which neither the caller nor the index may modify
-   * @param events the recorded events, in command order; their data and metadata are ignored
+   * @param number the event's number within its command
    */
-  void recorded(long entry, byte[] command, List<RecordedEvent> events);
+  void recorded(long entry, int number, RecordedEvent event);
+
+  /**
+   * Offers a command that has recorded events to the cache. Nobody may modify the buffer afterward.
+   */
+  default void cache(long entry, ByteBuffer command) {}
 
   /** Makes all events that have been added so far visible to readers. */
   void publish();
@@ -27,7 +31,7 @@ public interface IndexSink {
    * Returns the part of the index that must be saved in a snapshot. The result reflects the last
    * call to {@link #publish}.
    */
-  byte[] capture();
+  CheckpointPiece capture();
 
   /**
    * Restores the index from a snapshot.

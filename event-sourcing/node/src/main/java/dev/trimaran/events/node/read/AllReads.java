@@ -24,41 +24,32 @@ final class AllReads {
       return new AllPage(List.of(), from, true);
     }
     long to = Math.min(view.next(), from + maxEvents);
-    List<FetchedEvent> fetched = fetcher.range(view, from, to, maxBytes);
+    List<FetchedEvent> fetched = fetcher.range(view, from, to, new PageBudget(maxBytes));
+    long next = from + fetched.size();
+    return new AllPage(events(fetched), next, next >= view.next());
+  }
+
+  AllPage backwards(IndexView view, long from, int maxEvents, int maxBytes) throws IOException {
+    long high = Math.min(from, view.next() - 1);
+    int count = (int) Math.min(maxEvents, high + 1);
+    long low = high - count + 1;
+    List<FetchedEvent> fetched =
+        new PageBudget(maxBytes)
+            .backwards(
+                count,
+                BACKWARD_BATCH,
+                (start, end, budget) -> fetcher.range(view, low + start, low + end, budget));
+    long next = high - fetched.size();
+    return new AllPage(events(fetched), next, next < 0);
+  }
+
+  private static List<RecordedEvent> events(List<FetchedEvent> fetched) {
     List<RecordedEvent> events = new ArrayList<>(fetched.size());
     for (FetchedEvent item : fetched) {
       if (!item.scavenged()) {
         events.add(item.event());
       }
     }
-    long next = from + fetched.size();
-    return new AllPage(events, next, next >= view.next());
-  }
-
-  AllPage backwards(IndexView view, long from, int maxEvents, int maxBytes) throws IOException {
-    long position = Math.min(from, view.next() - 1);
-    long end = Math.max(-1, position - maxEvents);
-    int step = BACKWARD_BATCH;
-    long bytes = 0;
-    List<RecordedEvent> events = new ArrayList<>();
-    while (position > end) {
-      long low = Math.max(end + 1, position - step + 1);
-      List<FetchedEvent> fetched = fetcher.range(view, low, position + 1, maxBytes);
-      if (fetched.size() < position - low + 1) {
-        step = (int) ((position - low + 1) / 2); // large events: fetch fewer at a time, down to one
-        continue;
-      }
-      for (FetchedEvent item : fetched.reversed()) {
-        bytes += item.bytes();
-        if (bytes > maxBytes && !events.isEmpty()) {
-          return new AllPage(events, position, false);
-        }
-        if (!item.scavenged()) {
-          events.add(item.event());
-        }
-        position--;
-      }
-    }
-    return new AllPage(events, Math.max(position, -1), position < 0);
+    return events;
   }
 }

@@ -1,87 +1,210 @@
 package dev.trimaran.events.node.read;
 
 import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.events.core.codec.CommandEvents;
+import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.events.core.codec.EventCursor;
 import dev.trimaran.events.core.codec.StoredEvent;
+import dev.trimaran.events.node.memory.LruCache;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.storage.EventIndex;
+import dev.trimaran.raft.core.model.Entry;
+import dev.trimaran.raft.node.LogReader;
 import dev.trimaran.raft.node.model.DamagedFileException;
+import dev.trimaran.raft.node.wal.LargeCommand;
+import dev.trimaran.raft.node.wal.PartialLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Extracts events from log entries. An instance serves a single read. */
-final class EntryEvents {
+/**
+ * Extracts the events of a single read from the log. A command comes from the cache of recent
+ * commands if possible. Otherwise, small entries are read from disk together with those after them,
+ * and of a large entry only the necessary blocks are read.
+ */
+final class EntryEvents implements AutoCloseable {
 
   private static final String REMEDY =
       "Stop the node, remove events/index from its data directory, and start it again; the node"
           + " then rebuilds the index";
 
-  private final EventIndex index;
-  private final EntryCursor entries;
-  private final DecodedChunks chunks;
+  private static final int MAX_ENTRIES = 1024;
+  private static final int MIN_READ_BYTES = 16 << 10;
+  private static final int MAX_READ_BYTES = 128 << 10;
+  private static final int ENTRY_OVERHEAD_BYTES = 64;
 
-  EntryEvents(EventIndex index, EntryCursor entries, DecodedChunks chunks) {
-    this.index = index;
-    this.entries = entries;
-    this.chunks = chunks;
+  /** Interrupting any reader closes the file channel that all readers share. */
+  private static final int MAX_ATTEMPTS = 5;
+
+  /**
+   * What all reads of a reader share.
+   *
+   * @param maxArrayBytes the length after which an event's data and metadata are cut off
+   */
+  record Sources(
+      EventIndex index,
+      LogReader log,
+      LruCache<CommandMap.Key, CommandMap> maps,
+      int maxArrayBytes) {}
+
+  private final Sources sources;
+  private final PageBudget budget;
+  private List<Entry> entries = List.of();
+  private long entriesBytes;
+
+  // The entry that is being read.
+  private long current;
+  private @Nullable EventCursor<IOException> cursor;
+  private @Nullable LargeCommand large;
+  private @Nullable CommandMap map;
+
+  EntryEvents(Sources sources, PageBudget budget) {
+    this.sources = sources;
+    this.budget = budget;
   }
 
   /**
-   * Reads consecutive events from a log entry.
+   * Reads an event, or returns null if it does not fit into the page.
    *
    * @param last a read-ahead hint: the last entry that the caller is likely to need
-   * @param first the number of the first event within the entry
+   * @param number the number of the event within the entry
    */
-  List<StoredEvent> read(long entry, long last, int first, int count) throws IOException {
-    if (first < DecodedChunks.CHUNK_EVENTS) {
-      return requireCount(entry, decode(entry, last, first, count), count);
-    }
-    List<StoredEvent> events = new ArrayList<>(count);
-    while (events.size() < count) {
-      int at = first + events.size();
-      List<StoredEvent> chunk = chunk(entry, last, at / DecodedChunks.CHUNK_EVENTS);
-      int from = at % DecodedChunks.CHUNK_EVENTS;
-      int to = Math.min(chunk.size(), from + count - events.size());
-      if (to <= from) {
-        break;
+  @Nullable StoredEvent read(long entry, long last, int number) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return decode(seek(entry, last, number));
+      } catch (DecodeException e) {
+        throw mismatch(entry, "does not match the index: " + e.getMessage());
+      } catch (ClosedChannelException e) {
+        closeEntry();
+        if (attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
       }
-      events.addAll(chunk.subList(from, to));
-    }
-    return requireCount(entry, events, count);
-  }
-
-  private List<StoredEvent> chunk(long entry, long last, int number) throws IOException {
-    long rewrites = index.rewrites();
-    List<StoredEvent> cached = chunks.get(entry, number, rewrites);
-    if (cached != null) {
-      return cached;
-    }
-    int first = number * DecodedChunks.CHUNK_EVENTS;
-    List<StoredEvent> decoded = decode(entry, last, first, DecodedChunks.CHUNK_EVENTS);
-    chunks.put(entry, number, decoded, rewrites);
-    return decoded;
-  }
-
-  private List<StoredEvent> decode(long entry, long last, int first, int count) throws IOException {
-    ByteBuffer command = entries.command(entry, last);
-    try {
-      return CommandEvents.read(command, first, count);
-    } catch (DecodeException e) {
-      throw new DamagedFileException(
-          "events/index",
-          0,
-          "entry " + entry + " does not match the index: " + e.getMessage(),
-          REMEDY);
     }
   }
 
-  private static List<StoredEvent> requireCount(long entry, List<StoredEvent> events, int count)
-      throws IOException {
-    if (events.size() != count) {
-      throw new DamagedFileException(
-          "events/index", 0, "entry " + entry + " has fewer events than the index expects", REMEDY);
+  private @Nullable StoredEvent decode(EventCursor<IOException> event)
+      throws IOException, DecodeException {
+    int data = Math.min(event.dataBytes(), sources.maxArrayBytes);
+    int metadata = Math.min(event.metadataBytes(), sources.maxArrayBytes);
+    long overhead = event.overheadBytes();
+    if (!budget.fits((long) data + metadata, overhead)) {
+      return null;
+    }
+    ReadMeter.reserve(overhead + HeapSizes.ofArray(data) + HeapSizes.ofArray(metadata));
+    StoredEvent stored = event.read(sources.maxArrayBytes);
+    budget.take((long) data + metadata, overhead);
+    return stored;
+  }
+
+  private EventCursor<IOException> seek(long entry, long last, int number)
+      throws IOException, DecodeException {
+    EventCursor<IOException> events = cursor;
+    if (events == null || entry != current || number < events.nextNumber()) {
+      closeEntry();
+      events = open(entry, last, number);
+      cursor = events;
+      current = entry;
+    }
+    if (map != null && number > events.nextNumber()) {
+      map.approach(events, number);
+    }
+    while (events.nextNumber() <= number) {
+      if (!events.next()) {
+        throw mismatch(entry, "has fewer events than the index expects");
+      }
     }
     return events;
+  }
+
+  private EventCursor<IOException> open(long entry, long last, int number)
+      throws IOException, DecodeException {
+    ByteBuffer recent = sources.index.recent(entry);
+    if (recent != null) {
+      if (number >= CommandMap.MARK_EVENTS) {
+        var key = new CommandMap.Key(entry, 0);
+        map = sources.maps.get(key);
+        if (map == null) {
+          map = cache(key, CommandMap.of(EventCursor.<IOException>over(recent), new int[0]));
+        }
+      }
+      return EventCursor.<IOException>over(recent);
+    }
+    if (entries.isEmpty()
+        || entry < entries.getFirst().index()
+        || entry > entries.getLast().index()) {
+      readAhead(entry, last);
+    }
+    if (entries.isEmpty() && sources.log instanceof PartialLog partial) {
+      return openLarge(partial, entry);
+    }
+    return EventCursor.<IOException>over(
+        LogReader.command(entries.get((int) (entry - entries.getFirst().index()))));
+  }
+
+  /** The entries are small, so they are counted once their size is known. */
+  private void readAhead(long entry, long last) throws IOException {
+    dropEntries();
+    int count = Math.clamp(last - entry + 1, 1, MAX_ENTRIES);
+    int maxBytes = Math.clamp(budget.payloadBytes(), MIN_READ_BYTES, MAX_READ_BYTES);
+    entries =
+        sources.log instanceof PartialLog partial
+            ? partial.readSmall(entry, count, maxBytes)
+            : sources.log.read(entry, count, maxBytes);
+    long bytes = 0;
+    for (Entry each : entries) {
+      bytes += ENTRY_OVERHEAD_BYTES + each.data().length;
+    }
+    ReadMeter.reserve(bytes);
+    entriesBytes = bytes;
+  }
+
+  private EventCursor<IOException> openLarge(PartialLog log, long entry)
+      throws IOException, DecodeException {
+    ReadMeter.reserve(LargeCommand.HEAP_BYTES);
+    LargeCommand command = log.open(entry);
+    large = command;
+    var key = new CommandMap.Key(entry, command.version());
+    CommandMap known = sources.maps.get(key);
+    int[] checksums = known == null ? command.verify() : known.checksums();
+    EventCursor.Source<IOException> source = offset -> command.from(offset, checksums);
+    map =
+        known != null
+            ? known
+            : cache(key, CommandMap.of(new EventCursor<>(source, command.size()), checksums));
+    return new EventCursor<>(source, command.size());
+  }
+
+  private CommandMap cache(CommandMap.Key key, CommandMap created) {
+    sources.maps.put(key, created, created.heapBytes());
+    return created;
+  }
+
+  private static DamagedFileException mismatch(long entry, String problem) {
+    return new DamagedFileException("events/index", 0, "entry " + entry + " " + problem, REMEDY);
+  }
+
+  private void closeEntry() {
+    if (large != null) {
+      large.close();
+      ReadMeter.release(LargeCommand.HEAP_BYTES);
+    }
+    large = null;
+    cursor = null;
+    map = null;
+  }
+
+  private void dropEntries() {
+    ReadMeter.release(entriesBytes);
+    entries = List.of();
+    entriesBytes = 0;
+  }
+
+  @Override
+  public void close() {
+    closeEntry();
+    dropEntries();
   }
 }

@@ -25,50 +25,46 @@ final class EventFetcher {
   /** How many events a backwards read fetches at a time. */
   private static final int BACKWARD_BATCH = 64;
 
-  private final EventIndex index;
-  private final LogReader log;
-  private final DecodedChunks chunks = new DecodedChunks();
+  /** Enough of an event's data to tell whether it is encrypted, and with which key. */
+  private static final int PREFIX_BYTES = 64;
+
+  private final EntryEvents.Sources sources;
 
   EventFetcher(EventIndex index, LogReader log) {
-    this.index = index;
-    this.log = log;
+    this(new EntryEvents.Sources(index, log, index.caches().newReaderCache(), Integer.MAX_VALUE));
   }
 
-  private EntryEvents entries(int maxBytes) {
-    return new EntryEvents(index, new EntryCursor(index, log, maxBytes), chunks);
+  private EventFetcher(EntryEvents.Sources sources) {
+    this.sources = sources;
+  }
+
+  /** Returns a fetcher that reads only the first bytes of each event's data and metadata. */
+  EventFetcher withoutPayloads() {
+    return new EventFetcher(
+        new EntryEvents.Sources(sources.index(), sources.log(), sources.maps(), PREFIX_BYTES));
   }
 
   /**
-   * Reads the events at consecutive positions. Stops before the total size exceeds {@code
-   * maxBytes}, but always reads at least one event.
+   * Reads the events at consecutive positions, until one does not fit.
    *
    * @param from the first position
    * @param to the end position, exclusive; must be greater than {@code from}
    */
-  List<FetchedEvent> range(IndexView view, long from, long to, int maxBytes) throws IOException {
-    EntryEvents entries = entries(maxBytes);
+  List<FetchedEvent> range(IndexView view, long from, long to, PageBudget budget)
+      throws IOException {
     List<FetchedEvent> fetched = new ArrayList<>((int) Math.min(to - from, 1024));
-    long bytes = 0;
-    long at = from;
-    while (at < to) {
-      EventLocations locations =
-          view.segmentAt(at).locations(at, (int) Math.min(to - at, Integer.MAX_VALUE));
-      long last = locations.entry(locations.end() - 1);
-      while (at < locations.end()) {
-        long entry = locations.entry(at);
-        long end = at + 1;
-        while (end < locations.end() && locations.entry(end) == entry) {
-          end++;
-        }
-        int count = (int) (end - at);
-        for (StoredEvent stored : entries.read(entry, last, locations.number(at), count)) {
-          FetchedEvent item = fetched(stored, at, locations.revision(at));
-          bytes += item.bytes();
-          if (bytes > maxBytes && !fetched.isEmpty()) {
+    try (var entries = new EntryEvents(sources, budget)) {
+      long at = from;
+      while (at < to) {
+        EventLocations locations =
+            view.segmentAt(at).locations(at, (int) Math.min(to - at, MAX_LOCATIONS));
+        long last = locations.entry(locations.end() - 1);
+        for (; at < locations.end(); at++) {
+          StoredEvent stored = entries.read(locations.entry(at), last, locations.number(at));
+          if (stored == null) {
             return fetched;
           }
-          fetched.add(item);
-          at++;
+          fetched.add(fetched(stored, at, locations.revision(at)));
         }
       }
     }
@@ -76,83 +72,51 @@ final class EventFetcher {
   }
 
   /**
-   * Reads the events at the given ascending positions. Stops before the total size exceeds {@code
-   * maxBytes}, but always reads at least one event. Nearby events are fetched in a single read.
+   * Reads the events at the given ascending positions, until one does not fit. Nearby events are
+   * fetched in a single read.
    *
    * @param from the first index into {@code positions}
    * @param to the end index, exclusive; must be greater than {@code from}
    */
-  List<FetchedEvent> list(IndexView view, long[] positions, int from, int to, int maxBytes)
+  List<FetchedEvent> list(IndexView view, long[] positions, int from, int to, PageBudget budget)
       throws IOException {
-    EventLocation[] locations = locations(view, positions, from, to);
-    EntryEvents entries = entries(maxBytes);
-    List<FetchedEvent> fetched = new ArrayList<>(to - from);
-    long bytes = 0;
-    int lastNearby = 0;
-    int i = 0;
-    while (i < locations.length) {
-      lastNearby = Math.max(lastNearby, i);
-      while (lastNearby + 1 < locations.length
-          && locations[lastNearby + 1].entry() - locations[lastNearby].entry() <= MAX_GAP) {
-        lastNearby++;
-      }
-      EventLocation location = locations[i];
-      int count = countConsecutive(locations, i);
-      for (StoredEvent stored :
-          entries.read(location.entry(), locations[lastNearby].entry(), location.number(), count)) {
-        FetchedEvent item = fetched(stored, positions[from + i], locations[i].revision());
-        bytes += item.bytes();
-        if (bytes > maxBytes && !fetched.isEmpty()) {
-          return fetched;
+    List<FetchedEvent> fetched = new ArrayList<>(Math.min(to - from, MAX_LOCATIONS));
+    try (var entries = new EntryEvents(sources, budget)) {
+      for (int start = from; start < to; start += MAX_LOCATIONS) {
+        EventLocation[] locations =
+            locations(view, positions, start, Math.min(to, start + MAX_LOCATIONS));
+        int lastNearby = 0;
+        for (int i = 0; i < locations.length; i++) {
+          lastNearby = lastNearby(locations, Math.max(lastNearby, i));
+          EventLocation location = locations[i];
+          StoredEvent stored =
+              entries.read(location.entry(), locations[lastNearby].entry(), location.number());
+          if (stored == null) {
+            return fetched;
+          }
+          fetched.add(fetched(stored, positions[start + i], location.revision()));
         }
-        fetched.add(item);
-        i++;
       }
     }
     return fetched;
   }
 
-  /**
-   * Reads the events at the given positions in reverse order. The positions must be in ascending
-   * order. Stops before the total size exceeds {@code maxBytes}, but always reads at least one
-   * event.
-   */
-  List<FetchedEvent> reversed(IndexView view, long[] positions, int maxBytes) throws IOException {
-    List<FetchedEvent> found = new ArrayList<>();
-    long bytes = 0;
-    int step = BACKWARD_BATCH;
-    int at = positions.length;
-    while (at > 0) {
-      int start = Math.max(0, at - step);
-      List<FetchedEvent> fetched = list(view, positions, start, at, maxBytes);
-      if (fetched.size() < at - start) {
-        step = (at - start) / 2; // large events: fetch fewer at a time, down to one
-        continue;
-      }
-      for (FetchedEvent item : fetched.reversed()) {
-        bytes += item.bytes();
-        if (bytes > maxBytes && !found.isEmpty()) {
-          return found;
-        }
-        found.add(item);
-      }
-      at = start;
+  private static int lastNearby(EventLocation[] locations, int from) {
+    int last = from;
+    while (last + 1 < locations.length
+        && locations[last + 1].entry() - locations[last].entry() <= MAX_GAP) {
+      last++;
     }
-    return found;
+    return last;
   }
 
-  /**
-   * Returns how many locations, starting at index {@code from}, refer to consecutive events in the
-   * same log entry.
-   */
-  private static int countConsecutive(EventLocation[] locations, int from) {
-    int to = from + 1;
-    while (to < locations.length
-        && locations[to].entry() == locations[from].entry()
-        && locations[to].number() == locations[from].number() + (to - from)) {
-      to++;
-    }
-    return to - from;
+  /** Reads the events at the given ascending positions in reverse order, until one does not fit. */
+  List<FetchedEvent> reversed(IndexView view, long[] positions, int maxBytes) throws IOException {
+    return new PageBudget(maxBytes)
+        .backwards(
+            positions.length,
+            BACKWARD_BATCH,
+            (from, to, budget) -> list(view, positions, from, to, budget));
   }
 
   private static EventLocation[] locations(IndexView view, long[] positions, int from, int to)
@@ -162,7 +126,12 @@ final class EventFetcher {
     for (int i = from; i < to; i++) {
       long position = positions[i];
       if (cached == null || position < cached.first() || position >= cached.end()) {
-        cached = view.segmentAt(position).locations(position, MAX_LOCATIONS);
+        int last = i;
+        while (last + 1 < to && positions[last + 1] - position < MAX_LOCATIONS) {
+          last++;
+        }
+        int count = Math.clamp(positions[last] - position + 1, 1, MAX_LOCATIONS);
+        cached = view.segmentAt(position).locations(position, count);
       }
       found[i - from] = cached.at(position);
     }

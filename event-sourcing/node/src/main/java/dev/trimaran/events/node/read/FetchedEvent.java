@@ -8,9 +8,4 @@ import dev.trimaran.events.core.model.RecordedEvent;
  * @param scavenged whether a scavenge (the cleanup of deleted events) removed the event's data;
  *     such an event must not be returned to readers
  */
-record FetchedEvent(RecordedEvent event, boolean scavenged) {
-
-  int bytes() {
-    return event.event().data().length + event.event().metadata().length;
-  }
-}
+record FetchedEvent(RecordedEvent event, boolean scavenged) {}

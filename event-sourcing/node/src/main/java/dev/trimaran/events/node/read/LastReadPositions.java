@@ -1,7 +1,6 @@
 package dev.trimaran.events.node.read;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import dev.trimaran.events.node.memory.LruCache;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,28 +13,22 @@ final class LastReadPositions {
   /** The revision and the position of an event. */
   record ReadPosition(long revision, long position) {}
 
-  private static final int MAX_STREAMS = 4096;
-
   /** The maximum length of a remembered stream name, which bounds memory use. */
   private static final int MAX_NAME_LENGTH = 256;
 
-  private final LinkedHashMap<String, ReadPosition> positions =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
+  private final LruCache<String, ReadPosition> positions;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, ReadPosition> eldest) {
-          return size() > MAX_STREAMS;
-        }
-      };
+  LastReadPositions(LruCache<String, ReadPosition> positions) {
+    this.positions = positions;
+  }
 
-  synchronized @Nullable ReadPosition get(String stream) {
+  @Nullable ReadPosition get(String stream) {
     return positions.get(stream);
   }
 
-  synchronized void set(String stream, ReadPosition mark) {
+  void set(String stream, ReadPosition mark) {
     if (stream.length() <= MAX_NAME_LENGTH) {
-      positions.put(stream, mark);
+      positions.put(stream, mark, 2L * stream.length());
     }
   }
 }

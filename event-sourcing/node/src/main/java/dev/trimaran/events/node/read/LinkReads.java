@@ -26,9 +26,10 @@ final class LinkReads {
   private static final int MAX_PAGE_EVENTS = 4096;
 
   private final EventFetcher fetcher;
-  private final TermCounts counts = new TermCounts();
+  private final TermCounts counts;
 
-  LinkReads(EventFetcher fetcher) {
+  LinkReads(EventFetcher fetcher, TermCounts counts) {
+    this.counts = counts;
     this.fetcher = fetcher;
   }
 
@@ -129,7 +130,8 @@ final class LinkReads {
       }
       int count = (int) Math.min(max, last - from + 1);
       long[] positions = positions(view, request.term, from, count);
-      return new FetchedRange(from, fetcher.list(view, positions, 0, count, request.maxBytes));
+      return new FetchedRange(
+          from, fetcher.list(view, positions, 0, count, new PageBudget(request.maxBytes)));
     }
     long high = Math.min(from, last);
     if (high < 0) {

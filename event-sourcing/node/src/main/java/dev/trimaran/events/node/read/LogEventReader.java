@@ -1,6 +1,8 @@
 package dev.trimaran.events.node.read;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.index.IndexTerm;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
@@ -30,6 +32,9 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   private final LinkReads links;
   private final QueryReads queries;
   private final LongSupplier nowMillis;
+  private final Shared shared;
+
+  private record Shared(EventFetcher fetcher, LastReadPositions lastRead, TermCounts counts) {}
 
   /**
    * Creates a reader.
@@ -38,14 +43,40 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
    * @param nowMillis the wall clock in milliseconds since 1970, used for {@code $maxAge}
    */
   public LogEventReader(EventIndex index, Heads heads, LogReader log, LongSupplier nowMillis) {
-    EventFetcher fetcher = new EventFetcher(index, log);
+    this(
+        index,
+        heads,
+        new Shared(
+            new EventFetcher(index, log),
+            new LastReadPositions(index.caches().newReaderCache()),
+            new TermCounts(index.caches().newReaderCache())),
+        nowMillis);
+  }
+
+  private LogEventReader(EventIndex index, Heads heads, Shared shared, LongSupplier nowMillis) {
+    EventFetcher fetcher = shared.fetcher;
+    this.shared = shared;
     this.index = index;
     this.heads = heads;
     this.all = new AllReads(fetcher);
-    this.byStream = new StreamReads(index, heads, fetcher, nowMillis);
-    this.links = new LinkReads(fetcher);
+    this.byStream = new StreamReads(index, heads, fetcher, nowMillis, shared.lastRead);
+    this.links = new LinkReads(fetcher, shared.counts);
     this.queries = new QueryReads(fetcher);
     this.nowMillis = nowMillis;
+  }
+
+  @Override
+  public EventReader withoutPayloads() {
+    return new LogEventReader(
+        index,
+        heads,
+        new Shared(shared.fetcher.withoutPayloads(), shared.lastRead, shared.counts),
+        nowMillis);
+  }
+
+  @Override
+  public MemoryPool callMemory() {
+    return index.tables().account().pool(Purpose.EVENT_CALLS);
   }
 
   @Override
@@ -141,7 +172,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
       return new LinkReads.Limits(metadata, oldest, 0);
     }
     // As in any stream, a soft delete hides only what was written before it.
-    List<RecordedEvent> deletion = readMetadataEvent(stream).events();
+    List<RecordedEvent> deletion = withoutPayloads().readMetadataEvent(stream).events();
     long position = deletion.isEmpty() ? 0 : deletion.getFirst().position();
     return new LinkReads.Limits(metadata.withTruncateBefore(0), oldest, position);
   }

@@ -7,6 +7,7 @@ import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.model.QueryReader.MatchPage;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.storage.IndexView;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,6 +25,9 @@ final class QueryReads {
    */
   private static final int MAX_SEGMENTS = 1024;
 
+  /** The memory for the cursor of each type or tag in a large query. */
+  private static final int BYTES_PER_TERM = 384;
+
   private final EventFetcher fetcher;
 
   QueryReads(EventFetcher fetcher) {
@@ -35,6 +39,7 @@ final class QueryReads {
       EventQuery query, long from, Direction direction, int maxEvents, int maxBytes) {}
 
   MatchPage read(IndexView view, QueryRequest request) throws IOException {
+    ReadMeter.reserve((long) request.query.terms() * BYTES_PER_TERM);
     long last = view.next() - 1;
     return switch (request.direction) {
       case FORWARDS -> {
@@ -45,7 +50,12 @@ final class QueryReads {
         List<FetchedEvent> fetched =
             found.positions.length == 0
                 ? List.of()
-                : fetcher.list(view, found.positions, 0, found.positions.length, request.maxBytes);
+                : fetcher.list(
+                    view,
+                    found.positions,
+                    0,
+                    found.positions.length,
+                    new PageBudget(request.maxBytes));
         long next = found.next(fetched.size());
         yield new MatchPage(events(fetched), next, next > last, last);
       }

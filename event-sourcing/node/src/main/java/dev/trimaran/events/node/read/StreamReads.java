@@ -35,14 +35,20 @@ final class StreamReads {
   private final Heads heads;
   private final EventFetcher fetcher;
   private final LongSupplier nowMillis;
-  private final LastReadPositions lastRead = new LastReadPositions();
+  private final LastReadPositions lastRead;
 
   /**
    * Creates a reader.
    *
    * @param nowMillis the wall clock, in milliseconds since 1970
    */
-  StreamReads(EventIndex index, Heads heads, EventFetcher fetcher, LongSupplier nowMillis) {
+  StreamReads(
+      EventIndex index,
+      Heads heads,
+      EventFetcher fetcher,
+      LongSupplier nowMillis,
+      LastReadPositions lastRead) {
+    this.lastRead = lastRead;
     this.index = index;
     this.heads = heads;
     this.fetcher = fetcher;
@@ -80,9 +86,7 @@ final class StreamReads {
     if (state.kind() == StreamState.Kind.LIVE) {
       long last = state.revision();
       FetchedEvent found =
-          new Page(index.view(), StreamNames.metadataOf(stream), last, last)
-              .fetch(0, 1, 1)
-              .getFirst();
+          new Page(index.view(), StreamNames.metadataOf(stream), last, last).first();
       if (found != null && !found.scavenged()) {
         events.add(found.event());
       }
@@ -103,7 +107,7 @@ final class StreamReads {
       return null;
     }
     Page page = new Page(index.view(), stream, revision, revision);
-    FetchedEvent found = page.fetch(0, 1, Integer.MAX_VALUE).getFirst();
+    FetchedEvent found = page.first();
     return found == null || found.scavenged() || isExpired(found, oldest(metadata))
         ? null
         : found.event();
@@ -133,7 +137,7 @@ final class StreamReads {
     Page page = new Page(view, request.stream, low, high);
     List<RecordedEvent> events = new ArrayList<>();
     long next = low;
-    for (FetchedEvent item : page.fetch(0, page.size(), request.maxBytes)) {
+    for (FetchedEvent item : page.fetch(0, page.size(), new PageBudget(request.maxBytes))) {
       if (item == null) {
         // The event is applied but not yet visible in the index.
         return visible.page(events, next, true);
@@ -155,29 +159,17 @@ final class StreamReads {
     long low = Math.max(visible.first, high - Math.min(request.maxEvents, MAX_PAGE_EVENTS) + 1);
     Page page = new Page(view, request.stream, low, high);
     List<RecordedEvent> events = new ArrayList<>();
-    long bytes = 0;
-    int step = BACKWARD_BATCH;
-    int at = page.size() - 1;
-    while (at >= 0) {
-      int start = Math.max(0, at - step + 1);
-      List<@Nullable FetchedEvent> fetched = page.fetch(start, at + 1, request.maxBytes);
-      if (fetched.size() < at + 1 - start) {
-        step = (at + 1 - start) / 2; // large events: fetch fewer at a time, down to one
-        continue;
+    long next = high;
+    var budget = new PageBudget(request.maxBytes);
+    for (FetchedEvent item :
+        budget.<@Nullable FetchedEvent>backwards(page.size(), BACKWARD_BATCH, page::fetch)) {
+      if (item != null && !item.scavenged() && !isExpired(item, visible.oldest)) {
+        events.add(item.event());
       }
-      for (FetchedEvent item : fetched.reversed()) {
-        bytes += item == null ? 0 : item.bytes();
-        if (bytes > request.maxBytes && !events.isEmpty()) {
-          return visible.page(events, low + at, false);
-        }
-        if (item != null && !item.scavenged() && !isExpired(item, visible.oldest)) {
-          events.add(item.event());
-        }
-        at--;
-      }
+      next--;
     }
-    boolean end = low == visible.first;
-    return visible.page(events, end ? NONE : low - 1, end);
+    boolean end = next < visible.first;
+    return visible.page(events, end ? NONE : next, end);
   }
 
   private long oldest(StreamMetadata metadata) {
@@ -187,7 +179,7 @@ final class StreamReads {
   /**
    * Skips the events that are known to have exceeded {@code $maxAge}, and returns the first
    * remaining revision. An event is known to have expired if it is in the initial run of index
-   * segments that contain only expired events. Revisions increase with position, so a binary search
+   * blocks that contain only expired events. Revisions increase with position, so a binary search
    * finds the result without reading every expired event.
    */
   private long firstUnexpired(
@@ -212,7 +204,8 @@ final class StreamReads {
 
   private boolean isBefore(IndexView view, String stream, long revision, long position)
       throws IOException {
-    FetchedEvent item = new Page(view, stream, revision, revision).fetch(0, 1, 1).getFirst();
+    FetchedEvent item =
+        new Page(fetcher.withoutPayloads(), view, stream, revision, revision).first();
     return item != null && item.event().position() < position;
   }
 
@@ -226,6 +219,7 @@ final class StreamReads {
    * read.
    */
   private final class Page {
+    private final EventFetcher source;
     private final IndexView view;
     private final String stream;
     private final long low;
@@ -233,6 +227,12 @@ final class StreamReads {
     private final long[] positions;
 
     Page(IndexView view, String stream, long low, long high) throws IOException {
+      this(fetcher, view, stream, low, high);
+    }
+
+    Page(EventFetcher source, IndexView view, String stream, long low, long high)
+        throws IOException {
+      this.source = source;
       this.view = view;
       this.stream = stream;
       this.low = low;
@@ -244,23 +244,27 @@ final class StreamReads {
       }
     }
 
+    @Nullable FetchedEvent first() throws IOException {
+      return fetch(0, 1, new PageBudget(1)).getFirst();
+    }
+
     int size() {
       return positions.length;
     }
 
     /**
      * Fetches the page's events from index {@code from} (inclusive) to {@code to} (exclusive).
-     * Stops before the total size exceeds {@code maxBytes}, but always fetches at least one event.
-     * An event that is not yet visible in the index is returned as null.
+     * Stops at the first event that does not fit. An event that is not yet visible in the index is
+     * returned as null.
      */
-    List<@Nullable FetchedEvent> fetch(int from, int to, int maxBytes) throws IOException {
+    List<@Nullable FetchedEvent> fetch(int from, int to, PageBudget budget) throws IOException {
       List<@Nullable FetchedEvent> fetched = new ArrayList<>(to - from);
       int end = from;
       while (end < to && positions[end] != NONE) {
         end++;
       }
       if (end > from) {
-        for (FetchedEvent item : fetcher.list(view, positions, from, end, maxBytes)) {
+        for (FetchedEvent item : source.list(view, positions, from, end, budget)) {
           long revision = low + from + fetched.size();
           fetched.add(matches(item, revision) ? item : findAfterCollision(revision));
         }
@@ -282,7 +286,8 @@ final class StreamReads {
       do {
         long[] found = published(revision);
         for (; tried < found.length; tried++) {
-          FetchedEvent item = fetcher.list(view, found, tried, tried + 1, 0).getFirst();
+          FetchedEvent item =
+              source.list(view, found, tried, tried + 1, new PageBudget(1)).getFirst();
           if (matches(item, revision)) {
             return item;
           }

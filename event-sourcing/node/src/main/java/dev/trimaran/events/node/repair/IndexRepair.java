@@ -1,7 +1,12 @@
 package dev.trimaran.events.node.repair;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.node.machine.EventMachine;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.SegmentRefill;
 import dev.trimaran.raft.node.RaftNode;
@@ -65,8 +70,14 @@ public final class IndexRepair {
             + " until it is rebuilt",
         first);
     SegmentRefill refill = index.refill(first);
-    try {
-      raft.replay(new EventMachine(emptyState, refill), refill::isFull);
+    MemoryAccount account = index.tables().account();
+    MemoryPool pool = account.pool(Purpose.EVENT_CALLS);
+    try (Reservation secondState = pool.newReservation()) {
+      if (!secondState.tryReserve(account.pool(Purpose.EVENT_DATA).usedBytes())) {
+        throw new IOException(
+            "the repair needs a second copy of the tables, but " + pool.describeLimit());
+      }
+      raft.replay(new EventMachine(emptyState, refill, TableMemory.standalone()), refill::isFull);
       refill.finish();
       LOG.info("rebuilt the index segment at position {}", first);
     } catch (IOException | RuntimeException e) {

@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.scavenge;
 
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Poller;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -260,23 +263,25 @@ public final class Scavenger implements Poller {
     working = true;
     publishStatus(state(), "");
     long startNanos = clock.nanoTime();
+    MemoryPool pool = context.index().tables().account().pool(Purpose.EVENT_CALLS);
     var cleaner =
         new SegmentCleaner(
-            context.index().view(), latest.removed(), throttle, segment.firstIndex());
-    context
-        .log()
-        .start(segment.number(), cleaner)
-        .whenComplete((bytes, failure) -> {
-          outcomes.add(() -> {
-            working = false;
-            if (failure == null) {
-              onRewritten(segment, cleaner.changed(), segment.bytes() - bytes, startNanos);
-            } else {
-              retryLater(failure);
-            }
-          });
-          wake();
-        });
+            context.index().view(), latest.removed(), throttle, segment.firstIndex(), pool);
+    CompletableFuture<Long> rewritten;
+    try (cleaner) {
+      rewritten = context.log().start(segment.number(), cleaner);
+    }
+    rewritten.whenComplete((bytes, failure) -> {
+      outcomes.add(() -> {
+        working = false;
+        if (failure == null) {
+          onRewritten(segment, cleaner.changed(), segment.bytes() - bytes, startNanos);
+        } else {
+          retryLater(failure);
+        }
+      });
+      wake();
+    });
   }
 
   private void onRewritten(FullSegment segment, boolean changed, long saved, long startNanos) {

@@ -1,6 +1,9 @@
 package dev.trimaran.events.node.scavenge;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.core.codec.ScavengedCommand;
 import dev.trimaran.events.core.index.EventLocations;
 import dev.trimaran.events.core.stream.ScavengedEvents;
@@ -10,6 +13,7 @@ import dev.trimaran.raft.node.LogReader;
 import dev.trimaran.raft.node.LogRewriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +22,21 @@ import org.jspecify.annotations.Nullable;
  * must be passed in log order. Whether an event is removed depends on its revision, which this
  * class looks up in the index. Entries without events are left unchanged.
  */
-final class SegmentCleaner implements UnaryOperator<Entry> {
+final class SegmentCleaner implements UnaryOperator<Entry>, AutoCloseable {
 
   private static final int LOCATIONS_PER_LOOKUP = 4096;
+
+  /** Enough for a command of 100,000 events whose data has been removed. */
+  private static final int MAX_UNRESERVED_BYTES = 4 << 20;
 
   private final IndexView view;
   private final ScavengedEvents removed;
   private final ScavengeThrottle throttle;
+  private final MemoryPool pool;
+
+  /** The current entry and its rewritten copy. */
+  private final Reservation memory;
+
   private long position;
   private @Nullable EventLocations cached;
   private boolean changed;
@@ -35,8 +47,14 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
    * @param firstEntry the index of the segment's first entry
    */
   SegmentCleaner(
-      IndexView view, ScavengedEvents removed, ScavengeThrottle throttle, long firstEntry)
+      IndexView view,
+      ScavengedEvents removed,
+      ScavengeThrottle throttle,
+      long firstEntry,
+      MemoryPool pool)
       throws IOException {
+    this.pool = pool;
+    this.memory = pool.newReservation();
     this.view = view;
     this.removed = removed;
     this.throttle = throttle;
@@ -75,6 +93,7 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
 
   @Override
   public Entry apply(Entry entry) {
+    memory.set(HeapSizes.ofArray(entry.data().length));
     throttle.acquire(entry.data().length);
     try {
       while (position < view.next()
@@ -90,9 +109,12 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
           ScavengedCommand.of(
               LogReader.command(entry),
               (number, stream, created) ->
-                  removed.isRemoved(stream, revision(first + number, entry), created));
+                  removed.isRemoved(stream, revision(first + number, entry), created),
+              size -> allocate(entry, size));
       changed |= rewritten != null;
-      return rewritten == null ? entry : LogRewriter.withCommand(entry, rewritten);
+      return rewritten == null
+          ? entry
+          : new Entry(entry.index(), entry.term(), entry.kind(), rewritten);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (DecodeException e) {
@@ -100,6 +122,30 @@ final class SegmentCleaner implements UnaryOperator<Entry> {
           new IOException(
               "entry " + entry.index() + " is not a valid command: " + e.getMessage(), e));
     }
+  }
+
+  /** Returns an array with the header of an entry, and room for a command after it. */
+  private byte[] allocate(Entry entry, int commandBytes) {
+    byte[] header = LogRewriter.withCommand(entry, new byte[0]).data();
+    long bytes = HeapSizes.ofArray(header.length + commandBytes);
+    if (bytes <= MAX_UNRESERVED_BYTES) {
+      memory.add(bytes);
+    } else if (!memory.tryReserveEssential(bytes)) {
+      throw new UncheckedIOException(
+          new IOException(
+              "rewriting entry "
+                  + entry.index()
+                  + " needs "
+                  + bytes
+                  + " bytes, but "
+                  + pool.describeLimit()));
+    }
+    return Arrays.copyOf(header, header.length + commandBytes);
+  }
+
+  @Override
+  public void close() {
+    memory.close();
   }
 
   private long revision(long at, Entry entry) {

@@ -3,14 +3,18 @@ package dev.trimaran.events.node.storage;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.port.Loops;
+import dev.trimaran.base.port.Poller;
 import dev.trimaran.base.port.World;
 import dev.trimaran.events.core.index.EventLocation;
 import dev.trimaran.events.core.index.IndexTerm;
 import dev.trimaran.events.core.index.Journal;
 import dev.trimaran.events.core.index.OpenSegment;
 import dev.trimaran.events.core.index.Segment;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.IndexSink;
 import dev.trimaran.raft.node.model.ScrubbedFiles;
 import java.io.IOException;
@@ -18,7 +22,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +33,25 @@ import org.slf4j.LoggerFactory;
 /**
  * The index of this node's log. One thread adds events and <em>publishes</em> them (makes them
  * visible to readers) in batches. Any thread may read the published events through {@link #view}.
- * The writing thread never waits for the disk. Index segments that have not been written to a file
- * yet stay in memory, at about 4 MiB each.
+ * Index segments that have not been written to a file yet stay in memory, at about 3 MiB each. The
+ * writing thread waits for the disk only if several of them have accumulated.
  */
 public final class EventIndex implements IndexSink {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventIndex.class);
+
+  /** The number of events that are added to the open segment together. */
+  private static final int MAX_BATCH_EVENTS = 256;
+
+  /** The usual memory for encoding a segment's file, per event. */
+  private static final int SEALING_BYTES_PER_EVENT = 32;
+
+  private static final long MIN_BACKLOG_BYTES = 6L << 20;
+  private static final Duration MAX_BACKLOG_PAUSE = Duration.ofSeconds(1);
+  private static final Duration TRIM_PERIOD = Duration.ofMillis(100);
+
+  /** Caches up to this size are trimmed only when they are used. */
+  private static final int SMALL_CACHE_BYTES = 1 << 20;
 
   private final World world;
   private final IndexConfig config;
@@ -41,11 +59,24 @@ public final class EventIndex implements IndexSink {
   private final IndexFiles files;
   private final SegmentSealer sealer;
   private final RecentCommands recent;
-  private final AtomicLong rewrites = new AtomicLong();
+  private final IndexCaches caches;
+  private final TableMemory tables;
+  private final TableMemory.Gauge gauge;
+  private final Loops.@Nullable Loop trimmer;
+
+  /** Gets a permit for each file that has been written. */
+  private final Semaphore sealed = new Semaphore(0);
+
   private final NewEventsSignal newEvents = new NewEventsSignal();
   private final List<IndexedEvent> batch = new ArrayList<>();
   private long next;
   private volatile IndexView view;
+
+  /** The memory of the segments that have a file. */
+  private long directoryBytes;
+
+  /** The memory of the full segments that have no file yet. */
+  private volatile long backlogBytes;
 
   /**
    * Creates an empty index, which {@link #restore} can then load from files.
@@ -54,14 +85,60 @@ public final class EventIndex implements IndexSink {
    *     down the index
    * @param onFailure called if writing a file fails, in which case the node must stop
    */
-  public EventIndex(World world, IndexConfig config, long secret, Consumer<IOException> onFailure) {
+  public EventIndex(
+      World world,
+      IndexConfig config,
+      long secret,
+      TableMemory tables,
+      Consumer<IOException> onFailure) {
     this.world = world;
     this.config = config;
     this.secret = secret;
-    this.files = new IndexFiles(world.disk(), config, onFailure);
-    this.recent = new RecentCommands(config.recentBytes());
+    this.tables = tables;
+    this.gauge = tables.newGauge();
+    this.caches = new IndexCaches(tables.account(), config);
+    this.files = new IndexFiles(world.disk(), config, caches, onFailure);
+    this.recent = caches.recent();
     this.view = empty();
     this.sealer = new SegmentSealer(world, config.identity(), this::onSealed, onFailure);
+    boolean isSmall = Math.max(config.cacheBytes(), config.recentBytes()) <= SMALL_CACHE_BYTES;
+    this.trimmer =
+        isSmall
+            ? null
+            : world
+                .loops()
+                .start(
+                    "event-caches",
+                    new Trimmer(caches),
+                    cause ->
+                        onFailure.accept(new IOException("trimming the caches failed", cause)));
+  }
+
+  private record Trimmer(IndexCaches caches) implements Poller {
+
+    @Override
+    public long poll(long nowNanos) {
+      caches.trim();
+      return nowNanos + TRIM_PERIOD.toNanos();
+    }
+
+    @Override
+    public boolean isShort() {
+      return true;
+    }
+  }
+
+  public IndexCaches caches() {
+    return caches;
+  }
+
+  public TableMemory tables() {
+    return tables;
+  }
+
+  /** Returns whether the open segment has a term. This method is thread-safe. */
+  public boolean hasOpenTerm(IndexTerm term) {
+    return newest().count(term) > 0;
   }
 
   /** Returns the published part of the index. This method is thread-safe. */
@@ -90,15 +167,6 @@ public final class EventIndex implements IndexSink {
    */
   public void evictRecent(long last) {
     recent.removeThrough(last);
-    rewrites.incrementAndGet();
-  }
-
-  /**
-   * Returns the number of times that the log has been rewritten to remove deleted events. This
-   * method is thread-safe.
-   */
-  public long rewrites() {
-    return rewrites.get();
   }
 
   /**
@@ -113,16 +181,18 @@ public final class EventIndex implements IndexSink {
   }
 
   @Override
-  public void recorded(long entry, byte[] command, List<RecordedEvent> events) {
-    for (int number = 0; number < events.size(); number++) {
-      RecordedEvent event = events.get(number);
-      Checks.that(event.position() == next, "positions must have no gaps", event.position(), next);
-      next++;
-      batch.add(indexedEvent(entry, number, event));
+  public void recorded(long entry, int number, RecordedEvent event) {
+    Checks.that(event.position() == next, "positions must have no gaps", event.position(), next);
+    next++;
+    batch.add(indexedEvent(entry, number, event));
+    if (batch.size() == MAX_BATCH_EVENTS) {
+      addBatch();
     }
-    if (!events.isEmpty()) {
-      recent.add(entry, command);
-    }
+  }
+
+  @Override
+  public void cache(long entry, ByteBuffer command) {
+    recent.add(entry, command);
   }
 
   private IndexedEvent indexedEvent(long entry, int number, RecordedEvent event) {
@@ -153,9 +223,15 @@ public final class EventIndex implements IndexSink {
 
   @Override
   public void publish() {
-    if (batch.isEmpty()) {
-      return;
+    if (next > view.next()) {
+      addBatch();
+      updateView();
+      newEvents.signal(next);
     }
+  }
+
+  /** Moves the batch to the segments, where readers ignore it until it is published. */
+  private void addBatch() {
     int added = 0;
     while (added < batch.size()) {
       MemorySegment newest = newest();
@@ -163,33 +239,67 @@ public final class EventIndex implements IndexSink {
       if (newest.openSegment().isFull()) {
         startSegment(newest.end());
         sealer.seal(newest);
+        awaitBacklog();
       }
     }
     batch.clear();
-    updateView();
-    newEvents.signal(next);
+  }
+
+  /**
+   * A replay can fill segments faster than they are written. The pause has a maximum, so that
+   * committed entries are applied even if the index cannot be written.
+   */
+  private void awaitBacklog() {
+    sealed.drainPermits();
+    long max = Math.max(MIN_BACKLOG_BYTES, tables.account().limitBytes(Purpose.Kind.WORK) / 8);
+    if (backlogBytes > max && !sealer.isDiskFull() && hasSeveralFullSegments()) {
+      try {
+        boolean unused = sealed.tryAcquire(MAX_BACKLOG_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private boolean hasSeveralFullSegments() {
+    return view.segments().stream().filter(MemorySegment.class::isInstance).count() > 2;
+  }
+
+  /** Measures the full segments, after their list has changed. */
+  private synchronized void measureSegments() {
+    long backlog = 0;
+    long terms = 0;
+    directoryBytes = 0;
+    for (Segment<IOException> segment : view.segments().subList(0, view.segments().size() - 1)) {
+      if (segment instanceof MemorySegment full) {
+        backlog += full.heapBytes();
+        terms += full.termBytes();
+      } else {
+        directoryBytes += segment.heapBytes();
+      }
+    }
+    backlogBytes = backlog;
+    tables.setSealingBytes(terms);
+    publishSize();
+  }
+
+  private synchronized void publishSize() {
+    MemorySegment open = newest();
+    long terms = open.termBytes();
+    long sealing = backlogBytes == 0 ? 0 : (long) SEALING_BYTES_PER_EVENT * config.segmentEvents();
+    gauge.set(directoryBytes + terms, open.heapBytes() - terms + backlogBytes + sealing);
   }
 
   @Override
-  public byte[] capture() {
-    List<Segment<IOException>> segments = view.segments();
-    List<byte[]> journals = new ArrayList<>();
-    int bytes = 16;
-    for (Segment<IOException> segment : segments) {
+  public CheckpointPiece capture() {
+    List<CheckpointPiece> journals = new ArrayList<>();
+    for (Segment<IOException> segment : view.segments()) {
       if (segment instanceof MemorySegment memory) {
-        byte[] journal = memory.journal();
-        journals.add(journal);
-        bytes += journal.length + 8;
+        journals.add(memory.journal().withLength());
       }
     }
-    Encoder out = new Encoder(bytes);
-    out.varint(journals.size());
-    for (byte[] journal : journals) {
-      out.bytes(ByteBuffer.wrap(journal));
-    }
-    byte[] captured = new byte[out.size()];
-    out.toBuffer().get(captured);
-    return captured;
+    return journals.stream()
+        .reduce(CheckpointPiece.ofVarint(journals.size()), CheckpointPiece::then);
   }
 
   @Override
@@ -217,6 +327,11 @@ public final class EventIndex implements IndexSink {
     newEvents.stop();
     sealer.stop();
     files.close();
+    if (trimmer != null) {
+      trimmer.stop();
+    }
+    caches.close();
+    gauge.close();
   }
 
   private synchronized void clear() {
@@ -225,6 +340,7 @@ public final class EventIndex implements IndexSink {
     recent.clear();
     next = 0;
     view = empty();
+    measureSegments();
   }
 
   private void load(long events, ByteBuffer captured) throws IOException, DecodeException {
@@ -297,15 +413,19 @@ public final class EventIndex implements IndexSink {
     List<Segment<IOException>> segments = new ArrayList<>(view.segments());
     segments.add(new MemorySegment(segment(first)));
     view = new IndexView(segments, config.segmentEvents(), view.next());
+    measureSegments();
+    tables.onSegmentStarted();
   }
 
   private synchronized void updateView() {
     view = new IndexView(view.segments(), config.segmentEvents(), next);
+    publishSize();
   }
 
   private synchronized void installSegments(List<Segment<IOException>> segments, long events) {
     next = events;
     view = new IndexView(segments, config.segmentEvents(), events);
+    measureSegments();
   }
 
   private IndexView empty() {
@@ -330,6 +450,8 @@ public final class EventIndex implements IndexSink {
       if (number < segments.size() - 1) {
         segments.set(number, file);
         view = new IndexView(segments, config.segmentEvents(), view.next());
+        measureSegments();
+        sealed.release();
       }
     }
   }

@@ -12,10 +12,10 @@ import java.util.function.ToLongFunction;
  *     rejected
  * @param segmentEvents the number of events in a full segment; files with a different size are
  *     rejected and rebuilt
- * @param cacheBytes the size of the block cache
+ * @param cacheBytes the maximum size of the block cache
  * @param openFiles the maximum number of open files, each of which uses up to two file descriptors
- * @param recentBytes the size of the cache of recent commands, which serves subscribers that have
- *     caught up
+ * @param recentBytes the maximum size of the cache of recent commands, which serves subscribers
+ *     that have caught up
  * @param hash the hash function for stream names, which is part of the file format
  */
 public record IndexConfig(

@@ -6,6 +6,7 @@ import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.events.core.index.SealedSegment;
 import dev.trimaran.events.core.index.Section;
 import dev.trimaran.events.core.index.SegmentDirectory;
+import dev.trimaran.events.node.memory.LruCache;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -48,7 +49,7 @@ final class IndexFiles {
   private final Disk disk;
   private final IndexConfig config;
   private final Consumer<IOException> onFailure;
-  private final BlockCache cache;
+  private final LruCache<IndexCaches.BlockKey, ByteBuffer> cache;
   private final LinkedHashMap<Long, SharedFile> open = new LinkedHashMap<>(16, 0.75f, true);
   private boolean closed;
 
@@ -63,11 +64,11 @@ final class IndexFiles {
    *
    * @param onFailure called if deleting a file fails, in which case the node must stop
    */
-  IndexFiles(Disk disk, IndexConfig config, Consumer<IOException> onFailure) {
+  IndexFiles(Disk disk, IndexConfig config, IndexCaches caches, Consumer<IOException> onFailure) {
     this.onFailure = onFailure;
     this.disk = disk;
     this.config = config;
-    this.cache = new BlockCache(config.cacheBytes());
+    this.cache = caches.blocks();
   }
 
   /**
@@ -214,7 +215,8 @@ final class IndexFiles {
   }
 
   private ByteBuffer block(long first, SegmentDirectory.Block block) throws IOException {
-    ByteBuffer cached = cache.get(first, block.offset());
+    var key = new IndexCaches.BlockKey(first, block.offset());
+    ByteBuffer cached = cache.get(key);
     if (cached != null) {
       return cached;
     }
@@ -222,7 +224,7 @@ final class IndexFiles {
     try {
       ByteBuffer content =
           SegmentDirectory.verify(read(opened.file, block.offset(), block.bytes()));
-      cache.put(first, block.offset(), content);
+      cache.put(key, content, block.bytes());
       return content;
     } catch (DecodeException e) {
       String path = IndexFileNames.path(first);

@@ -27,7 +27,7 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
 
   /**
    * Returns a position such that all events before it were created before the given time. The
-   * result is rounded down to a segment boundary, so some later events may be just as old.
+   * result is rounded down to a block of the index, so some later events may be just as old.
    *
    * @param oldest the time, in milliseconds since 1970
    */
@@ -35,7 +35,7 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
     long position = 0;
     for (Segment<IOException> segment : segments()) {
       if (segment.latestCreated() >= oldest || segment.end() >= next()) {
-        break;
+        return Math.min(next, position + segment.countCreatedBefore(oldest));
       }
       position = segment.end();
     }

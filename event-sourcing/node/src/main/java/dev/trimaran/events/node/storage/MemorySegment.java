@@ -5,6 +5,7 @@ import dev.trimaran.events.core.index.EventLocations;
 import dev.trimaran.events.core.index.IndexTerm;
 import dev.trimaran.events.core.index.OpenSegment;
 import dev.trimaran.events.core.index.Segment;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import java.io.IOException;
 import java.util.List;
 
@@ -37,7 +38,21 @@ final class MemorySegment implements Segment<IOException> {
     return next;
   }
 
-  synchronized byte[] journal() {
+  synchronized long termBytes() {
+    return segment.termBytes();
+  }
+
+  @Override
+  public synchronized long heapBytes() {
+    return segment.heapBytes();
+  }
+
+  @Override
+  public synchronized int countCreatedBefore(long millis) {
+    return segment.countCreatedBefore(millis);
+  }
+
+  synchronized CheckpointPiece journal() {
     return segment.journal();
   }
 

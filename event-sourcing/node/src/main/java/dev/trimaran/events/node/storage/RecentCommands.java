@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.storage;
 
+import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.events.node.memory.CacheShare;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -12,33 +14,59 @@ import org.jspecify.annotations.Nullable;
 final class RecentCommands {
 
   /** The memory used per command in addition to its bytes. */
-  private static final int COMMAND_OVERHEAD_BYTES = 32;
+  private static final int COMMAND_OVERHEAD_BYTES = 104;
 
   private static final int INITIAL_CAPACITY = 1024;
-  private static final byte[] NONE = {};
+  private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
-  private final long maxBytes;
+  private final CacheShare share;
   private long[] entries = new long[INITIAL_CAPACITY];
-  private byte[][] commands = new byte[INITIAL_CAPACITY][];
+  private ByteBuffer[] commands = new ByteBuffer[INITIAL_CAPACITY];
   private int oldest;
   private int size;
   private long bytes;
 
-  RecentCommands(long maxBytes) {
-    this.maxBytes = maxBytes;
+  RecentCommands(CacheShare share) {
+    this.share = share;
   }
 
-  synchronized void add(long entry, byte[] command) {
+  synchronized void add(long entry, ByteBuffer command) {
+    long limit = share.limitBytes();
+    if (heapBytes(command) > limit) {
+      return;
+    }
     if (size == entries.length) {
-      grow();
+      resize(size * 2);
     }
     int slot = slot(size++);
     entries[slot] = entry;
     commands[slot] = command;
-    bytes += command.length + COMMAND_OVERHEAD_BYTES;
-    while (bytes > maxBytes) {
+    bytes += heapBytes(command);
+    trim(limit);
+  }
+
+  private static long heapBytes(ByteBuffer command) {
+    return HeapSizes.ofArray(command.capacity()) + COMMAND_OVERHEAD_BYTES;
+  }
+
+  /** Evicts what exceeds the current share. */
+  synchronized void trim() {
+    trim(share.limitBytes());
+  }
+
+  private void trim(long limit) {
+    while (bytes > limit) {
       removeOldest();
     }
+    while (entries.length > INITIAL_CAPACITY && size < entries.length / 4) {
+      resize(entries.length / 2);
+    }
+    share.publish(bytes);
+  }
+
+  synchronized void close() {
+    clear();
+    share.close();
   }
 
   /**
@@ -57,7 +85,7 @@ final class RecentCommands {
       }
     }
     boolean found = low < size && entries[slot(low)] == entry;
-    return found ? ByteBuffer.wrap(commands[slot(low)]) : null;
+    return found ? commands[slot(low)].duplicate() : null;
   }
 
   synchronized void removeThrough(long entry) {
@@ -67,7 +95,7 @@ final class RecentCommands {
   }
 
   private void removeOldest() {
-    bytes -= commands[oldest].length + COMMAND_OVERHEAD_BYTES;
+    bytes -= heapBytes(commands[oldest]);
     commands[oldest] = NONE;
     oldest = slot(1);
     size--;
@@ -84,9 +112,9 @@ final class RecentCommands {
     return (oldest + number) & (entries.length - 1);
   }
 
-  private void grow() {
-    long[] moreEntries = new long[entries.length * 2];
-    byte[][] moreCommands = new byte[entries.length * 2][];
+  private void resize(int capacity) {
+    long[] moreEntries = new long[capacity];
+    ByteBuffer[] moreCommands = new ByteBuffer[capacity];
     for (int i = 0; i < size; i++) {
       moreEntries[i] = entries[slot(i)];
       moreCommands[i] = commands[slot(i)];

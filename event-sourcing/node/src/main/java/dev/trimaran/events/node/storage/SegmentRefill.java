@@ -2,10 +2,10 @@ package dev.trimaran.events.node.storage;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.core.index.OpenSegment;
+import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.node.model.IndexSink;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -44,21 +44,17 @@ public final class SegmentRefill implements IndexSink {
   }
 
   @Override
-  public void recorded(long entry, byte[] command, List<RecordedEvent> events) {
-    List<IndexedEvent> indexed = new ArrayList<>();
-    for (int number = 0; number < events.size(); number++) {
-      if (events.get(number).position() >= segment.first()) {
-        indexed.add(indexer.of(entry, number, events.get(number)));
-      }
+  public void recorded(long entry, int number, RecordedEvent event) {
+    if (event.position() >= segment.first()) {
+      int unused = filled.add(List.of(indexer.of(entry, number, event)), 0);
     }
-    int unused = filled.add(indexed, 0);
   }
 
   @Override
   public void publish() {}
 
   @Override
-  public byte[] capture() {
+  public CheckpointPiece capture() {
     throw new IllegalStateException("an index repair cannot take a checkpoint");
   }
 

@@ -49,7 +49,7 @@ final class SegmentSealer implements Poller {
   private boolean failed;
 
   /** Whether the disk was full at the last attempt. */
-  private boolean diskFull;
+  private volatile boolean diskFull;
 
   private long notBefore = Long.MIN_VALUE;
 
@@ -90,6 +90,10 @@ final class SegmentSealer implements Poller {
    */
   void reset() {
     pending.clear();
+  }
+
+  boolean isDiskFull() {
+    return diskFull;
   }
 
   void stop() {

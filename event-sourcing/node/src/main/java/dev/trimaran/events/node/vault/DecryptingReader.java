@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.vault;
 
+import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ProposedEvent;
@@ -9,6 +11,7 @@ import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.QueryReader;
+import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -48,6 +51,7 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
     if (subject == null) {
       return event;
     }
+    ReadMeter.reserve(HeapSizes.ofArray(encrypted.data().length));
     try {
       DataKey key = vault.find(subject, Envelope.key(encrypted.data()));
       return key == null
@@ -97,6 +101,11 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   }
 
   // ---- events
+
+  @Override
+  public MemoryPool callMemory() {
+    return events.callMemory();
+  }
 
   /**
    * Always returns false, because a read may have to wait for an encryption key that this node has

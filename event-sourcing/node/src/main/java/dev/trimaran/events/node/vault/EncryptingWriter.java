@@ -2,6 +2,8 @@ package dev.trimaran.events.node.vault;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
@@ -9,8 +11,11 @@ import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.core.model.TextSizes;
+import dev.trimaran.events.node.memory.WriteMemory;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
+import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,8 +36,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EncryptingWriter implements EventWriter {
 
+  /** The memory of an encrypted copy of an event, apart from its data. */
+  private static final int EVENT_OVERHEAD_BYTES = 96;
+
+  private static final int KEY_BYTES = 168;
+
   private final EventWriter writer;
   private final @Nullable KeySource source;
+  private final MemoryPool memory;
 
   /** A source of the subjects' encryption keys. Each call takes a round trip between nodes. */
   interface KeySource {
@@ -52,10 +63,14 @@ public final class EncryptingWriter implements EventWriter {
    * @param reader reads events without decrypting them
    */
   public EncryptingWriter(EventWriter writer, @Nullable Vault vault, EventReader reader) {
-    this(writer, vault == null ? null : new StoredKeys(vault, reader));
+    this(
+        writer,
+        vault == null ? null : new StoredKeys(vault, reader.withoutPayloads()),
+        reader.callMemory());
   }
 
-  EncryptingWriter(EventWriter writer, @Nullable KeySource source) {
+  EncryptingWriter(EventWriter writer, @Nullable KeySource source, MemoryPool memory) {
+    this.memory = memory;
     this.writer = writer;
     this.source = source;
   }
@@ -94,6 +109,10 @@ public final class EncryptingWriter implements EventWriter {
 
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command) {
+    return WriteMemory.hold(memory, () -> encryptAndWrite(command));
+  }
+
+  private CompletableFuture<CommandResult> encryptAndWrite(EventCommand command) {
     try {
       return writer.write(
           switch (command) {
@@ -166,8 +185,10 @@ public final class EncryptingWriter implements EventWriter {
     if (subject == null) {
       return event;
     }
+    ReadMeter.reserve(EVENT_OVERHEAD_BYTES + HeapSizes.ofArray(event.data().length));
     DataKey key = keys.get(subject);
     if (key == null) {
+      ReadMeter.reserve(KEY_BYTES + TextSizes.of(subject));
       key = key(subject);
       keys.put(subject, key);
     }

@@ -4,6 +4,7 @@ import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.events.core.model.TextSizes;
 import dev.trimaran.raft.node.StateMachine;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,14 @@ final class KeyMachine implements StateMachine {
   /** The size of a snapshot chunk. Each chunk is prefixed with its length. */
   private static final int CHUNK_BYTES = 64 << 10;
 
+  /** The memory of a key without its subject's name, including its part of a snapshot. */
+  private static final int KEY_BYTES = 240;
+
+  private static final int DELETED_KEY_BYTES = 80;
+  private static final int ERASED_SUBJECT_BYTES = 48;
+
   private final int maxKeys;
+  private final LongConsumer onSize;
   private final Runnable onDeleted;
 
   /**
@@ -51,14 +60,61 @@ final class KeyMachine implements StateMachine {
   /** The total number of keys. Only the thread that applies commands accesses this field. */
   private int count;
 
+  private long heapBytes;
+
   /**
    * Creates an empty state machine.
    *
    * @param onDeleted called when a deleted key must be purged from the disk
    */
   KeyMachine(int maxKeys, Runnable onDeleted) {
+    this(maxKeys, onDeleted, bytes -> {});
+  }
+
+  /** Creates a state machine that reports its memory to {@code onSize}. */
+  KeyMachine(int maxKeys, Runnable onDeleted, LongConsumer onSize) {
+    this.onSize = onSize;
     this.maxKeys = maxKeys;
     this.onDeleted = onDeleted;
+  }
+
+  static long keyBytes(String subject) {
+    return KEY_BYTES + TextSizes.of(subject);
+  }
+
+  /** Returns the memory that an erasure adds. This method is thread-safe. */
+  long erasureBytes(String subject) {
+    return keys.containsKey(subject) || erasedSubjects.contains(subject)
+        ? 0
+        : ERASED_SUBJECT_BYTES + TextSizes.of(subject);
+  }
+
+  @Override
+  public void batchApplied(long index) {
+    onSize.accept(heapBytes);
+  }
+
+  private void addErased(String subject) {
+    if (erasedSubjects.add(subject)) {
+      heapBytes += ERASED_SUBJECT_BYTES + TextSizes.of(subject);
+    }
+  }
+
+  private void addDeleted(KeyId id) {
+    if (deletedKeys.add(id)) {
+      heapBytes += DELETED_KEY_BYTES;
+    }
+  }
+
+  /**
+   * Like {@link #all}, but without a copy. The view contains every key that exists throughout an
+   * iteration.
+   */
+  Iterable<Map.Entry<String, WrappedKey>> view() {
+    return () ->
+        keys.entrySet().stream()
+            .flatMap(each -> each.getValue().stream().map(key -> Map.entry(each.getKey(), key)))
+            .iterator();
   }
 
   /**
@@ -105,10 +161,11 @@ final class KeyMachine implements StateMachine {
   }
 
   /**
-   * Returns all subjects whose data was ever erased in this cluster. This method is thread-safe.
+   * Returns a view of all subjects whose data was ever erased in this cluster. This method is
+   * thread-safe.
    */
-  List<String> erasedSubjects() {
-    return List.copyOf(erasedSubjects);
+  Iterable<String> erasedSubjects() {
+    return erasedSubjects::iterator;
   }
 
   @Override
@@ -145,14 +202,15 @@ final class KeyMachine implements StateMachine {
         yield KeyOutcome.DONE;
       }
       case KeyCommand.Erase(String subject) -> {
-        erasedSubjects.add(subject);
+        addErased(subject);
         List<WrappedKey> all = keys.get(subject);
         if (all == null) {
           yield KeyOutcome.ABSENT;
         }
-        all.forEach(key -> deletedKeys.add(key.id()));
+        all.forEach(key -> addDeleted(key.id()));
         keys.remove(subject);
         count -= all.size();
+        heapBytes -= all.size() * keyBytes(subject);
         onDeleted.run();
         yield KeyOutcome.DONE;
       }
@@ -175,6 +233,7 @@ final class KeyMachine implements StateMachine {
     keys.merge(
         subject, List.of(key), (old, last) -> Stream.concat(old.stream(), last.stream()).toList());
     count++;
+    heapBytes += keyBytes(subject);
   }
 
   @Override
@@ -187,7 +246,7 @@ final class KeyMachine implements StateMachine {
   @Override
   public Snapshot snapshot() {
     Iterator<Object> records =
-        Stream.<List<?>>of(all(), List.copyOf(deletedKeys), erasedSubjects())
+        Stream.<List<?>>of(all(), List.copyOf(deletedKeys), List.copyOf(erasedSubjects))
             .<Object>flatMap(List::stream)
             .iterator();
     return new Snapshot() {
@@ -234,6 +293,7 @@ final class KeyMachine implements StateMachine {
     deletedKeys.clear();
     erasedSubjects.clear();
     count = 0;
+    heapBytes = 0;
     DataInputStream in = new DataInputStream(snapshot);
     try {
       while (load(new Decoder(ByteBuffer.wrap(in.readNBytes(in.readInt()))))) {
@@ -243,6 +303,7 @@ final class KeyMachine implements StateMachine {
       throw new IOException(
           "cannot read the snapshot of the encryption keys: " + e.getMessage(), e);
     }
+    onSize.accept(heapBytes);
     if (hasDeletedKeys()) {
       onDeleted.run();
     }
@@ -256,8 +317,8 @@ final class KeyMachine implements StateMachine {
           return false;
         }
         case 1 -> put(in.string(), KeyCommand.readKey(in));
-        case 2 -> deletedKeys.add(new KeyId(in.i64(), in.i64()));
-        case 3 -> erasedSubjects.add(in.string());
+        case 2 -> addDeleted(new KeyId(in.i64(), in.i64()));
+        case 3 -> addErased(in.string());
         default -> throw new DecodeException("unknown kind of record", 0);
       }
     }

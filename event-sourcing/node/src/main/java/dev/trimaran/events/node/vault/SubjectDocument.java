@@ -3,6 +3,8 @@ package dev.trimaran.events.node.vault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.events.node.memory.WriteMemory;
+import dev.trimaran.events.node.model.ReadMeter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +40,7 @@ final class SubjectDocument {
     if (!mentionsSubject(metadata)) {
       return null;
     }
+    WriteMemory.reserveJsonTree(metadata);
     JsonNode subject;
     try {
       subject = JSON.readTree(metadata).get(SUBJECT);
@@ -71,6 +74,8 @@ final class SubjectDocument {
 
   /** Returns the metadata with {@code $shredded} added, for an event whose key was deleted. */
   static byte[] shredded(byte[] metadata) {
+    ReadMeter.reserve(3L * metadata.length); // the new text and its bytes
+
     ObjectNode document = read(metadata);
     if (document == null) {
       return metadata;
@@ -80,6 +85,7 @@ final class SubjectDocument {
   }
 
   private static @Nullable ObjectNode read(byte[] metadata) {
+    WriteMemory.reserveJsonTree(metadata);
     try {
       return JSON.readTree(metadata) instanceof ObjectNode object ? object : null;
     } catch (JacksonException e) {

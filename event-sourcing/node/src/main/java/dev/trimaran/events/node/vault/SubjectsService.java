@@ -92,7 +92,8 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
     }
   }
 
-  static void send(List<Map.Entry<String, WrappedKey>> keys, FlowControlledSender<SubjectKey> out)
+  static void send(
+      Iterable<Map.Entry<String, WrappedKey>> keys, FlowControlledSender<SubjectKey> out)
       throws InterruptedException {
     for (Map.Entry<String, WrappedKey> entry : keys) {
       out.send(message(entry));

@@ -5,7 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.events.client.subjects.SubjectKey;
+import dev.trimaran.events.core.model.Growth;
+import dev.trimaran.events.node.memory.TableMemory;
+import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.raft.core.model.Retention;
+import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
@@ -60,18 +64,27 @@ public final class Vault implements AutoCloseable {
   private static final int MAX_IN_FLIGHT = 256;
 
   private final KeyPurge keyPurge = new KeyPurge();
-  private final KeyMachine machine = new KeyMachine(MAX_KEYS, keyPurge::request);
+  private final KeyMachine machine;
+  private final TableMemory tables;
   private final MasterKeys masters;
   private final RaftNode raft;
   private final Supplier<String> obstacle;
   private volatile boolean verified;
 
   private Vault(
-      RaftGroups groups, RaftNodeConfig base, MasterKeys masters, Supplier<String> obstacle)
+      RaftGroups groups,
+      RaftNodeConfig base,
+      MasterKeys masters,
+      Supplier<String> obstacle,
+      TableMemory tables)
       throws IOException {
     this.obstacle = obstacle;
+    this.tables = tables;
+    TableMemory.Gauge gauge = tables.newGauge();
+    this.machine = new KeyMachine(MAX_KEYS, keyPurge::request, bytes -> gauge.set(bytes, 0));
     this.masters = masters;
     this.raft = groups.start(config(base), machine);
+    raft.stopped().whenComplete((result, failure) -> gauge.close());
     keyPurge.run(raft);
     Thread.ofVirtual().name("rewrap").start(this::rewrap);
   }
@@ -86,9 +99,13 @@ public final class Vault implements AutoCloseable {
    * @throws IOException under the same conditions as {@link RaftNode#start}
    */
   public static Vault start(
-      RaftGroups groups, RaftNodeConfig base, MasterKeys masters, Supplier<String> obstacle)
+      RaftGroups groups,
+      RaftNodeConfig base,
+      MasterKeys masters,
+      Supplier<String> obstacle,
+      TableMemory tables)
       throws IOException {
-    return new Vault(groups, base, masters, obstacle);
+    return new Vault(groups, base, masters, obstacle, tables);
   }
 
   /**
@@ -139,7 +156,8 @@ public final class Vault implements AutoCloseable {
       DataKey generated =
           new DataKey(
               new KeyId(id.getLong(), id.getLong()), AesGcm.key(AesGcm.random(AesGcm.KEY_BYTES)));
-      if (propose(new KeyCommand.Assign(subject, masters.wrap(generated))) == KeyOutcome.FULL) {
+      var assign = new KeyCommand.Assign(subject, masters.wrap(generated));
+      if (propose(assign, newKey(subject)).join() == KeyOutcome.FULL) {
         throw tooManyKeys();
       }
     }
@@ -167,7 +185,7 @@ public final class Vault implements AutoCloseable {
     }
     raft.readIndex().join();
     try {
-      for (Map.Entry<String, WrappedKey> entry : machine.all()) {
+      for (Map.Entry<String, WrappedKey> entry : machine.view()) {
         masters.requireKnown(entry.getValue());
       }
     } catch (IOException e) {
@@ -214,7 +232,8 @@ public final class Vault implements AutoCloseable {
   /** Permanently deletes all keys of a subject. The future yields whether the subject had a key. */
   public CompletableFuture<Boolean> erase(String subject) {
     check(subject);
-    return raft.propose(new KeyCommand.Erase(subject).encode())
+    return propose(
+            new KeyCommand.Erase(subject), new Growth(0, machine.erasureBytes(subject), 0, 0))
         .thenApply(outcome -> outcome == KeyOutcome.DONE);
   }
 
@@ -222,14 +241,16 @@ public final class Vault implements AutoCloseable {
    * Returns the current keys of all subjects. This method blocks until this node has caught up with
    * the leader.
    */
-  List<Map.Entry<String, WrappedKey>> export() {
+  Iterable<Map.Entry<String, WrappedKey>> export() {
     raft.readIndex().join();
-    return machine.all();
+    return machine.view();
   }
 
   /** Returns the current keys in the form that {@link #importKeys} accepts. This method blocks. */
   public List<SubjectKey> subjectKeys() {
-    return export().stream().map(SubjectsService::message).toList();
+    List<SubjectKey> keys = new ArrayList<>();
+    export().forEach(key -> keys.add(SubjectsService.message(key)));
+    return keys;
   }
 
   /** Imports the keys of another store with the same master key. This method blocks. */
@@ -240,7 +261,7 @@ public final class Vault implements AutoCloseable {
   }
 
   /** Returns all subjects that were ever erased, as far as this node knows. */
-  List<String> erasedSubjects() {
+  Iterable<String> erasedSubjects() {
     return machine.erasedSubjects();
   }
 
@@ -257,7 +278,8 @@ public final class Vault implements AutoCloseable {
     requireSharedMasterKey();
     // The export may need a master key that only this node has.
     WrappedKey current = masters.isCurrent(key) ? key : masters.wrap(plain);
-    return raft.propose(new KeyCommand.Import(subject, current).encode())
+    Growth growth = machine.key(subject, key.id()) == null ? newKey(subject) : Growth.NONE;
+    return propose(new KeyCommand.Import(subject, current), growth)
         .thenApply(outcome -> {
           if (outcome == KeyOutcome.FULL) {
             throw new CompletionException(tooManyKeys());
@@ -266,8 +288,19 @@ public final class Vault implements AutoCloseable {
         });
   }
 
-  private KeyOutcome propose(KeyCommand command) {
-    return (KeyOutcome) raft.propose(command.encode()).join();
+  private static Growth newKey(String subject) {
+    return new Growth(KeyMachine.keyBytes(subject), 0, 0, 0);
+  }
+
+  private CompletableFuture<StateMachine.Result> propose(KeyCommand command, Growth growth) {
+    byte[] encoded = command.encode();
+    TableMemory.Grant grant;
+    try {
+      grant = tables.admit(growth, true);
+    } catch (StoreFullException | RaftException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    return raft.propose(encoded).whenComplete((outcome, failure) -> grant.finish(true));
   }
 
   /** Re-encrypts the stored keys after the master key has been changed. */

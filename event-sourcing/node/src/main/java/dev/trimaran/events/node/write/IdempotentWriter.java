@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
 /**
  * Detects a retried append, no matter how long ago the original was written. This works only for
@@ -27,15 +28,19 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class IdempotentWriter implements EventWriter {
 
-  private static final int PAGE_BYTES = 1 << 20;
+  private static final int PAGE_BYTES = 128 << 10;
+  private static final int MAX_SEARCHES = 4;
   private static final long ANY_REVISION = Long.MIN_VALUE;
 
   private final EventWriter writer;
   private final EventReader reader;
 
+  /** A search waits instead of reserving memory, because a retry must get its original result. */
+  private final Semaphore searches = new Semaphore(MAX_SEARCHES);
+
   public IdempotentWriter(EventWriter writer, EventReader reader) {
     this.writer = writer;
-    this.reader = reader;
+    this.reader = reader.withoutPayloads();
   }
 
   @Override
@@ -90,7 +95,7 @@ public final class IdempotentWriter implements EventWriter {
     Thread.ofVirtual()
         .start(() -> {
           try {
-            found.complete(originalResult(writes, rejected));
+            found.complete(searchInTurn(writes, rejected));
           } catch (IOException e) {
             found.completeExceptionally(new UncheckedIOException(e));
           } catch (RuntimeException e) {
@@ -98,6 +103,16 @@ public final class IdempotentWriter implements EventWriter {
           }
         });
     return found;
+  }
+
+  private CommandResult searchInTurn(List<StreamAppend> writes, CommandResult.Refused rejected)
+      throws IOException {
+    searches.acquireUninterruptibly();
+    try {
+      return originalResult(writes, rejected);
+    } finally {
+      searches.release();
+    }
   }
 
   /**

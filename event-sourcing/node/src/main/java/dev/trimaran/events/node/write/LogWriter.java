@@ -8,6 +8,7 @@ import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.machine.EventResult;
+import dev.trimaran.events.node.memory.WriteMemory;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.raft.node.RaftNode;
@@ -20,6 +21,7 @@ public final class LogWriter implements EventWriter {
 
   private final RaftNode node;
   private final EventLimits limits;
+  private final Admission admission;
   private final IntSupplier version;
   private final IntFunction<CompletableFuture<Void>> require;
 
@@ -34,7 +36,9 @@ public final class LogWriter implements EventWriter {
       RaftNode node,
       EventLimits limits,
       IntSupplier version,
-      IntFunction<CompletableFuture<Void>> require) {
+      IntFunction<CompletableFuture<Void>> require,
+      Admission admission) {
+    this.admission = admission;
     this.require = require;
     this.node = node;
     this.limits = limits;
@@ -49,7 +53,15 @@ public final class LogWriter implements EventWriter {
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command, int minVersion) {
     CommandLimits.check(command, limits);
-    MetadataRules.check(command);
+    return WriteMemory.hold(
+        admission.callMemory(),
+        () -> {
+          MetadataRules.check(command);
+          return admission.admit(command, () -> submit(command, minVersion));
+        });
+  }
+
+  private CompletableFuture<CommandResult> submit(EventCommand command, int minVersion) {
     if (command instanceof EventCommand.Import) {
       byte[] bytes = encode(command, CommandVersion.IMPORT);
       return require.apply(CommandVersion.IMPORT).thenCompose(unused -> propose(bytes));

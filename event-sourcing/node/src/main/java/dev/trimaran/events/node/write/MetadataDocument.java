@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.events.core.codec.MetadataJson;
 import dev.trimaran.events.core.model.StreamMetadata;
+import dev.trimaran.events.node.memory.WriteMemory;
+import dev.trimaran.events.node.model.ReadMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -86,6 +88,7 @@ public final class MetadataDocument {
 
   /** Returns the repaired metadata with {@code $tb} (truncate before) set to the given revision. */
   static byte[] withTruncateBefore(byte[] data, long revision) {
+    ReadMeter.reserve(4L * data.length); // the new text, its bytes, and the command
     return JSON.writeValueAsString(ofStream(data).repaired.put("$tb", revision)).getBytes(UTF_8);
   }
 
@@ -108,6 +111,7 @@ public final class MetadataDocument {
   }
 
   private static JsonNode parse(byte[] document) {
+    WriteMemory.reserveJsonTree(document);
     try {
       return document.length == 0 ? JSON.createObjectNode() : JSON.readTree(document);
     } catch (JacksonException e) {

@@ -12,6 +12,7 @@ import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.events.node.memory.WriteMemory;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
 import dev.trimaran.events.node.model.EventWriter;
@@ -52,6 +53,12 @@ public final class Truncation {
    */
   public CommandResult write(EventWriter writer, StreamAppend guard, long revision, long created)
       throws IOException {
+    return WriteMemory.essential(
+        reader.callMemory(), () -> writeUntilSettled(writer, guard, revision, created));
+  }
+
+  private CommandResult writeUntilSettled(
+      EventWriter writer, StreamAppend guard, long revision, long created) throws IOException {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       CommandResult result =
           write(writer, guard, latest(guard.stream()).truncated(revision), created);
@@ -72,20 +79,26 @@ public final class Truncation {
    */
   public void truncateForward(EventWriter writer, String stream, long revision, long created)
       throws IOException {
-    var guard = new StreamAppend(stream, ExpectedRevision.ANY, List.of());
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      // Read the metadata first. If it changes afterwards, the write is rejected and this loop
-      // retries.
-      LatestMetadata latest = latest(stream);
-      StreamPage page = reader.readStream(stream, 0, Direction.FORWARDS, 1, 1);
-      long target = Math.min(revision, page.state().revision() + 1);
-      if (page.state().kind() != StreamState.Kind.LIVE
-          || target <= page.first()
-          || write(writer, guard, latest.truncated(target), created) != null) {
+      if (WriteMemory.essential(
+          reader.callMemory(), () -> tryTruncate(writer, stream, revision, created))) {
         return;
       }
     }
     throw tooManyConflicts(stream);
+  }
+
+  private boolean tryTruncate(EventWriter writer, String stream, long revision, long created)
+      throws IOException {
+    var guard = new StreamAppend(stream, ExpectedRevision.ANY, List.of());
+    // Read the metadata first. If it changes afterwards, the write is rejected and the caller
+    // retries.
+    LatestMetadata latest = latest(stream);
+    StreamState state = reader.state(stream);
+    long target = Math.min(revision, state.revision() + 1);
+    return state.kind() != StreamState.Kind.LIVE
+        || target <= reader.metadata(stream).first(state.revision())
+        || write(writer, guard, latest.truncated(target), created) != null;
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.memory.WriteMemory;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import java.io.IOException;
@@ -56,7 +57,17 @@ public final class UndeletingWriter implements EventWriter {
         .start(() -> {
           try {
             turn.join();
-            submit(command, result);
+            WriteMemory.hold(
+                    reader.callMemory(),
+                    () -> {
+                      submit(command, result);
+                      return result;
+                    })
+                .whenComplete((unused, failure) -> {
+                  if (failure != null) {
+                    result.completeExceptionally(failure);
+                  }
+                });
           } catch (RuntimeException e) {
             result.completeExceptionally(e);
           } catch (IOException e) {

@@ -27,6 +27,7 @@ import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.events.node.write.UndeletingWriter;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.raft.core.model.Retention;
+import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
@@ -123,7 +124,7 @@ final class ApiFixture implements AutoCloseable {
     node = running.node();
     EventServices services = services();
     persistent = PersistentGroups.start(ports());
-    members = new MemberDiscovery(node.raft(), new NodeAddress("127.0.0.1", 1));
+    members = new MemberDiscovery(node.raft(), new NodeAddress("127.0.0.1", 1), node.tables());
     List<BindableService> others = new ArrayList<>(operators());
     others.add(services.persistentSubscriptions(persistent));
     others.add(backup());

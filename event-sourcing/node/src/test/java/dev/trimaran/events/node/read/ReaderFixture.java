@@ -18,6 +18,7 @@ import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.events.node.machine.EventMachine;
 import dev.trimaran.events.node.machine.EventResult;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.IndexConfig;
 import dev.trimaran.simulation.Simulation;
@@ -51,10 +52,12 @@ final class ReaderFixture {
             simulation.world(new NodeId(1)),
             new IndexConfig(5, segmentEvents, 1 << 16, 4, recentBytes, hash),
             seed,
+            TableMemory.standalone(),
             failure -> {
               throw new AssertionError(failure);
             });
-    machine = new EventMachine(() -> new EventState(new SipHash(1, 2), 1000), index);
+    machine =
+        new EventMachine(() -> new EventState(new SipHash(1, 2), 1000), index, index.tables());
     reader = new LogEventReader(index, machine, log, () -> now);
   }
 

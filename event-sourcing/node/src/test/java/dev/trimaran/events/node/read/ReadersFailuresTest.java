@@ -229,6 +229,6 @@ final class ReadersFailuresTest {
     LinkPage links = large.reader.readLinks("$et-type1", 2400, BACKWARDS, 100, 1 << 20);
     assertThat(links.links()).hasSize(100);
     assertThat(links.links().getFirst().target().revision()).isEqualTo(4801);
-    assertThat(large.log.reads).isLessThan(100);
+    assertThat(large.log.reads).as("about one read for each page").isLessThan(300);
   }
 }

@@ -1,6 +1,9 @@
 package dev.trimaran.events.node.simulation;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
@@ -60,6 +63,12 @@ final class DrivenCluster {
   }
 
   private final class Reader implements EventReader {
+
+    @Override
+    public MemoryPool callMemory() {
+      return MemoryAccount.forRoles().pool(Purpose.EVENT_CALLS);
+    }
+
     private final EventReader reader;
 
     Reader(EventReader reader) {

@@ -9,6 +9,7 @@ import dev.trimaran.events.core.index.Candidates;
 import dev.trimaran.events.core.index.EventLocation;
 import dev.trimaran.events.core.index.Hashes;
 import dev.trimaran.events.core.index.Segment;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.Simulation;
@@ -47,20 +48,23 @@ final class EventIndexSimulationTest {
   @Tag("slow")
   void aCrashAtAnyTimeLeavesWhatTheCheckpointSays(long seed) throws IOException {
     Simulation simulation = new Simulation(seed);
-    EventIndex index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    EventIndex index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     index.reset();
-    Checkpoint checkpoint = new Checkpoint(0, index.capture());
+    Checkpoint checkpoint = new Checkpoint(0, index.capture().toBuffer().array());
     for (int life = 0; life < 15; life++) {
       int batches = simulation.randomness().nextInt(60);
       for (int i = 0; i < batches; i++) {
         add(index, 1 + simulation.randomness().nextInt(40));
         simulation.run(Duration.ofNanos(simulation.randomness().nextInt(400_000)));
         if (simulation.randomness().nextInt(10) == 0) {
-          checkpoint = new Checkpoint(index.view().next(), index.capture());
+          checkpoint = new Checkpoint(index.view().next(), index.capture().toBuffer().array());
         }
       }
       simulation.crash(NODE);
-      index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+      index =
+          new EventIndex(
+              simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
       assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isTrue();
       assertThat(index.view().next()).isEqualTo(checkpoint.events());
       verify(index.view());
@@ -74,7 +78,8 @@ final class EventIndexSimulationTest {
   @Test
   void readersSeeWhatWasPublishedWhileSegmentsAreSealed() throws IOException {
     Simulation simulation = new Simulation(3);
-    EventIndex index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    EventIndex index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     add(index, 1050);
     IndexView before = index.view();
     verify(before);
@@ -83,7 +88,7 @@ final class EventIndexSimulationTest {
     verify(index.view());
     assertThat(simulation.disk(NODE).paths()).hasSize(10);
     assertThat(index.view().segments()).hasSize(11);
-    index.recorded(SampleEvents.entry(1050), new byte[0], List.of(SampleEvents.at(1050)));
+    index.recorded(SampleEvents.entry(1050), 0, SampleEvents.at(1050));
     assertThat(index.view().next()).as("not published yet").isEqualTo(1050);
   }
 
@@ -91,10 +96,11 @@ final class EventIndexSimulationTest {
   @ValueSource(strings = {"missing", "torn", "empty", "footer", "directory", "another's"})
   void anIndexThatIsNotSoundIsMadeAgain(String damage) throws IOException {
     Simulation simulation = new Simulation(9);
-    EventIndex index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    EventIndex index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     add(index, 550);
     simulation.run(Duration.ofSeconds(1));
-    Checkpoint checkpoint = new Checkpoint(550, index.capture());
+    Checkpoint checkpoint = new Checkpoint(550, index.capture().toBuffer().array());
     simulation.crash(NODE);
     String path = "index/00000000000000000200.idx";
     long size = simulation.disk(NODE).size(path);
@@ -109,15 +115,17 @@ final class EventIndexSimulationTest {
       default -> config = new IndexConfig(6, SEGMENT, 4096, 3, 0, Hashes::stream);
     }
     simulation.run(Duration.ofSeconds(1));
-    index = new EventIndex(simulation.world(NODE), config, 7, failures::add);
+    index =
+        new EventIndex(simulation.world(NODE), config, 7, TableMemory.standalone(), failures::add);
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isFalse();
     assertThat(index.view().next()).isZero();
     add(index, 700);
     simulation.run(Duration.ofSeconds(1));
     verify(index.view());
-    checkpoint = new Checkpoint(700, index.capture());
+    checkpoint = new Checkpoint(700, index.capture().toBuffer().array());
     simulation.crash(NODE);
-    index = new EventIndex(simulation.world(NODE), config, 7, failures::add);
+    index =
+        new EventIndex(simulation.world(NODE), config, 7, TableMemory.standalone(), failures::add);
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isTrue();
     verify(index.view());
   }
@@ -125,7 +133,8 @@ final class EventIndexSimulationTest {
   @Test
   void aBlockThatRottedIsNeverAnswered() throws IOException {
     Simulation simulation = new Simulation(9);
-    EventIndex index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    EventIndex index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     add(index, 550);
     simulation.run(Duration.ofSeconds(1));
     String path = "index/00000000000000000200.idx";
@@ -135,10 +144,11 @@ final class EventIndexSimulationTest {
         .isInstanceOf(DamagedFileException.class)
         .hasMessageContaining(path)
         .hasMessageContaining("restart");
-    Checkpoint checkpoint = new Checkpoint(550, index.capture());
+    Checkpoint checkpoint = new Checkpoint(550, index.capture().toBuffer().array());
     simulation.run(Duration.ofSeconds(1));
     simulation.crash(NODE);
-    index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isFalse();
   }
 
@@ -146,7 +156,8 @@ final class EventIndexSimulationTest {
   @Test
   void aDamagedFileWhoseRemovalCannotBeForcedStopsTheNode() {
     Simulation simulation = new Simulation(9);
-    EventIndex index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    EventIndex index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     add(index, 550);
     simulation.run(Duration.ofSeconds(1));
     simulation.disk(NODE).flipBit("index/00000000000000000200.idx", 40, 1);
@@ -162,13 +173,15 @@ final class EventIndexSimulationTest {
   void withoutRoomItWaitsInMemory(int room) throws IOException {
     Simulation simulation = new Simulation(9);
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withCapacity(room));
-    EventIndex index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    EventIndex index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     add(index, 350);
     simulation.run(Duration.ofMinutes(1));
     verify(index.view());
-    Checkpoint checkpoint = new Checkpoint(350, index.capture());
+    Checkpoint checkpoint = new Checkpoint(350, index.capture().toBuffer().array());
     simulation.crash(NODE);
-    index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isTrue();
     simulation.run(Duration.ofMinutes(1));
     verify(index.view());
@@ -185,7 +198,8 @@ final class EventIndexSimulationTest {
   void aFailedForceStopsTheNode() {
     Simulation simulation = new Simulation(9);
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withFailures(0, 1));
-    EventIndex index = new EventIndex(simulation.world(NODE), CONFIG, 7, failures::add);
+    EventIndex index =
+        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
     add(index, 350);
     simulation.run(Duration.ofSeconds(1));
     assertThat(failures).hasSize(1);
@@ -196,10 +210,8 @@ final class EventIndexSimulationTest {
     long first = index.view().next();
     long end = first + count + (first + count) % 2; // whole entries
     for (long position = first; position < end; position += 2) {
-      index.recorded(
-          SampleEvents.entry(position),
-          new byte[0],
-          List.of(SampleEvents.at(position), SampleEvents.at(position + 1)));
+      index.recorded(SampleEvents.entry(position), 0, SampleEvents.at(position));
+      index.recorded(SampleEvents.entry(position), 1, SampleEvents.at(position + 1));
     }
     index.publish();
   }

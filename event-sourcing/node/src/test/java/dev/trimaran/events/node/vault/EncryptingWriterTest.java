@@ -3,6 +3,8 @@ package dev.trimaran.events.node.vault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
@@ -43,7 +45,8 @@ class EncryptingWriterTest {
             subject -> {
               asked.add(subject);
               return new DataKey(new KeyId(1, asked.size()), AesGcm.key(AesGcm.random(32)));
-            });
+            },
+            MemoryAccount.forRoles().pool(Purpose.EVENT_CALLS));
     List<ProposedEvent> events =
         IntStream.range(0, 10).mapToObj(EncryptingWriterTest::event).toList();
     var first = new StreamAppend("a", ExpectedRevision.ANY, events);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.node.LiveFiles;
 import dev.trimaran.events.node.NodeOnFiles;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftGroups;
@@ -56,7 +57,14 @@ class VaultOnFilesTest {
         new NodeLimits(4096, 1000, 1000, 5000, 5000, 4096, timeout, Duration.ofMillis(200));
     RaftNodeConfig config = RaftNodeConfig.of(id, 9, Set.of(ONE, TWO)).withLimits(limits);
     return new Running(
-        real, groups, Vault.start(groups, config, MasterKeys.parse(List.of(masterKeys)), () -> ""));
+        real,
+        groups,
+        Vault.start(
+            groups,
+            config,
+            MasterKeys.parse(List.of(masterKeys)),
+            () -> "",
+            TableMemory.standalone()));
   }
 
   private boolean isOnDisk(WrappedKey key) throws IOException {
@@ -105,7 +113,7 @@ class VaultOnFilesTest {
     try (Running first = start(ONE, timeout, OLD);
         Running second = start(TWO, timeout, OLD)) {
       anna = first.vault().keyFor("anna");
-      before = second.vault().export().getFirst().getValue();
+      before = second.vault().export().iterator().next().getValue();
       assertThat(isOnDisk(before)).isTrue();
     }
     // The first is alone for longer than a request waits.

@@ -100,11 +100,6 @@ final class BatchEncoder {
     return bytes.length;
   }
 
-  /** Returns a copy of the encoded bytes. */
-  ByteBuffer copyBytes() {
-    return ByteBuffer.wrap(Arrays.copyOf(bytes, buffer.position()));
-  }
-
   /** Finishes the batch and returns its CRC. */
   int finish() {
     int end = batchStart + Layout.aligned(batchBytes()) - external.length;

@@ -104,21 +104,69 @@ final class FrameCursor {
     int kind = buffer.get(at + Layout.FRAME_ENTRY_KIND_OFFSET);
     long index = buffer.getLong(at + Layout.FRAME_INDEX_OFFSET);
     long term = buffer.getLong(at + Layout.FRAME_TERM_OFFSET);
+    beginChecksum(at);
+    byte[] data = data(at);
+    crc.update(data);
+    if ((int) crc.getValue() != stored) {
+      throw checksumError();
+    }
+    if (kind < 0 || kind >= KINDS.length) {
+      throw damagedFileError("entry " + index + " has the unknown kind " + kind);
+    }
+    return new Entry(index, term, KINDS[kind], data);
+  }
+
+  private void beginChecksum(int at) {
     crc.reset();
     crc.update(buffer.array(), at, Layout.FRAME_CRC_OFFSET);
     crc.update(
         buffer.array(),
         at + Layout.FRAME_INDEX_OFFSET,
         Layout.FRAME_HEADER_BYTES - Layout.FRAME_INDEX_OFFSET);
-    byte[] data = data(at);
-    crc.update(data);
-    if ((int) crc.getValue() != stored) {
-      throw damagedFileError("the checksum of entry " + index + " does not match");
+  }
+
+  long salt() {
+    return salt;
+  }
+
+  /** Verifies the current entry in blocks of the buffer's size, and returns their checksums. */
+  int[] blockChecksums(ByteBuffer block) throws IOException {
+    int at = ensureBuffered(Layout.FRAME_HEADER_BYTES);
+    beginChecksum(at);
+    int[] checksums = new int[Math.ceilDiv(dataBytes(), block.capacity())];
+    for (int number = 0; number < checksums.length; number++) {
+      checksums[number] = readBlock(number, block);
+      crc.update(block.array(), 0, block.limit());
     }
-    if (kind < 0 || kind >= KINDS.length) {
-      throw damagedFileError("entry " + index + " has the unknown kind " + kind);
+    if ((int) crc.getValue() != buffer.getInt(at + Layout.FRAME_CRC_OFFSET)) {
+      throw checksumError();
     }
-    return new Entry(index, term, KINDS[kind], data);
+    return checksums;
+  }
+
+  void readVerified(int number, ByteBuffer block, int checksum) throws IOException {
+    if (readBlock(number, block) != checksum) {
+      throw checksumError();
+    }
+  }
+
+  private DamagedFileException checksumError() throws IOException {
+    long index =
+        buffer.getLong(ensureBuffered(Layout.FRAME_HEADER_BYTES) + Layout.FRAME_INDEX_OFFSET);
+    return damagedFileError("the checksum of entry " + index + " does not match");
+  }
+
+  /** Reads a block of the current entry's data, and returns its checksum. */
+  private int readBlock(int number, ByteBuffer block) throws IOException {
+    int offset = number * block.capacity();
+    block.clear().limit(Math.min(block.capacity(), dataBytes() - offset));
+    read(position + Layout.FRAME_HEADER_BYTES + offset, block);
+    if (block.hasRemaining()) {
+      throw damagedFileError("the file ends within an entry");
+    }
+    var checksum = new CRC32C();
+    checksum.update(block.flip());
+    return (int) checksum.getValue();
   }
 
   private byte[] data(int at) throws IOException {

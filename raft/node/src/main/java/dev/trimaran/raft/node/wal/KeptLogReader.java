@@ -11,6 +11,7 @@ import java.io.InterruptedIOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class KeptLogReader {
    */
   private static final int SINGLE_ENTRY_BYTES = 20 << 10;
 
-  private static final int BUFFER_BYTES = 64 << 10;
+  static final int BUFFER_BYTES = 64 << 10;
   private static final int MAX_POOLED_BUFFERS = 16;
 
   /**
@@ -72,21 +73,44 @@ public final class KeptLogReader {
    * @throws IOException if the disk fails or the reader is closed
    */
   public List<Entry> read(long from, long last, int maxEntries, int maxBytes) throws IOException {
+    return read(from, last, maxEntries, maxBytes, Integer.MAX_VALUE);
+  }
+
+  /** Reads entries, but stops before any entry that is larger than {@code maxEntryBytes}. */
+  public List<Entry> read(long from, long last, int maxEntries, int maxBytes, int maxEntryBytes)
+      throws IOException {
     Checks.argument(from > 0 && last >= from, "the range must not be empty");
     Checks.argument(maxEntries > 0, "maxEntries must be positive");
-    Page page = new Page(last, maxEntries, maxBytes);
+    Page page = new Page(last, maxEntries, maxBytes, maxEntryBytes);
     try (ReadState reading = new ReadState(maxEntries == 1 ? SINGLE_ENTRY_BYTES : BUFFER_BYTES)) {
       for (long index = from; index <= last && !page.isFull(); index = from + page.count()) {
-        KeptLog.Location location = log.locate(index);
-        if (location == null) {
-          throw new DamagedFileException(
-                  Layout.DIRECTORY, 0, "entry " + index + " is in no segment", FrameCursor.REMEDY)
-              .on(disk);
-        }
-        read(reading, location, index, page);
+        read(reading, locate(index), index, page);
       }
     }
     return page.entries;
+  }
+
+  private KeptLog.Location locate(long index) throws IOException {
+    KeptLog.Location location = log.locate(index);
+    if (location == null) {
+      throw new DamagedFileException(
+              Layout.DIRECTORY, 0, "entry " + index + " is in no segment", FrameCursor.REMEDY)
+          .on(disk);
+    }
+    return location;
+  }
+
+  /** Opens the command that follows an entry's header, without loading it. */
+  public LargeCommand open(long index, int headerBytes) throws IOException {
+    var reading = new ReadState(SINGLE_ENTRY_BYTES);
+    try {
+      // No entry fits into this page, so the cursor stops at the first entry.
+      read(reading, locate(index), index, new Page(index, 1, 0, -1));
+      return new LargeCommand(Objects.requireNonNull(reading.cursor), reading, headerBytes);
+    } catch (IOException | RuntimeException e) {
+      reading.close();
+      throw e;
+    }
   }
 
   /**
@@ -95,7 +119,7 @@ public final class KeptLogReader {
    */
   List<Entry> readSealed(long number, long from, long last, int maxEntries, int maxBytes)
       throws IOException {
-    Page page = new Page(last, maxEntries, maxBytes);
+    Page page = new Page(last, maxEntries, maxBytes, Integer.MAX_VALUE);
     KeptLog.Location segment = new KeptLog.Location(number, last, 0, null);
     try (ReadState reading = new ReadState(BUFFER_BYTES)) {
       for (long index = from; index <= last && !page.isFull(); index = from + page.count()) {
@@ -146,10 +170,12 @@ public final class KeptLogReader {
     private final long last;
     private final int maxEntries;
     private final long maxBytes;
+    private final int maxEntryBytes;
     private long bytes;
     private boolean full;
 
-    Page(long last, int maxEntries, long maxBytes) {
+    Page(long last, int maxEntries, long maxBytes, int maxEntryBytes) {
+      this.maxEntryBytes = maxEntryBytes;
       this.last = last;
       this.maxEntries = maxEntries;
       this.maxBytes = maxBytes;
@@ -164,10 +190,11 @@ public final class KeptLogReader {
     }
 
     /**
-     * Returns whether an entry of this size can be added to the result. The first entry always can.
+     * Returns whether an entry of this size can be added to the result. The first entry may exceed
+     * {@code maxBytes}.
      */
     boolean hasRoom(int size) {
-      full = !entries.isEmpty() && bytes + size > maxBytes;
+      full = size > maxEntryBytes || (!entries.isEmpty() && bytes + size > maxBytes);
       return !full;
     }
 
@@ -178,7 +205,7 @@ public final class KeptLogReader {
   }
 
   /** The state of one read: its buffer and its open segment. */
-  private final class ReadState implements AutoCloseable {
+  private final class ReadState implements LargeCommand.OpenFile {
     private final byte[] buffer;
     private final int readAheadBytes;
     private SegmentFiles.@Nullable CachedSegment segment;
@@ -242,6 +269,12 @@ public final class KeptLogReader {
       }
       segment = null;
       cursor = null;
+    }
+
+    @Override
+    public IOException onDamage(DamagedFileException damage) {
+      onDamage.accept(Objects.requireNonNull(segment).number());
+      return damage.on(disk);
     }
 
     @Override

@@ -16,10 +16,13 @@ import java.util.List;
  */
 final class SegmentBuilder {
 
+  /** An entry that is larger than this gets a batch of its own, and is not copied. */
+  private static final int MAX_BATCH_BYTES = 256 << 10;
+
   private final SegmentHeader header;
   private final HardState state;
   private final int batchBytes;
-  private final BatchEncoder encoder = new BatchEncoder();
+  private BatchEncoder encoder = new BatchEncoder();
   private final IndexSampler indexSampler = new IndexSampler();
   private final List<EntryPosition> positions = new ArrayList<>();
   private long position;
@@ -32,7 +35,7 @@ final class SegmentBuilder {
   SegmentBuilder(SegmentHeader header, HardState state, int batchBytes) {
     this.header = header;
     this.state = state;
-    this.batchBytes = batchBytes;
+    this.batchBytes = Math.min(batchBytes, MAX_BATCH_BYTES);
     this.sequence = header.firstSequence();
     this.lastCrc = header.previousCrc();
     encoder.clear();
@@ -54,17 +57,26 @@ final class SegmentBuilder {
     return !empty && encoder.batchBytes() + BatchEncoder.frameBytes(entry) > batchBytes;
   }
 
+  /** Returns whether {@link #take} has entries, or the header of the segment, to return. */
+  boolean hasOpenFrames() {
+    return !empty || position == 0;
+  }
+
   void add(Entry entry) {
     indexSampler.record(entry.index(), position + encoder.encodedBytes());
-    encoder.entry(entry);
+    if (entry.data().length > MAX_BATCH_BYTES) {
+      encoder.externalEntry(entry);
+    } else {
+      encoder.entry(entry);
+    }
     first = first == 0 ? entry.index() : first;
     last = entry.index();
     empty = false;
   }
 
   /** Finishes the current batch and returns its bytes. */
-  ByteBuffer take() {
-    ByteBuffer bytes = end();
+  List<ByteBuffer> take() {
+    List<ByteBuffer> bytes = end();
     begin();
     return bytes;
   }
@@ -82,7 +94,7 @@ final class SegmentBuilder {
     byte[] hints = new byte[pairs.flip().remaining()];
     pairs.get(hints);
     encoder.index(last, hints);
-    return end();
+    return end().getFirst();
   }
 
   /**
@@ -104,13 +116,13 @@ final class SegmentBuilder {
     empty = true;
   }
 
-  private ByteBuffer end() {
+  private List<ByteBuffer> end() {
     lastCrc = encoder.finish();
     sequence++;
-    ByteBuffer bytes = encoder.copyBytes();
-    position += bytes.remaining();
+    position += encoder.encodedBytes();
+    List<ByteBuffer> bytes = encoder.takeParts();
     positions.addAll(indexSampler.take(position));
-    encoder.clear();
+    encoder = new BatchEncoder(); // The parts refer to the array of the old encoder.
     return bytes;
   }
 }

@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,12 @@ final class SegmentReplacement {
    */
   private static final int MAX_PENDING_WRITES = 2;
 
+  /** The size of the pending writes above which even a non-blocking rewrite pauses. */
+  private static final long MAX_PENDING_BYTES = 4 << 20;
+
+  /** The pause has a maximum, because a simulated disk makes no progress while its caller waits. */
+  private static final long MAX_PAUSE_MILLIS = 1000;
+
   private final SegmentRewriter.Context context;
   private final Disk disk;
   private final SegmentFiles files;
@@ -55,6 +64,7 @@ final class SegmentReplacement {
   private final CompletableFuture<Long> done = new CompletableFuture<>();
   private volatile @Nullable IOException writeFailure;
   private boolean changed;
+  private final AtomicLong pendingBytes = new AtomicLong();
 
   private SegmentReplacement(
       SegmentRewriter.Context context,
@@ -114,6 +124,9 @@ final class SegmentReplacement {
       write(builder.take());
     }
     builder.add(entry);
+    if (entry.data().length > MAX_PENDING_BYTES) {
+      write(builder.take()); // Free it before the next entry is read.
+    }
   }
 
   /**
@@ -129,13 +142,14 @@ final class SegmentReplacement {
     }
     boolean submitted = false;
     try {
-      ByteBuffer last = builder.take();
-      write(last);
+      if (builder.hasOpenFrames()) {
+        write(builder.take());
+      }
       ByteBuffer end = builder.seal();
       SegmentSeal sealed = builder.summary(end);
       ByteBuffer positions =
           new IndexFile(disk, context.identity()).encode(sealed, builder.index());
-      write(end);
+      write(List.of(end));
       DiskFile index = disk.open(indexTemporary, Disk.IoQueue.BULK);
       index.write(0, positions, failure -> onWritten(index, failure));
       submitted = true;
@@ -153,7 +167,18 @@ final class SegmentReplacement {
     done.completeExceptionally(new IOException("the rewrite of " + path + " was abandoned"));
   }
 
-  private void write(ByteBuffer bytes) throws IOException {
+  private void write(List<ByteBuffer> parts) throws IOException {
+    long offset = builder.position() - parts.stream().mapToLong(ByteBuffer::remaining).sum();
+    for (ByteBuffer part : parts) {
+      int length = part.remaining();
+      if (length > 0) {
+        write(offset, part);
+      }
+      offset += length;
+    }
+  }
+
+  private void write(long offset, ByteBuffer bytes) throws IOException {
     if (writeFailure == null && disk.usableBytes() < bytes.remaining()) {
       writeFailure = new DiskFullException(temporary);
     }
@@ -161,16 +186,22 @@ final class SegmentReplacement {
       throw rewriteFailure(writeFailure);
     }
     CompletableFuture<?> write = new CompletableFuture<>();
+    int length = bytes.remaining();
+    pendingBytes.addAndGet(length);
     segment.write(
-        builder.position() - bytes.remaining(),
+        offset,
         bytes,
         failure -> {
           writeFailure = writeFailure == null ? stopUnlessDiskFull(failure) : writeFailure;
+          pendingBytes.addAndGet(-length);
           write.complete(null);
         });
     writes.add(write);
     while (blocking && writes.size() > MAX_PENDING_WRITES) {
       writes.remove().join();
+    }
+    if (pendingBytes.get() > MAX_PENDING_BYTES) {
+      write.copy().completeOnTimeout(null, MAX_PAUSE_MILLIS, TimeUnit.MILLISECONDS).join();
     }
   }
 

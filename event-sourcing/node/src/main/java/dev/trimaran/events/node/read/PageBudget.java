@@ -1,0 +1,77 @@
+package dev.trimaran.events.node.read;
+
+import dev.trimaran.events.node.model.ReadMeter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The room that is left in a page. An event is decoded only if it fits. */
+final class PageBudget {
+
+  private static final int MIN_OVERHEAD_BYTES = 128 << 10;
+
+  /** The room for data and metadata. */
+  private long payloadBytes;
+
+  /** The room for names, tags and objects. */
+  private long overheadBytes;
+
+  /** Whether the next event fits whatever its size, because the page must not be empty. */
+  private boolean needsEvent = true;
+
+  /**
+   * Fetches the items with the indexes {@code from} to {@code to}, exclusive, until one does not
+   * fit.
+   */
+  interface Batches<T extends @Nullable Object> {
+    List<T> fetch(int from, int to, PageBudget budget) throws IOException;
+  }
+
+  PageBudget(int maxBytes) {
+    payloadBytes = maxBytes;
+    overheadBytes = Math.max(maxBytes, MIN_OVERHEAD_BYTES);
+  }
+
+  long payloadBytes() {
+    return payloadBytes;
+  }
+
+  boolean fits(long payload, long overhead) {
+    return needsEvent || (payload <= payloadBytes && overhead <= overheadBytes);
+  }
+
+  void take(long payload, long overhead) {
+    needsEvent = false;
+    payloadBytes -= payload;
+    overheadBytes -= overhead;
+  }
+
+  /**
+   * Fetches as many of {@code count} items as fit, last item first. The log can only be read
+   * forwards, so a batch that does not fit is discarded, and its second half is tried instead.
+   */
+  <T extends @Nullable Object> List<T> backwards(int count, int batchSize, Batches<T> batches)
+      throws IOException {
+    List<T> found = new ArrayList<>();
+    int step = batchSize;
+    while (found.size() < count && step > 0) {
+      int to = count - found.size();
+      int size = Math.min(to, step);
+      long payloadBefore = payloadBytes;
+      long overheadBefore = overheadBytes;
+      long meterBefore = ReadMeter.usedBytes();
+      needsEvent = found.isEmpty() && size == 1;
+      List<T> batch = batches.fetch(to - size, to, this);
+      if (batch.size() == size) {
+        found.addAll(batch.reversed());
+      } else {
+        payloadBytes = payloadBefore;
+        overheadBytes = overheadBefore;
+        ReadMeter.release(ReadMeter.usedBytes() - meterBefore);
+        step = size / 2;
+      }
+    }
+    return found;
+  }
+}

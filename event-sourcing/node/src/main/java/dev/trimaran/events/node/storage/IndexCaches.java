@@ -1,0 +1,62 @@
+package dev.trimaran.events.node.storage;
+
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.events.node.memory.CacheShare;
+import dev.trimaran.events.node.memory.LruCache;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The caches of the index and its readers. Recent commands get 9/16 of their memory, index blocks
+ * 4/16, and each of the readers' three caches 1/16. This class is thread-safe.
+ */
+public final class IndexCaches {
+
+  private static final long MAX_READER_CACHE_BYTES = 2 << 20;
+
+  record BlockKey(long first, int offset) {}
+
+  private final MemoryAccount account;
+  private final RecentCommands recent;
+
+  /**
+   * Index files are deliberately not memory-mapped. An I/O error then causes an exception, whereas
+   * with a mapped file it could crash the process.
+   */
+  private final LruCache<BlockKey, ByteBuffer> blocks;
+
+  private final List<LruCache<?, ?>> all = new CopyOnWriteArrayList<>();
+
+  IndexCaches(MemoryAccount account, IndexConfig config) {
+    this.account = account;
+    this.recent = new RecentCommands(new CacheShare(account, 9, config.recentBytes()));
+    this.blocks = new LruCache<>(new CacheShare(account, 4, config.cacheBytes()));
+    all.add(blocks);
+  }
+
+  RecentCommands recent() {
+    return recent;
+  }
+
+  LruCache<BlockKey, ByteBuffer> blocks() {
+    return blocks;
+  }
+
+  public <K, V> LruCache<K, V> newReaderCache() {
+    var cache = new LruCache<K, V>(new CacheShare(account, 1, MAX_READER_CACHE_BYTES));
+    all.add(cache);
+    return cache;
+  }
+
+  /** Shrinks the caches to what the node's other work leaves them. */
+  void trim() {
+    recent.trim();
+    all.forEach(LruCache::trim);
+  }
+
+  void close() {
+    recent.close();
+    all.forEach(LruCache::close);
+  }
+}

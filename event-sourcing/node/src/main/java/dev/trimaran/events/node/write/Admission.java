@@ -1,0 +1,113 @@
+package dev.trimaran.events.node.write;
+
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.EventQuery;
+import dev.trimaran.events.core.model.Growth;
+import dev.trimaran.events.core.model.ProposedEvent;
+import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.core.model.TextSizes;
+import dev.trimaran.events.core.state.GrowthEstimate;
+import dev.trimaran.events.node.memory.TableMemory;
+import dev.trimaran.events.node.model.ReadMeter;
+import dev.trimaran.events.node.model.StoreFullException;
+import dev.trimaran.raft.node.RaftException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether there is memory for a command, before it is proposed. */
+public final class Admission {
+
+  // The objects that the state machine creates while it applies a command, without their strings.
+  private static final int APPLIED_WRITE_BYTES = 280;
+  private static final int APPLIED_EVENT_BYTES = 80;
+  private static final int APPLIED_TAG_BYTES = 16;
+
+  private final TableMemory tables;
+  private final Function<EventCommand, Growth> estimate;
+
+  public Admission(TableMemory tables, Function<EventCommand, Growth> estimate) {
+    this.tables = tables;
+    this.estimate = estimate;
+  }
+
+  MemoryPool callMemory() {
+    return tables.account().pool(Purpose.EVENT_CALLS);
+  }
+
+  /** Calls {@code propose} if the command fits. The thread must have a {@link ReadMeter}. */
+  CompletableFuture<CommandResult> admit(
+      EventCommand command, Supplier<CompletableFuture<CommandResult>> propose) {
+    ReadMeter.reserve(applyBytes(command));
+    TableMemory.Grant grant;
+    try {
+      grant = grant(command);
+    } catch (StoreFullException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    try {
+      return propose
+          .get()
+          .whenComplete((result, failure) -> grant.finish(mayHaveGrown(result, failure)));
+    } catch (RuntimeException e) {
+      grant.finish(false);
+      throw e;
+    }
+  }
+
+  private TableMemory.Grant grant(EventCommand command) {
+    TableMemory.Grant grant = tables.tryAdmit(GrowthEstimate.upperBound(command));
+    return grant != null ? grant : tables.admit(estimate.apply(command), isEssential(command));
+  }
+
+  private static boolean isEssential(EventCommand command) {
+    return command instanceof EventCommand.Tombstone
+        || GrowthEstimate.writes(command).stream()
+            .allMatch(write -> write.events().isEmpty() || StreamNames.isSystem(write.stream()));
+  }
+
+  private static boolean mayHaveGrown(@Nullable CommandResult result, @Nullable Throwable failure) {
+    if (failure == null) {
+      return result instanceof CommandResult.Written written && !written.repeated();
+    }
+    return !(failure.getCause() instanceof RaftException raft && raft.definite());
+  }
+
+  private static long applyBytes(EventCommand command) {
+    long bytes = 0;
+    for (StreamAppend write : GrowthEstimate.writes(command)) {
+      bytes += APPLIED_WRITE_BYTES + TextSizes.of(write.stream());
+      String type = "";
+      for (ProposedEvent event : write.events()) {
+        bytes +=
+            APPLIED_EVENT_BYTES
+                + (event.type().equals(type) ? 0 : TextSizes.of(event.type()))
+                + textBytes(event.tags());
+        type = event.type();
+        if (StreamNames.isMetadata(write.stream())) {
+          bytes += 3L * event.data().length + event.metadata().length; // also decoded as a string
+        }
+      }
+    }
+    if (command instanceof EventCommand.Append append && append.condition() != null) {
+      for (EventQuery.Item item : append.condition().none().items()) {
+        bytes += textBytes(item.types()) + textBytes(item.tags());
+      }
+    }
+    return bytes;
+  }
+
+  private static long textBytes(List<String> texts) {
+    long bytes = 0;
+    for (String text : texts) {
+      bytes += APPLIED_TAG_BYTES + TextSizes.of(text);
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,248 @@
+package dev.trimaran.events.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPlan;
+import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.ContentType;
+import dev.trimaran.events.core.model.Direction;
+import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.EventId;
+import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ImportedEvent;
+import dev.trimaran.events.core.model.ProposedEvent;
+import dev.trimaran.events.core.model.ScavengePoint;
+import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.node.cluster.MemberDiscovery;
+import dev.trimaran.events.node.cluster.NodeAddress;
+import dev.trimaran.events.node.model.StoreFullException;
+import dev.trimaran.events.node.vault.EncryptingWriter;
+import dev.trimaran.events.node.vault.MasterKeys;
+import dev.trimaran.events.node.vault.Vault;
+import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.testsupport.Await;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An event store whose tables have reached their memory limit. */
+@Tag("slow")
+class FullTablesTest {
+
+  private static final int SHARE = 512 << 10;
+  private static final byte[] DATA = "{}".getBytes(UTF_8);
+
+  private static final NodeId ONE = new NodeId(1);
+
+  @TempDir private Path directory;
+  private long ids;
+
+  private ProposedEvent event(String type, byte[] data, String... tags) {
+    return new ProposedEvent(
+        new EventId(1, ++ids), type, ContentType.JSON, data, new byte[0], List.of(tags));
+  }
+
+  private static EventCommand append(String stream, ProposedEvent... events) {
+    return new EventCommand.Append(
+        0, List.of(new StreamAppend(stream, ExpectedRevision.ANY, List.of(events))), null);
+  }
+
+  private static void write(EventNode node, EventCommand command) {
+    assertThat(node.writer().write(command).join()).isInstanceOf(CommandResult.Written.class);
+  }
+
+  private NodeOnFiles start(long share) throws IOException {
+    NodeOnFiles running = start(ONE, NodeOnFiles.addresses(ONE), share);
+    running.node().raft().readIndex().join();
+    return running;
+  }
+
+  private NodeOnFiles start(NodeId id, Map<NodeId, InetSocketAddress> members, long share)
+      throws IOException {
+    var account = new MemoryAccount(new MemoryPlan(64 << 20, 0, 0, share, 8 << 20, 8 << 20));
+    var config = EventNodeConfig.of(RaftNodeConfig.of(id, 9, members.keySet()));
+    return NodeOnFiles.start(directory.resolve("n" + id), config, members, account);
+  }
+
+  private EventCommand newStreams(String prefix, int count) {
+    return new EventCommand.Append(
+        0,
+        IntStream.range(0, count)
+            .mapToObj(unused ->
+                new StreamAppend(prefix + ids, ExpectedRevision.ANY, List.of(event("t", DATA))))
+            .toList(),
+        null);
+  }
+
+  /** Fills the room or the reserve that streams with this prefix may use, to the last stream. */
+  private void fill(EventNode node, String prefix) {
+    for (int count = 1 << 13; count > 0; count /= 2) {
+      node.writer().write(newStreams(prefix, count)).exceptionally(failure -> null).join();
+    }
+    assertFull(node, newStreams(prefix, 1));
+  }
+
+  private static void assertFull(EventNode node, EventCommand command) {
+    assertThatThrownBy(node.writer().write(command)::join)
+        .hasCauseInstanceOf(StoreFullException.class)
+        .hasMessageContainingAll("event_data", "larger heap");
+  }
+
+  @Test
+  void rejectsEveryKindOfGrowthAndNothingElse() throws IOException {
+    try (NodeOnFiles running = start(SHARE)) {
+      EventNode node = running.node();
+      EventCommand tagged = append("a", event("t", DATA, "k:1"));
+      write(node, tagged);
+      write(node, append("b", event("t", DATA)));
+      fill(node, "s-");
+      long next = node.reader().nextPosition();
+
+      assertFull(node, append("a", event("new", DATA)));
+      assertFull(node, append("a", event("t", DATA, "k:2")));
+      assertFull(node, append("$$absent", event("$metadata", DATA)));
+      assertFull(
+          node, new EventCommand.Tombstone(0, "absent", ExpectedRevision.ANY, new EventId(2, 1)));
+      assertFull(
+          node,
+          new EventCommand.Import(0, List.of(new ImportedEvent("absent", 3, 0, event("t", DATA)))));
+      assertFull(
+          node,
+          append(
+              "a", event("$" + "x".repeat(60_000), DATA), event("$" + "y".repeat(60_000), DATA)));
+      assertThat(node.reader().nextPosition()).isEqualTo(next);
+
+      write(node, append("a", event("t", DATA)));
+      write(node, append(ScavengePoint.STREAM, event(ScavengePoint.BEGIN, DATA)));
+      write(node, append("$checkpoint", event("$saved", DATA)));
+      write(node, tagged); // a retry
+      assertThat(node.reader().readStream("a", 0, Direction.FORWARDS, 9, 99).events()).hasSize(2);
+    }
+  }
+
+  @Test
+  void systemStreamsLeaveAReserveForDeletions() throws IOException {
+    try (NodeOnFiles running = start(SHARE)) {
+      EventNode node = running.node();
+      write(node, append("a", event("t", DATA)));
+      write(node, append("b", event("t", DATA)));
+      fill(node, "s-");
+      fill(node, "$s-");
+
+      write(node, append("$$a", event("$metadata", "{\"$tb\":1}".getBytes(UTF_8))));
+      write(node, new EventCommand.Tombstone(0, "b", ExpectedRevision.ANY, new EventId(2, 1)));
+    }
+  }
+
+  @Test
+  void concurrentAppendsStayWithinTheLimit() throws IOException {
+    try (NodeOnFiles running = start(SHARE)) {
+      EventNode node = running.node();
+      IntStream.range(0, 200)
+          .mapToObj(
+              unused -> node.writer().write(newStreams("s-", 100)).exceptionally(failure -> null))
+          .toList()
+          .forEach(CompletableFuture::join);
+
+      assertThat(node.heads().streamCount()).isGreaterThan(500);
+      assertThat(node.tables().report().roomBytes()).isGreaterThan(-1000);
+    }
+  }
+
+  @Test
+  void opensWithASmallerShareAndGrowsAgainWithALargerShare() throws IOException {
+    long bytes;
+    try (NodeOnFiles running = start(SHARE)) {
+      write(running.node(), append("a", event("t", DATA, "k:1")));
+      fill(running.node(), "s-");
+      bytes = running.node().tables().tableBytes();
+      running.node().raft().takeSnapshot().join();
+    }
+    try (NodeOnFiles running = start(SHARE / 4)) {
+      assertThat(running.node().tables().tableBytes()).isEqualTo(bytes);
+      assertFull(running.node(), newStreams("s-", 1));
+      write(running.node(), append("a", event("t", DATA)));
+      write(running.node(), append("$$a", event("$metadata", DATA)));
+    }
+    try (NodeOnFiles running = start(2 * SHARE)) {
+      write(running.node(), newStreams("s-", 1000));
+    }
+  }
+
+  @Test
+  void theMemberWithTheSmallestShareSetsTheLimit() throws IOException {
+    NodeId two = new NodeId(2);
+    var members = NodeOnFiles.addresses(ONE, two);
+    var address = new NodeAddress("127.0.0.1", 1);
+    try (NodeOnFiles large = start(ONE, members, 32 << 20);
+        NodeOnFiles small = start(two, members, SHARE)) {
+      var first = new MemberDiscovery(large.node().raft(), address, large.node().tables());
+      var second = new MemberDiscovery(small.node().raft(), address, small.node().tables());
+      try (first;
+          second) {
+        Await.until(
+            "the report has arrived", () -> large.node().tables().maxGrowthBytes() < 4 << 20);
+        Await.until("there is a leader", () -> large.node().raft().view().leader() != null);
+
+        assertThatThrownBy(large.node().writer().write(newStreams("s-", 10_000))::join)
+            .hasMessageContaining("event_data on " + two);
+        write(large.node(), newStreams("s-", 100));
+      }
+    }
+  }
+
+  @Test
+  void rejectsNewKeysButErasesSubjects() throws IOException {
+    try (NodeOnFiles running = start(SHARE);
+        Vault vault =
+            Vault.start(
+                running.groups(),
+                RaftNodeConfig.of(ONE, 9, Set.of(ONE)),
+                MasterKeys.parse(List.of("12".repeat(32))),
+                () -> "",
+                running.node().tables())) {
+      var writer = new EncryptingWriter(running.node().writer(), vault, running.node().reader());
+      writer.write(about("anna")).join();
+      fill(running.node(), "s-");
+
+      assertThatThrownBy(writer.write(about("bert"))::join)
+          .hasCauseInstanceOf(StoreFullException.class);
+      assertThat(writer.write(about("anna")).join()).isInstanceOf(CommandResult.Written.class);
+      assertThat(vault.erase("anna").join()).isTrue();
+      assertThat(vault.erase("bert").join()).isFalse();
+    }
+  }
+
+  private EventCommand about(String subject) {
+    byte[] metadata = ("{\"$subject\":\"" + subject + "\"}").getBytes(UTF_8);
+    return append(
+        "a",
+        new ProposedEvent(new EventId(1, ++ids), "t", ContentType.JSON, DATA, metadata, List.of()));
+  }
+
+  @Test
+  void rejectsMetadataWhoseTreeDoesNotFit() throws IOException {
+    try (NodeOnFiles running = start(SHARE)) {
+      byte[] json = ("{\"a\":[" + "{},".repeat(100_000) + "0]}").getBytes(UTF_8);
+
+      assertThatThrownBy(
+              running.node().writer().write(append("$$a", event("$metadata", json)))::join)
+          .hasCauseInstanceOf(RaftException.class)
+          .hasMessageContaining("event_calls");
+      assertThat(running.node().reader().callMemory().usedBytes()).isZero();
+    }
+  }
+}
