@@ -1,5 +1,6 @@
 package dev.trimaran.server.memory;
 
+import dev.trimaran.server.memory.clients.ClientsBook;
 import dev.trimaran.server.memory.etcd.EtcdBook;
 import dev.trimaran.server.memory.eventdata.EventDataBook;
 import dev.trimaran.server.memory.events.EventsBook;
@@ -19,7 +20,7 @@ final class Books {
     Map<String, RecipeBook> books = new LinkedHashMap<>();
     books.put("redis", new RedisBook(target));
 
-    // redis-clients
+    books.put("redis-clients", new ClientsBook(target));
 
     books.put("etcd", new EtcdBook(target));
 

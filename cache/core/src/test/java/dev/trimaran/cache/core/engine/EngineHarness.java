@@ -37,7 +37,11 @@ final class EngineHarness implements Journal {
   }
 
   User user() {
-    return new User();
+    return new User(new Reply());
+  }
+
+  User user(Reply reply) {
+    return new User(reply);
   }
 
   void pass(long ms) {
@@ -66,9 +70,14 @@ final class EngineHarness implements Journal {
 
   /** One client. */
   final class User implements Outbox {
-    private final Reply reply = new Reply();
-    final Client client = engine.open(this);
+    private final Reply reply;
+    final Client client;
     boolean closed;
+
+    User(Reply reply) {
+      this.reply = reply;
+      client = engine.open(this);
+    }
 
     /** Runs a command of words separated by blanks; what has been written since the last one. */
     String run(String line) {
@@ -79,7 +88,7 @@ final class EngineHarness implements Journal {
     /** What has been written and not heard. */
     String heard() {
       String text =
-          new String(reply.array(), 0, reply.length(), StandardCharsets.UTF_8)
+          new String(reply.copy(0, reply.length()), StandardCharsets.UTF_8)
               .replace("\r\n", " ")
               .strip();
       reply.clear();

@@ -493,6 +493,7 @@ public final class CacheListener {
     if (lookahead.keys().count() + lookahead.members().count() > 1) {
       commands.prefetch(connection, lookahead.keys(), lookahead.members());
     }
+    lookahead.release();
     return requests;
   }
 

@@ -75,21 +75,19 @@ final class ClientFilters {
       throw CommandErrors.SYNTAX;
     }
     boolean skipMe = true;
-    Predicate<Session> selected = unused -> true;
+    // A chain of Predicate.and would overflow the stack for a request with many filters.
+    List<Session> killed = sessions.all();
     for (int i = 2; i < call.count(); i += 2) {
       String value = call.arguments().text(i + 1);
       String option = call.arguments().text(i).toLowerCase(Locale.ROOT);
       if (option.equals("skipme")) {
         skipMe = parseYesNo(value);
       } else {
-        selected = selected.and(filter(call, option, i + 1));
+        killed.removeIf(filter(call, option, i + 1).negate());
       }
     }
-    List<Session> killed = new ArrayList<>();
-    for (Session session : sessions.all()) {
-      if (selected.test(session) && !(skipMe && session.id() == call.session().id())) {
-        killed.add(session);
-      }
+    if (skipMe) {
+      killed.removeIf(session -> session.id() == call.session().id());
     }
     call.reply().integer(killed.size());
     killed.forEach(Session::close);

@@ -14,6 +14,8 @@ import dev.trimaran.cache.core.model.LittleEndian;
  */
 public final class Lookahead {
 
+  private static final byte[] NO_INPUT = new byte[0];
+
   private static final int MAX_REQUESTS = 32;
   private static final int MAX_DIGITS = 6;
   private static final int MAX_KEY_BYTES = 256;
@@ -22,7 +24,7 @@ public final class Lookahead {
 
   private final Arguments keys = new Arguments();
   private final Arguments members = new Arguments();
-  private byte[] array = new byte[0];
+  private byte[] array = NO_INPUT;
   private int at;
   private int end;
   private int kind;
@@ -41,6 +43,13 @@ public final class Lookahead {
    */
   public Arguments members() {
     return members;
+  }
+
+  /** Drops the references to the scanned input, which may be large. */
+  public void release() {
+    array = NO_INPUT;
+    keys.begin(NO_INPUT);
+    members.begin(NO_INPUT);
   }
 
   /**
