@@ -107,7 +107,8 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
     directReads = node.directReads();
     singleFlight =
         new SingleFlight<>(() -> node.inside(database), sharedClient, values, settings.loading());
-    delivery = new EventDelivery<>(keys, values, settings.eventQueue(), database);
+    delivery =
+        new EventDelivery<>(keys, values, settings.eventQueue(), database, node.clientMemory());
     deliveries.add(delivery);
   }
 

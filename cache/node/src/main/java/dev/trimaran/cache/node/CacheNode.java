@@ -1,6 +1,8 @@
 package dev.trimaran.cache.node;
 
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
@@ -69,6 +71,7 @@ public final class CacheNode implements AutoCloseable {
   private final EventLoop loop;
   private final EngineLoop execution;
   private final CacheListener listener;
+  private final MemoryPool clientMemory;
   private final @Nullable DirectReads directReads;
   private final List<InetSocketAddress> addresses = new ArrayList<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -91,6 +94,7 @@ public final class CacheNode implements AutoCloseable {
       @Nullable ClusterSetup setup,
       Encryption encryption)
       throws IOException {
+    clientMemory = heap.account().pool(Purpose.CACHE_CLIENTS);
     Transport transport = Transport.named(config.listeners().transport());
     if (!transport.unavailableReason().isEmpty()) {
       throw new IOException(
@@ -332,6 +336,10 @@ public final class CacheNode implements AutoCloseable {
   /** Opens an in-process client for the given database. */
   Inside inside(int database) {
     return execution.inside(database);
+  }
+
+  MemoryPool clientMemory() {
+    return clientMemory;
   }
 
   /** Returns the path by which an embedded node serves hits on the caller's thread. */

@@ -1,8 +1,10 @@
 package dev.trimaran.cache.node;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.cache.core.notification.KeyChange;
 import dev.trimaran.cache.core.notification.KeyListener;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -24,16 +26,18 @@ final class EventDelivery<K, V> implements KeyListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventDelivery.class);
 
-  /**
-   * The maximum total size of the queued keys and values: an eighth of the heap. At this size the
-   * queue counts as full, regardless of its length.
-   */
+  /** The size at which one queue is full, regardless of its length: an eighth of the heap. */
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+  /** The memory of the objects of a queued change. */
+  private static final long ENTRY_BYTES = 100;
 
   /** An undecoded change, as reported by the event loop. */
   private record RawChange(KeyChange change, byte[] key, byte @Nullable [] value) {
     long bytes() {
-      return key.length + (value == null ? 0L : value.length);
+      return ENTRY_BYTES
+          + ClientBudget.arrayBytes(key.length)
+          + (value == null ? 0 : ClientBudget.arrayBytes(value.length));
     }
   }
 
@@ -52,6 +56,7 @@ final class EventDelivery<K, V> implements KeyListener {
   private final Codec<V> values;
   private final int capacity;
   private final int database;
+  private final MemoryPool pool;
   private final List<Subscriber<K, V>> listeners = new CopyOnWriteArrayList<>();
   private final ArrayDeque<QueueEntry> queue = new ArrayDeque<>();
   private final Object lock = new Object();
@@ -64,7 +69,8 @@ final class EventDelivery<K, V> implements KeyListener {
   private boolean closed;
   private @Nullable Thread thread;
 
-  EventDelivery(Codec<K> keys, Codec<V> values, int capacity, int database) {
+  EventDelivery(Codec<K> keys, Codec<V> values, int capacity, int database, MemoryPool pool) {
+    this.pool = pool;
     Checks.argument(capacity > 0, "the event queue size must be at least 1, not " + capacity);
     this.keys = keys;
     this.values = values;
@@ -95,14 +101,19 @@ final class EventDelivery<K, V> implements KeyListener {
       return;
     }
     synchronized (lock) {
-      if (queue.size() >= capacity || queuedBytes >= MAX_QUEUED_BYTES) {
+      RawChange raw = new RawChange(change, key, value);
+      // The queues of all databases share the memory of clients, and must leave room for requests.
+      long bytes = raw.bytes();
+      boolean isTooLarge =
+          !queue.isEmpty()
+              && (queuedBytes >= MAX_QUEUED_BYTES || pool.usedBytes() > pool.availableBytes());
+      if (closed || queue.size() >= capacity || isTooLarge || !pool.tryReserve(bytes)) {
         lost++;
         return;
       }
       enqueueLostCount();
-      RawChange raw = new RawChange(change, key, value);
       queue.add(new QueueEntry(subscriptions, raw, 0));
-      queuedBytes += raw.bytes();
+      queuedBytes += bytes;
       lock.notify();
     }
   }
@@ -144,6 +155,7 @@ final class EventDelivery<K, V> implements KeyListener {
       QueueEntry next = queue.poll();
       if (next != null && next.raw() instanceof RawChange raw) {
         queuedBytes -= raw.bytes();
+        pool.release(raw.bytes());
       }
       return next;
     }

@@ -3,6 +3,10 @@ package dev.trimaran.cache.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.cache.core.notification.KeyChange;
 import java.time.Duration;
 import java.util.List;
@@ -17,8 +21,10 @@ import org.junit.jupiter.api.Test;
 /** Which listener gets which event, whatever the timing and whatever other listeners do. */
 final class EventDeliveryTest {
 
+  private final MemoryPool pool =
+      MemoryAccount.forRoles(Purpose.CACHE_DATA).pool(Purpose.CACHE_CLIENTS);
   private final EventDelivery<String, String> delivery =
-      new EventDelivery<>(Codec.strings(), Codec.strings(), 20, 0);
+      new EventDelivery<>(Codec.strings(), Codec.strings(), 20, 0, pool);
   private final BlockingQueue<CacheEvent<String, String>> first = new LinkedBlockingQueue<>();
   private final Semaphore proceed = new Semaphore(0);
 
@@ -75,9 +81,10 @@ final class EventDeliveryTest {
   @Test
   void largeValuesFillTheQueueBeforeTheyFillTheHeap() throws InterruptedException {
     byte[] value = new byte[1 << 20];
-    int fitting = (int) Math.ceilDiv(Runtime.getRuntime().maxMemory() / 8, value.length);
+    int fitting =
+        (int) Math.ceilDiv(Runtime.getRuntime().maxMemory() / 8, HeapSizes.ofArray(value.length));
     EventDelivery<String, byte[]> roomy =
-        new EventDelivery<>(Codec.strings(), Codec.bytes(), Integer.MAX_VALUE, 0);
+        new EventDelivery<>(Codec.strings(), Codec.bytes(), Integer.MAX_VALUE, 0, pool);
     BlockingQueue<CacheEvent<String, byte[]>> events = new LinkedBlockingQueue<>();
     roomy.add(event -> {
       events.add(event);

@@ -116,8 +116,11 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
     }
     long total = 0;
     for (Peer peer : peers.all()) {
+      if (!LinkLimits.canReceive(peer, bytes)) {
+        return false;
+      }
       if (isReachable(peer)) {
-        total += bytes + Math.max(0, peer.clients().inFlightBytes() - LinkLimits.WINDOW_BYTES);
+        total += bytes + (peer.clients().isCongested() ? peer.clients().inFlightBytes() : 0);
       }
     }
     return LinkLimits.hasRoom(router.budget, total);

@@ -133,8 +133,8 @@ final class KeyedCommands {
       if (LinkLimits.isCongested(owner)) {
         return false;
       }
-      if (!LinkLimits.hasRoom(
-          router.budget, LinkLimits.bytes(request) + client.client.queuedBytes())) {
+      long bytes = LinkLimits.bytes(request) + client.client.queuedBytes();
+      if (!LinkLimits.hasRoom(router.budget, bytes) || !LinkLimits.canReceive(owner, bytes)) {
         return client.reject(request, ClientMemoryErrors.REQUEST);
       }
       forward(vnode, spec, request, writes);

@@ -9,21 +9,30 @@ import dev.trimaran.cache.core.protocol.reply.ClientBudget;
  */
 final class LinkLimits {
 
-  /** Requests and replies wait while a link has this many unacknowledged bytes. */
-  static final long WINDOW_BYTES = 2 << 20;
+  /** A longer message is sent only if the peer has reported enough free memory. */
+  private static final long MAX_UNCHECKED_BYTES = 1 << 20;
 
-  /** A message is in the link's buffer, which grows by doubling, and then in frames. */
-  private static final long COPIES = 3;
+  /** A message is copied into the link, and a request is also kept to be sent again. */
+  private static final long COPIES = 2;
 
   private LinkLimits() {}
 
   static boolean isCongested(Peer peer) {
-    return !peer.isLost() && peer.clients().inFlightBytes() > WINDOW_BYTES;
+    return !peer.isLost() && peer.clients().isCongested();
   }
 
   /** Returns whether there is memory to write a message of this size to a link. */
   static boolean hasRoom(ClientBudget budget, long bytes) {
     return bytes <= ClientBudget.SMALL_BYTES || budget.hasRoom(COPIES * bytes);
+  }
+
+  /** Returns whether a peer has memory to receive a message of this size. */
+  static boolean canReceive(Peer peer, long bytes) {
+    if (bytes <= MAX_UNCHECKED_BYTES || peer.isSelf() || peer.isLost()) {
+      return true;
+    }
+    peer.need(); // Only a monitored peer renews its report.
+    return bytes <= peer.roomBytes();
   }
 
   /** Returns the memory of a copy of a request. */
@@ -32,6 +41,6 @@ final class LinkLimits {
     for (int i = 0; i < request.count(); i++) {
       sum += request.length(i);
     }
-    return sum;
+    return ClientBudget.arrayBytes(sum);
   }
 }

@@ -250,11 +250,15 @@ final class ProxyClient extends RoutedClient {
   }
 
   private void send(Reply answer, boolean mayHaveWritten) {
-    if (answer.hasOverflowed() || !LinkLimits.hasRoom(router.budget, answer.length())) {
+    if (answer.hasOverflowed()
+        || !LinkLimits.hasRoom(router.budget, answer.length())
+        || !LinkLimits.canReceive(origin, answer.length())) {
       answer.clear();
       answer.refused(ClientMemoryErrors.ofReply(mayHaveWritten));
     }
-    answer.writeTo(reply(ReplyStatus.ANSWERED)::raw);
+    Wire out = reply(ReplyStatus.ANSWERED);
+    out.makeRoom(answer.length());
+    answer.writeTo(out::raw);
     origin.clients().end();
     answer.clear();
   }

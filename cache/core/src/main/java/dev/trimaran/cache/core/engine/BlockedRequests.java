@@ -34,9 +34,12 @@ final class BlockedRequests {
     return nextOrder++;
   }
 
-  /** Estimates the memory of a blocked request, assuming that each argument is a key. */
+  /**
+   * Estimates the memory of a blocked request, assuming that each argument is a key. The bytes are
+   * in the request and in the keys, and large arrays waste space.
+   */
   static long bytes(Arguments request) {
-    return BYTES_PER_KEY * request.count() + 2L * request.span();
+    return BYTES_PER_KEY * request.count() + 3L * request.span();
   }
 
   void add(BlockedRequest waiting) {

@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.commands.tracking.ClientTracking;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.ClientState;
 import dev.trimaran.cache.core.protocol.session.Outbox;
@@ -31,6 +32,10 @@ public final class Client implements Subscriber, ClientState {
   private final Subscriptions subscriptions = new Subscriptions();
   final ArrayList<Queued> queue = new ArrayList<>();
   private long queuedBytes;
+
+  /** The memory of the queue, including the space that large arrays waste. */
+  long queuedHeapBytes;
+
   final ArrayList<WatchedKey> watched = new ArrayList<>();
   boolean queueing;
   boolean queueingFailed;
@@ -142,7 +147,8 @@ public final class Client implements Subscriber, ClientState {
     queue.add(new Queued(spec, request));
     long bytes = bytes(request);
     queuedBytes += bytes;
-    session.budget().add(bytes);
+    queuedHeapBytes += ClientBudget.arrayBytes(bytes);
+    session.budget().add(ClientBudget.arrayBytes(bytes));
   }
 
   /**
@@ -172,7 +178,8 @@ public final class Client implements Subscriber, ClientState {
     List<Queued> all = List.copyOf(queue);
     queue.clear();
     queue.trimToSize();
-    session.budget().add(-queuedBytes);
+    session.budget().add(-queuedHeapBytes);
+    queuedHeapBytes = 0;
     queuedBytes = 0;
     return all;
   }

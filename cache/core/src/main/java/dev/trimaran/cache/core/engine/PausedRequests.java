@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.commands.script.ScriptCommands;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,10 +66,14 @@ final class PausedRequests {
   }
 
   void postpone(Client client, Arguments request) {
-    client.session.checkRetain(Client.bytes(request));
-    client.session.retain(Client.bytes(request));
+    client.session.checkRetain(heapBytes(request));
+    client.session.retain(heapBytes(request));
     client.postponed = true;
     postponed.put(client, request.detached());
+  }
+
+  private static long heapBytes(Arguments request) {
+    return ClientBudget.arrayBytes(Client.bytes(request));
   }
 
   void remove(Client client) {
@@ -82,7 +87,7 @@ final class PausedRequests {
     }
     List<Map.Entry<Client, Arguments>> taken = new ArrayList<>(postponed.entrySet());
     postponed.clear();
-    taken.forEach(each -> each.getKey().session.retain(-Client.bytes(each.getValue())));
+    taken.forEach(each -> each.getKey().session.retain(-heapBytes(each.getValue())));
     return taken;
   }
 

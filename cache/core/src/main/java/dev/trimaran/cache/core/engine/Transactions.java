@@ -97,7 +97,7 @@ final class Transactions {
     boolean queueingFailed = client.queueingFailed;
     boolean watchedKeyChanged =
         client.watchedKeyChanged || Watches.anyExpired(client, engine.databases()::database);
-    long queuedBytes = client.queuedBytes();
+    long queuedBytes = client.queuedHeapBytes;
     List<Client.Queued> queue = client.takeQueue();
     end(client);
     if (queueingFailed) {

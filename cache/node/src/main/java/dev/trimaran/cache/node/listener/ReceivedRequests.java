@@ -1,6 +1,5 @@
 package dev.trimaran.cache.node.listener;
 
-import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.protocol.reply.ClientBudget;
@@ -63,7 +62,8 @@ final class ReceivedRequests {
     int length = read.readableBytes();
     int capacity = into.capacityWith(length, parser.expectedBytes());
     long growth =
-        parser.nextGrowthBytes() + (capacity > into.capacity() ? HeapSizes.ofArray(capacity) : 0);
+        parser.nextGrowthBytes()
+            + (capacity > into.capacity() ? ClientBudget.arrayBytes(capacity) : 0);
     if (growth > MAX_UNCHECKED_BYTES && !heap.hasRoom(growth)) {
       discard(into);
     }
@@ -125,9 +125,9 @@ final class ReceivedRequests {
   }
 
   private void count() {
-    long now = input == null ? 0 : HeapSizes.ofArray(input.capacity()) + parser.heldBytes();
+    long now = input == null ? 0 : ClientBudget.arrayBytes(input.capacity()) + parser.heldBytes();
     if (postponed != null) {
-      now += HeapSizes.ofArray(postponed.span()) + (long) Long.BYTES * postponed.count();
+      now += ClientBudget.arrayBytes(postponed.span()) + (long) Long.BYTES * postponed.count();
     }
     pool.count(now - heldBytes);
     heldBytes = now;

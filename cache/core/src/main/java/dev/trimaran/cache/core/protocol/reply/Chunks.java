@@ -45,7 +45,7 @@ public final class Chunks {
       count(-REFERENCE_BYTES);
       if (holders == 0) {
         byHash.remove(hash, this);
-        count(-OVERHEAD_BYTES - bytes.length);
+        count(-OVERHEAD_BYTES - ClientBudget.arrayBytes(bytes.length));
       }
     }
   }
@@ -94,7 +94,7 @@ public final class Chunks {
       }
       chunk = new Chunk(Arrays.copyOfRange(array, from, to), hash);
       byHash.put(hash, chunk);
-      count((long) OVERHEAD_BYTES + to - from);
+      count(OVERHEAD_BYTES + ClientBudget.arrayBytes(chunk.bytes.length));
     } else if (budget.isTight() && !budget.hasRoomForSmall(REFERENCE_BYTES)) {
       // The test can disconnect the chunk's other holders, so it must not run on a free chunk.
       hold(chunk);

@@ -26,7 +26,9 @@ public abstract sealed class ReplyBuffer permits Reply {
   public static final int INITIAL_BYTES = 512;
 
   private static final int MAX_TAIL_BYTES = 256 << 10;
-  private static final int CHUNK_BYTES = 64 << 10;
+
+  /** Leaves room for the objects of a chunk, so that chunks fill the regions of G1 evenly. */
+  private static final int CHUNK_BYTES = (32 << 10) - 128;
 
   /** A tail may always grow to this fraction of its reply, so that long replies have few chunks. */
   private static final int TAIL_DIVISOR = 256;
