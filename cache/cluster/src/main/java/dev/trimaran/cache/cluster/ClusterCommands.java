@@ -17,7 +17,6 @@ import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -294,17 +293,15 @@ public final class ClusterCommands {
     if (limit < 0) {
       throw new CommandException("ERR Invalid slot or number of keys");
     }
-    List<byte[]> found = new ArrayList<>();
+    int mark = call.reply().length(); int[] count = {0};
     visitSlot(
         call,
         view,
         key -> {
-          if (found.size() < limit) {
-            found.add(key.copy());
+          if (count[0] < limit) { count[0]++; call.reply().bulk(key.array(), key.offset(), key.length());
           }
         });
-    call.reply().array(found.size());
-    found.forEach(call.reply()::bulk);
+    call.reply().arrayFrom(mark, count[0]);
   }
 
   /** Visits the keys of the slot in argument 2, if this node is its primary. */

@@ -37,6 +37,7 @@ import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.store.keyspace.StoreListener;
+import dev.trimaran.cache.core.store.packed.TableMemory;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.List;
 import java.util.Map;
@@ -90,18 +91,18 @@ public final class CacheEngine {
       ValueLimits limits,
       EngineContext context) {
     journal = context.journal();
-    changes = new Changes(store, table, journal, sessions, pubSub);
+    changes = new Changes(store, table, journal, sessions, pubSub, limits);
     databases = changes.databases;
     watches = changes.watches;
     tracking = changes.tracking;
     this.table = table;
     dispatcher = new Dispatcher(table);
-    users = new Users(table);
+    users = new Users(table, limits);
     checks = new CommandChecks(databases, limits, users, settings, context.process());
     Parameters.register(settings, databases, limits);
     limits.replaying(() -> changes.replicating || context.process().isReplaying());
     EngineParameters.register(settings, changes.events, users);
-    observer = new CommandObserver(context, settings, databases);
+    observer = new CommandObserver(context, settings, databases, limits);
     EngineParameters.register(settings, changes.leases, tracking, observer.hotKeys);
     LeaseInfo.register(observer.counters, changes.leases);
     HotKeyInfo.register(observer, databases);
@@ -109,8 +110,8 @@ public final class CacheEngine {
     runner = new Runner(context, changes, observer, users);
     scriptRun = new ScriptRun(this, dispatcher, checks, context, limits);
     EngineParameters.register(settings, scriptRun, context.interpreter());
-    libraries = new Libraries(context.interpreter());
-    ScriptCache scripts = new ScriptCache(context.interpreter());
+    libraries = new Libraries(context.interpreter(), new TableMemory(limits));
+    ScriptCache scripts = new ScriptCache(context.interpreter(), limits);
     pauses = new PausedRequests(scripts, libraries);
     server =
         new ServerContext(

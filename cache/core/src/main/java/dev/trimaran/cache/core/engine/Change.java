@@ -22,7 +22,9 @@ final class Change {
     EVICTION
   }
 
-  final View key = new View();
+  private static final int MAX_RETAINED_BYTES = 256 << 10;
+
+final View key = new View();
   Keyspace keys;
   Cause cause = Cause.COMMAND;
 
@@ -55,4 +57,7 @@ final class Change {
     modifies = true;
     return this;
   }
+
+/** Drops the reference to the key's array if it is large, such as the buffer of a request. */
+void releaseLargeKey() { if (key.array().length > MAX_RETAINED_BYTES) { key.of(new byte[0]); } }
 }

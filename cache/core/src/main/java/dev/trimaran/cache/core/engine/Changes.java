@@ -16,6 +16,8 @@ import dev.trimaran.cache.core.protocol.session.Sessions;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.store.keyspace.StoreListener;
+import dev.trimaran.cache.core.store.packed.TableMemory;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,9 @@ final class Changes implements Effects, StoreListener {
 
   final Watches watches = new Watches();
   final BlockedRequests blocked = new BlockedRequests();
-  final Leases leases = new Leases();
+  final Leases leases;
+final ValueLimits limits;
+final Admission admission;
   final Tracking tracking;
   final KeyspaceEvents events;
   final MaintainedDatabases databases;
@@ -61,12 +65,12 @@ final class Changes implements Effects, StoreListener {
       CommandTable table,
       Journal journal,
       Sessions sessions,
-      PubSub pubSub) {
+      PubSub pubSub, ValueLimits limits) { this.limits = limits; leases = new Leases(new TableMemory(limits));
     this.table = table;
     this.journal = journal;
     tracking = new Tracking(sessions);
     events = new KeyspaceEvents(pubSub);
-    databases = store.apply(this);
+    databases = store.apply(this); admission = new Admission(databases, limits);
     keyChanges = new KeyChanges(databases);
     commandChange = new Change(databases.database(0));
     storeChange = new Change(databases.database(0));
@@ -76,7 +80,9 @@ final class Changes implements Effects, StoreListener {
     observer = other;
   }
 
-  private void dispatch(Change change) {
+  private void dispatch(Change change) { distribute(change); change.releaseLargeKey(); }
+
+private void distribute(Change change) {
     Keyspace keys = change.keys;
     View key = change.key;
     KeyEvent kind = change.kind;
@@ -168,7 +174,7 @@ final class Changes implements Effects, StoreListener {
   @Override
   public void journal(int database, Arguments request) {
     if (!replicating) {
-      journal.append(database, request);
+      admission.journaled(request); journal.append(database, request);
     }
   }
 

@@ -13,6 +13,8 @@ import dev.trimaran.cache.core.commands.topkeys.HotKeys;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.packed.TableMemory;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,12 +25,12 @@ final class CommandObserver {
   private final LongSupplier nanoTime;
   final Counters counters = new Counters();
   final Monitors monitors;
-  final Slowlog slowlog = new Slowlog();
+  final Slowlog slowlog;
   final Latencies latencies = new Latencies();
   final HotKeys hotKeys;
   final BigKeys bigKeys;
 
-  CommandObserver(EngineContext context, Settings settings, Databases databases) {
+  CommandObserver(EngineContext context, Settings settings, Databases databases, ValueLimits limits) { slowlog = new Slowlog(new TableMemory(limits));
     nanoTime = context.nanoTime();
     monitors = new Monitors(context.process()::micros);
     hotKeys = new HotKeys(context.randomness());

@@ -77,7 +77,7 @@ final class Dispatcher {
   }
 
   private static CommandSpec subcommand(CommandSpec container, Arguments request) {
-    String name = container.name() + "|" + request.text(1);
+    String name = container.name() + "|" + request.shortText(1);
     for (CommandSpec each : container.subcommands()) {
       if (each.name().equalsIgnoreCase(name)) {
         return each;

@@ -33,11 +33,12 @@ public final class RoutedEngine {
 
   private static final String USER_PREFIX = "user ";
   private static final String LIBRARY_PREFIX = "library ";
+private static final int MAX_DISCARDED_BYTES = 64 << 10;
 
   private final CacheEngine engine;
   private final Changes changes;
   private final Session replicationSession = new Session(0);
-  private final Reply discardedReply = new Reply();
+  private final Reply discardedReply = new Reply(MAX_DISCARDED_BYTES);
 
   RoutedEngine(CacheEngine engine, Changes changes) {
     this.engine = engine;

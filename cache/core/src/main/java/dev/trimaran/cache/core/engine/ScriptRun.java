@@ -39,7 +39,8 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   /** The maximum time that a shutdown waits for a script. */
   private static final long SHUTDOWN_TIMEOUT_NANOS = 5_000_000_000L;
 
-  private static final CommandException NOT_BUSY =
+  private static final Arguments NO_REQUEST = new Arguments();
+private static final CommandException NOT_BUSY =
       new CommandException("NOTBUSY No scripts in execution right now.");
   private static final CommandException UNKILLABLE =
       new CommandException(
@@ -70,7 +71,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   // State of the running script.
   private @Nullable Script script;
   private @Nullable Client client;
-  private Arguments request = new Arguments();
+  private Arguments request = NO_REQUEST;
   private long startNanos;
   private boolean readOnly;
   private boolean written;
@@ -146,7 +147,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     session.inScript(false);
     session.database(database);
     script = null;
-    client = null;
+    client = null; request = NO_REQUEST;
     replies.clear();
     if (busy) {
       busy = false;
@@ -250,7 +251,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     if (spec.is(Flag.DENYOOM)) {
       boolean full =
           !written && checks.wasFull() && !requireNonNull(script).is(ScriptFlag.ALLOW_OOM);
-      if (full || !limits.hasRoom(inner.span())) {
+      if (full) {
         throw checks.outOfMemory();
       }
     }

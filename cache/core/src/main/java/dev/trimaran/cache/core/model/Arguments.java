@@ -13,7 +13,9 @@ public final class Arguments {
 
   private static final byte[] EMPTY = new byte[0];
 
-  private byte[] array;
+  private static final int MAX_SHORT_TEXT_BYTES = 4096;
+
+private byte[] array;
   private int[] offsets;
   private int[] lengths;
   private int count;
@@ -127,6 +129,10 @@ public final class Arguments {
   public String text(int index) {
     return new String(array, offsets[index], lengths[index], StandardCharsets.UTF_8);
   }
+
+/** Like {@link #text}, but truncates a long argument. This is for options and error messages. */
+public String shortText(int index) { return new String(array, offsets[index], Math.min(lengths[index], MAX_SHORT_TEXT_BYTES), StandardCharsets.UTF_8); }
+
 
   /** Returns a copy that remains valid after the request. */
   public Arguments detached() {

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.cache.core.store.packed.Bytes;
 
 /** Tracks the memory used by all databases. Invariant: {@code 0 <= bytes <= peak}. */
 final class MemoryTracker {
@@ -19,8 +20,7 @@ final class MemoryTracker {
 
   /** Returns the heap size of a byte array with this length, including its header. */
   long arrayBytes(int length) {
-    long size = 16L + length;
-    return unit == 0 || size < unit / 2 ? size : (size + unit - 1) / unit * unit;
+    return Bytes.ARRAY_HEADER + Bytes.padded(length, unit);
   }
 
   long bytes() {

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.cache.core.store.keyspace.CollectionValue;
+import dev.trimaran.cache.core.store.packed.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,9 @@ final class OverflowValue {
 
   /** The key, if it is longer than {@link Records#MAX_INLINE_KEY}. */
   byte @Nullable [] key;
+
+/** The length of the key, wherever it is stored. */
+int keyLength;
 
   /** The string, in the first {@code length} bytes. Empty if the value is a collection. */
   byte[] bytes = new byte[0];
@@ -33,13 +37,13 @@ final class OverflowValue {
   long computeBytes(MemoryTracker memory) {
     long sum = SHALLOW_BYTES;
     if (key != null) {
-      sum += memory.arrayBytes(key.length);
+      sum += memory.arrayBytes(key.length) ;
     }
     if (bytes.length > 0) {
       sum += memory.arrayBytes(bytes.length);
     }
     if (collection != null) {
-      sum += collection.bytes();
+      sum += collection.bytes() + collection.keyCopies() * Bytes.padded(keyLength);
     }
     return sum;
   }

@@ -32,9 +32,10 @@ final class FunctionRegistry {
 
   private final Map<String, Script> functions = new LinkedHashMap<>();
   private @Nullable RoutineFactory routines;
+private long heapBytes;
 
   void begin(RoutineFactory factory) {
-    routines = factory;
+    routines = factory; heapBytes = 0;
   }
 
   List<Script> end() {
@@ -72,7 +73,7 @@ final class FunctionRegistry {
     if (functions.containsKey(name)) {
       throw rejected("Function already exists in the library");
     }
-    lua.pushValue(CALLBACK_INDEX);
+    heapBytes += Script.bytes(name, description); lua.checkArraySize(heapBytes, 1); lua.pushValue(CALLBACK_INDEX);
     functions.put(
         name,
         new Script(
@@ -98,7 +99,7 @@ final class FunctionRegistry {
         case "callback" -> expect(lua.type(-1) == Lua.FUNCTION, "callback", "a function");
         case "description" -> {
           expect(lua.isString(-1), "description", "a string");
-          description = new String(lua.bytes(-1), UTF_8);
+          description = new String(lua.bytes(-1, LuaMemory.TEXT_COPIES), UTF_8);
         }
         case "flags" -> readFlags(lua, flags);
         default -> throw rejected("unknown argument given to redis.register_function");

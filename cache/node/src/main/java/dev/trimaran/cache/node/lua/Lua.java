@@ -233,7 +233,7 @@ final class Lua implements AutoCloseable {
       hook(caller);
       return 0;
     } finally {
-      inLua = wasInLua;
+      inLua = wasInLua; memory.releaseBuffers();
     }
   }
 
@@ -328,7 +328,9 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  long usedBytes() {
+  LuaMemory memory() { return memory; }
+
+long usedBytes() {
     return usedBytes;
   }
 
@@ -407,20 +409,20 @@ final class Lua implements AutoCloseable {
   }
 
   /** Returns a copy of a string. A number is converted to a string in place. */
-  byte[] bytes(int index) {
+  byte[] bytes(int index, int copies) {
     long address = CApi.pointer(CApi.TO_STRING, thread, index, lengthOut);
-    byte[] bytes = new byte[checkArraySize(address == 0 ? 0 : length())];
+    byte[] bytes = new byte[checkArraySize(address == 0 ? 0 : length(), copies)];
     NativeMemory.read(address, bytes, 0, bytes.length);
     return bytes;
   }
 
   String text(int index) {
-    return new String(bytes(index), ISO_8859_1);
+    return new String(bytes(index, LuaMemory.TEXT_COPIES), ISO_8859_1);
   }
 
-  /** Checks that a Java array of this size may be allocated, and returns the size. */
-  int checkArraySize(long bytes) {
-    if (bytes > SCRATCH_BYTES && !memory.mayHold(bytes)) {
+  /** Checks that this many Java arrays of this size may be allocated, and returns the size. */
+  int checkArraySize(long bytes, int copies) {
+    if (bytes > SCRATCH_BYTES && !memory.mayHold(bytes, copies)) {
       throw LuaError.of(NO_MEMORY);
     }
     return (int) bytes;
@@ -583,6 +585,6 @@ final class Lua implements AutoCloseable {
     if (!isString(index)) {
       throw badArgument(index, "string expected, got " + typeName(index));
     }
-    return bytes(index);
+    return bytes(index, 2);
   }
 }

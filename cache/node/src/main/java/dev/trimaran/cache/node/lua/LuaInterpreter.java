@@ -73,6 +73,9 @@ public final class LuaInterpreter implements Interpreter, AutoCloseable {
     memory.maxBytes(bytes);
   }
 
+@Override
+public void withoutLimits(Runnable loading) { memory.withoutLimits(loading); }
+
   @Override
   public void collect() {
     sandboxes().forEach(Sandbox::collect);

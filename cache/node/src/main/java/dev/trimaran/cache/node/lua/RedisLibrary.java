@@ -39,8 +39,7 @@ final class RedisLibrary {
    * ends.
    */
   void host(@Nullable ScriptHost next) {
-    host = next;
-    bytes.clear();
+    host = next; request.begin(bytes.clear().array());
   }
 
   private ScriptHost host() {
@@ -160,7 +159,7 @@ final class RedisLibrary {
     if (lua.top() != 1) {
       throw rejected("wrong number of arguments");
     }
-    byte[] text = lua.bytes(1);
+    byte[] text = lua.bytes(1, 1);
     lua.addWork(text.length);
     lua.push(Digests.sha1Hex(text, 0, text.length));
     return 1;
@@ -179,11 +178,12 @@ final class RedisLibrary {
     }
     ByteSink words = new ByteSink(lua);
     for (int i = 2; i <= lua.top(); i++) {
-      byte[] word = lua.bytes(i);
+      byte[] word = lua.bytes(i, 2);
       words.add(i > 2 && lua.isString(i) ? " " : "");
       words.add(word, 0, word.length);
     }
-    // Replace control characters, so that a script cannot forge log lines.
+    lua.checkArraySize(words.length(), 2 * LuaMemory.TEXT_COPIES);
+// Replace control characters, so that a script cannot forge log lines.
     String line = new String(words.array(), 0, words.length(), UTF_8).replaceAll("\\p{Cntrl}", " ");
     switch (LEVELS.get(level)) {
       case "WARNING" -> LOG.warn("script: {}", line);

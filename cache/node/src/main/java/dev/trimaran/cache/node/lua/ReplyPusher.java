@@ -10,9 +10,10 @@ import dev.trimaran.cache.core.protocol.text.Numbers;
 final class ReplyPusher {
 
   private static final int FORMAT_BYTES = 3;
+private static final byte[] NONE = new byte[0];
 
   private final Lua lua;
-  private byte[] array = new byte[0];
+  private byte[] array = NONE;
   private int at;
 
   ReplyPusher(Lua lua) {
@@ -21,8 +22,7 @@ final class ReplyPusher {
 
   void push(Reply reply) {
     array = reply.array();
-    at = 0;
-    value();
+    at = 0; try { value(); } finally { array = NONE; }
   }
 
   private void value() {

@@ -124,7 +124,7 @@ final class ResultWriter {
     if (lua.field(table, "format") != Lua.STRING || lua.field(table, "string") != Lua.STRING) {
       return false;
     }
-    byte[] text = lua.bytes(-1);
+    byte[] text = lua.bytes(-1, 2);
     if (!reply.resp3()) {
       reply.bulk(text);
       return true;

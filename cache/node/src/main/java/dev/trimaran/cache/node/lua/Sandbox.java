@@ -129,11 +129,14 @@ final class Sandbox implements AutoCloseable {
     }
     int status = lua.load(code, source);
     if (status != Lua.OK) {
-      String error = status == Lua.OUT_OF_MEMORY ? outOfMemory() : errorPrefix + lua.text(-1);
+      String error = status == Lua.OUT_OF_MEMORY ? outOfMemory() : syntaxError(errorPrefix);
       clean();
       throw new CommandException(inUtf8(error));
     }
   }
+
+private String syntaxError(String prefix) { try { return prefix + lua.text(-1); } catch (LuaError e) { return outOfMemory(); // The error quotes a token that is too large.
+} }
 
   List<Script> load(byte[] code, BooleanSupplier mayContinue) {
     lua.pushRef(handler);
@@ -280,7 +283,7 @@ final class Sandbox implements AutoCloseable {
    * Empties the Lua stack after a script. Also collects garbage if there may be enough of it to
    * reduce the memory available to the next script.
    */
-  private void clean() {
+  private void clean() { memory.releaseBuffers();
     lua.top(0);
     long garbage = lua.usedBytes() - collectedBytes;
     if (garbage > memory.maxBytes() / 16 || !memory.hasRoom(garbage)) {

@@ -24,7 +24,10 @@ final class EngineReplayer implements Replayer {
 
   private static final Logger LOG = LoggerFactory.getLogger(EngineReplayer.class);
 
-  private final CacheEngine engine;
+  /** Only errors are read, so longer replies are not kept. */
+private static final int MAX_REPLY_BYTES = 256 << 10;
+
+private final CacheEngine engine;
   private final Client client;
   private final Reply discardedReply;
   private final Runnable check;
@@ -42,7 +45,7 @@ final class EngineReplayer implements Replayer {
     LocalOutbox outbox = new LocalOutbox();
     this.engine = engine;
     this.client = outbox.openClient(engine);
-    this.discardedReply = outbox.reply();
+    this.discardedReply = new Reply(MAX_REPLY_BYTES);
   }
 
   @Override

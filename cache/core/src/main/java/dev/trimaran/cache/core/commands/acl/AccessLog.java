@@ -3,6 +3,7 @@ package dev.trimaran.cache.core.commands.acl;
 import dev.trimaran.cache.core.commands.connection.ClientLine;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.packed.TableMemory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -14,6 +15,8 @@ import java.util.Iterator;
 final class AccessLog {
 
   private static final long MERGE_WINDOW_MS = 60_000;
+private static final int ENTRY_BYTES = 224;
+private static final int MAX_TEXT_LENGTH = 4096;
 
   private static final class Entry {
     private final Denial denial;
@@ -30,10 +33,15 @@ final class AccessLog {
       this.client = client;
       this.atMs = atMs;
     }
+
+long bytes() { return ENTRY_BYTES + 2L * (denial.target().length() + user.length() + client.length()); }
   }
 
   private final Deque<Entry> entries = new ArrayDeque<>();
-  private int capacity = 128;
+  private final TableMemory memory;
+private int capacity = 128;
+
+AccessLog(TableMemory memory) { this.memory = memory; }
 
   void setMaxEntries(int maxEntries) {
     capacity = maxEntries;
@@ -41,9 +49,9 @@ final class AccessLog {
   }
 
   /** Records a denial. {@code inTransaction} is true if the request is part of a transaction. */
-  void add(Denial denial, String user, Session session, boolean inTransaction, long nowMs) {
+  void add(Denial denial, String name, Session session, boolean inTransaction, long nowMs) { String user = truncated(name);
     String context = session.inScript() ? "lua" : inTransaction ? "multi" : "toplevel";
-    String client = ClientLine.of(session, nowMs);
+    String client = truncated(ClientLine.of(session, nowMs));
     for (Iterator<Entry> iterator = entries.iterator(); iterator.hasNext(); ) {
       Entry entry = iterator.next();
       if (entry.denial.equals(denial)
@@ -52,24 +60,25 @@ final class AccessLog {
           && nowMs - entry.atMs <= MERGE_WINDOW_MS) {
         entry.count++;
         entry.atMs = nowMs;
-        entry.client = client;
+        memory.add(-entry.bytes()); entry.client = client; memory.add(entry.bytes());
         iterator.remove();
-        entries.addFirst(entry);
+        entries.addFirst(entry); trim();
         return;
       }
     }
-    entries.addFirst(new Entry(denial, user, context, client, nowMs));
+    entries.addFirst(new Entry(denial, user, context, client, nowMs)); memory.add(entries.getFirst().bytes());
     trim();
   }
 
-  private void trim() {
-    while (entries.size() > capacity) {
-      entries.removeLast();
+  private static String truncated(String text) { return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)); }
+
+private void trim() {
+    while (entries.size() > capacity || memory.shouldEvict(0)) { memory.add(-entries.removeLast().bytes());
     }
   }
 
   void clear() {
-    entries.clear();
+    entries.clear(); memory.set(0);
   }
 
   void write(Reply reply, long limit, long nowMs) {

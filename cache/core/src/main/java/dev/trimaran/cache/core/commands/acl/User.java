@@ -201,4 +201,7 @@ public final class User implements Identity {
     selectors.forEach(selector -> text.append(" (").append(selector.text()).append(')'));
     return text.toString();
   }
+
+/** Returns the approximate memory of this user. */
+long bytes() { return Selector.textBytes(name) + hashes.stream().mapToLong(Selector::textBytes).sum() + root.bytes() + selectors.stream().mapToLong(Selector::bytes).sum(); }
 }

@@ -9,6 +9,8 @@ import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.packed.TableMemory;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,15 +33,17 @@ public final class Users {
   static final String DEFAULT = "default";
 
   private final CommandTable table;
-  private final AccessLog log = new AccessLog();
+  private final AccessLog log;
+private final ValueLimits limits;
+private final TableMemory memory;
   private final Map<String, User> byName = new TreeMap<>();
 
   /**
    * Creates a registry with only the default user, who needs no password and has all permissions.
    */
-  public Users(CommandTable table) {
+  public Users(CommandTable table, ValueLimits limits) { this.limits = limits; memory = new TableMemory(limits); log = new AccessLog(new TableMemory(limits));
     this.table = table;
-    byName.put(DEFAULT, unrestrictedUser());
+    byName.put(DEFAULT, unrestrictedUser()); recount();
   }
 
   private User unrestrictedUser() {
@@ -100,7 +104,9 @@ public final class Users {
         revocation.onUserRemoved(name);
       }
     }
-    loaded.forEach((name, user) -> replace(name, user, revocation));
+    loaded.forEach((name, user) -> replace(name, user, revocation)); recount(); }
+
+private void recount() { memory.set(byName.values().stream().mapToLong(User::bytes).sum());
   }
 
   /**
@@ -163,7 +169,7 @@ public final class Users {
    */
   public void requirePassword(String password) {
     defaultUser().apply("resetpass");
-    defaultUser().apply(password.isEmpty() ? "nopass" : ">" + password);
+    defaultUser().apply(password.isEmpty() ? "nopass" : ">" + password); recount();
   }
 
   /** Returns whether there is any password, restriction or user other than the default user. */
@@ -208,15 +214,16 @@ public final class Users {
    */
   boolean set(String name, List<String> rules) {
     User existing = byName.get(name);
-    User changed = existing == null ? new User(name, table) : existing.copy();
+    long before = existing == null ? 0 : existing.bytes(); limits.checkRoom(before); long selectorBytes = 0; User changed = existing == null ? new User(name, table) : existing.copy();
     for (String rule : rules) {
       try {
         changed.apply(rule);
       } catch (IllegalArgumentException e) {
         throw new CommandException(
-            "ERR Error in ACL SETUSER modifier '%s': %s".formatted(rule, e.getMessage()));
-      }
-    }
+            "ERR Error in ACL SETUSER modifier '%s': %s".formatted(rule, e.getMessage())); }
+if (rule.startsWith("(")) { // A selector of a few characters can list every command.
+ selectorBytes += changed.selectors().getLast().bytes(); limits.checkRoom(before + 2 * selectorBytes); } }
+long growth = changed.bytes() - before; memory.checkRoom(growth); memory.add(growth);
     if (existing == null) {
       byName.put(name, changed);
       return false;
@@ -227,7 +234,7 @@ public final class Users {
   }
 
   boolean remove(String name) {
-    return byName.remove(name) != null;
+    User removed = byName.remove(name); if (removed != null) { memory.add(-removed.bytes()); } return removed != null;
   }
 
   /** Returns the user if the password is valid. Otherwise logs the failure and returns null. */
@@ -322,7 +329,7 @@ public final class Users {
     }
     for (KeyArgument key : KeyPositions.of(spec, request)) {
       if (!selector.allowsKey(request.copy(key.index()), key.use())) {
-        return new Denial(Denial.Reason.KEY, request.text(key.index()));
+        return new Denial(Denial.Reason.KEY, request.shortText(key.index()));
       }
     }
     return null;
@@ -339,7 +346,7 @@ public final class Users {
     for (int i = 1; i <= last; i++) {
       if (!selector.allowsChannel(request.copy(i), spec.name().equals("psubscribe"))) {
         return new Denial(
-            Denial.Reason.CHANNEL, new String(request.copy(i), StandardCharsets.UTF_8));
+            Denial.Reason.CHANNEL, request.shortText(i));
       }
     }
     return null;

@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.keyspace.StringValue;
+import dev.trimaran.cache.core.store.packed.Bytes;
 
 /** {@code BITOP}, which combines strings bit by bit. Shorter strings are padded with zeros. */
 final class BitOperation {
@@ -42,7 +43,8 @@ final class BitOperation {
     if (kind == Kind.NOT && call.count() != 4) {
       throw NOT_SINGLE_SOURCE;
     }
-    byte[] result = new byte[maxLength(call)];
+    int length = maxLength(call); call.memory().reserve(2 * Bytes.padded(length)); // The store copies the result.
+byte[] result = new byte[length];
     for (int i = 3; i < call.count(); i++) {
       combine(call, i, kind, result);
     }

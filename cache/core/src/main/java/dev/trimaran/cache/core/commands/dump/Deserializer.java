@@ -17,7 +17,10 @@ import dev.trimaran.cache.core.store.rdb.RdbType;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Deserializes a value from any of the RDB encodings of its type. */
 final class Deserializer {
@@ -28,16 +31,26 @@ final class Deserializer {
    */
   private static final int SINGLE_ELEMENT_NODE = 1;
 
-  private final ValueLimits limits;
+  /** A string is read, unpacked and then stored. Ranked members are stored up to three times. */
+private static final int STRING_COPIES = 5;
+
+private final ValueLimits limits;
   private final long seed;
 
-  Deserializer(ValueLimits limits, long seed) {
+  private final LongConsumer beforeGrowth;
+private @Nullable CollectionValue result;
+private long maxStringBytes;
+
+Deserializer(ValueLimits limits, long seed) { this(limits, seed, unused -> {}); }
+
+/** Creates a deserializer that reports its total memory before each element. */
+Deserializer(ValueLimits limits, long seed, LongConsumer beforeGrowth) { this.beforeGrowth = beforeGrowth;
     this.limits = limits;
     this.seed = seed;
   }
 
   CollectionValue collection(int type, RdbInput in) {
-    return switch (type) {
+    in.beforeString(this::beforeElement); return switch (type) {
       case RdbType.SET -> set(strings(in, in.length()));
       case RdbType.SET_INTEGERS -> set(pack(in, CompactEncodings::integers));
       case RdbType.SET_LISTPACK -> set(pack(in, CompactEncodings::listpack));
@@ -61,54 +74,39 @@ final class Deserializer {
           RdbType.STREAM_WITH_ACTIVE_TIMES,
           RdbType.STREAM_WITH_PRODUCERS,
           RdbType.STREAM_WITH_RELEASED ->
-          StreamPayload.read(type, in);
+          StreamPayload.read(type, in, this::watch);
       default -> throw new BadPayloadException("unknown value type");
     };
   }
 
-  private static List<byte[]> strings(RdbInput in, int count) {
-    List<byte[]> strings = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      strings.add(in.string());
-    }
-    return strings;
-  }
+  private <T extends CollectionValue> T watch(T created) { result = created; return created; }
 
-  private static List<byte[]> pack(RdbInput in, Unpacker unpacker) {
-    List<byte[]> strings = new ArrayList<>();
-    unpacker.unpack(in.string(), strings::add);
-    return strings;
-  }
+private void beforeElement(long bytes) {
+ maxStringBytes = Math.max(maxStringBytes, bytes);
+ beforeGrowth.accept((result == null ? 0 : result.bytes()) + STRING_COPIES * maxStringBytes);
+}
+
+private static Elements strings(RdbInput in, int count) { return element -> { for (int i = 0; i < count; i++) { element.accept(in.string()); } }; }
+
+  private Elements pack(RdbInput in, Unpacker unpacker) { return element -> unpacker.unpack(in.string(), bytes -> { beforeElement(bytes.length); element.accept(bytes); }); }
 
   /**
    * Reads the elements of a list that is stored as a sequence of nodes. Each node uses one of
    * Redis's two compact encodings. If {@code listpacks} is false, each node is a ziplist.
    * Otherwise, each node is either a listpack or a single large element.
    */
-  private static List<byte[]> readListNodes(RdbInput in, boolean listpacks) {
-    List<byte[]> elements = new ArrayList<>();
-    int nodes = in.length();
-    for (int i = 0; i < nodes; i++) {
-      if (!listpacks) {
-        CompactEncodings.ziplist(in.string(), elements::add);
-      } else if (in.length() == SINGLE_ELEMENT_NODE) {
-        elements.add(in.string());
-      } else {
-        CompactEncodings.listpack(in.string(), elements::add);
-      }
-    }
-    return elements;
-  }
+  private Elements readListNodes(RdbInput in, boolean listpacks) { return element -> { for (int nodes = in.length(); nodes > 0; nodes--) {
+ if (!listpacks) { pack(in, CompactEncodings::ziplist).forEach(element); } else if (in.length() == SINGLE_ELEMENT_NODE) { element.accept(in.string()); } else { pack(in, CompactEncodings::listpack).forEach(element); } } }; }
 
-  private static ListValue list(List<byte[]> elements) {
-    ListValue list = new ListValue();
+  private ListValue list(Elements elements) {
+    ListValue list = watch(new ListValue());
     View element = new View();
     elements.forEach(each -> list.push(false, element.of(each)));
     return list;
   }
 
   private SortedSetValue sortedSet(RdbInput in, boolean text) {
-    SortedSetValue set = new SortedSetValue(seed);
+    SortedSetValue set = watch(new SortedSetValue(seed));
     View member = new View();
     int members = in.length();
     for (int i = 0; i < members; i++) {
@@ -118,14 +116,10 @@ final class Deserializer {
     return set;
   }
 
-  private SortedSetValue sortedSet(List<byte[]> pairs) {
-    SortedSetValue set = new SortedSetValue(seed);
+  private SortedSetValue sortedSet(Elements pairs) {
+    SortedSetValue set = watch(new SortedSetValue(seed));
     View member = new View();
-    for (int i = 0; i + 1 < pairs.size(); i += 2) {
-      byte[] score = pairs.get(i + 1);
-      Double parsed = Numbers.parseDouble(score, 0, score.length);
-      add(set, member.of(pairs.get(i)), parsed == null ? Double.NaN : parsed);
-    }
+    pairs.forEachPair((name, score) -> { Double parsed = Numbers.parseDouble(score, 0, score.length); add(set, member.of(name), parsed == null ? Double.NaN : parsed); });
     return set;
   }
 
@@ -136,27 +130,23 @@ final class Deserializer {
     checkUnique(set.put(member, score, limits));
   }
 
-  private SetValue set(List<byte[]> members) {
-    SetValue set = new SetValue(seed);
+  private SetValue set(Elements members) {
+    SetValue set = watch(new SetValue(seed));
     View member = new View();
-    for (byte[] each : members) {
-      checkUnique(set.add(member.of(each), limits));
-    }
+    members.forEach(each -> checkUnique(set.add(member.of(each), limits)));
     return set;
   }
 
-  private HashValue hash(List<byte[]> pairs) {
-    HashValue hash = new HashValue(seed);
+  private HashValue hash(Elements pairs) {
+    HashValue hash = watch(new HashValue(seed));
     View field = new View();
     View value = new View();
-    for (int i = 0; i + 1 < pairs.size(); i += 2) {
-      checkUnique(hash.put(field.of(pairs.get(i)), value.of(pairs.get(i + 1)), limits));
-    }
+    pairs.forEachPair((name, content) -> checkUnique(hash.put(field.of(name), value.of(content), limits)));
     return hash;
   }
 
   private HashValue hashWithTtls(RdbInput in) {
-    HashValue hash = new HashValue(seed);
+    HashValue hash = watch(new HashValue(seed));
     View field = new View();
     View value = new View();
     long earliest = in.time();
@@ -175,11 +165,11 @@ final class Deserializer {
   /** Reads the earliest expiry time, and then triples of field, value and expiry time or 0. */
   private HashValue listpackWithTtls(RdbInput in) {
     in.time();
-    HashValue hash = new HashValue(seed);
+    HashValue hash = watch(new HashValue(seed));
     View field = new View();
     View value = new View();
     for (ListpackReader pack = ListpackReader.of(in.string()); pack.hasNext(); ) {
-      checkUnique(hash.put(pack.string(field), pack.string(value), limits));
+      beforeElement(0); checkUnique(hash.put(pack.string(field), pack.string(value), limits));
       expire(hash, field, pack.integer());
     }
     return hash;
@@ -190,7 +180,7 @@ final class Deserializer {
     if (!RdbVersion.isValkey(in.version())) {
       throw new BadPayloadException("a type that only release candidates of Redis 7.4 wrote");
     }
-    HashValue hash = new HashValue(seed);
+    HashValue hash = watch(new HashValue(seed));
     View field = new View();
     View value = new View();
     for (int fields = in.length(); fields > 0; fields--) {
@@ -217,4 +207,15 @@ final class Deserializer {
   private interface Unpacker {
     void unpack(byte[] pack, Consumer<byte[]> element);
   }
+
+/** Elements that are decoded one at a time. They can be visited only once. */
+@FunctionalInterface
+private interface Elements {
+ void forEach(Consumer<byte[]> element);
+
+ default void forEachPair(BiConsumer<byte[], byte[]> pair) {
+  List<byte[]> first = new ArrayList<>(1);
+  forEach(element -> { if (first.isEmpty()) { first.add(element); } else { pair.accept(first.removeFirst(), element); } });
+ }
+}
 }

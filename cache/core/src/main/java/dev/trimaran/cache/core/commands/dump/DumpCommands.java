@@ -44,7 +44,7 @@ public final class DumpCommands {
     if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      call.reply().bulk(new Serializer().serialize(call.keys(), handle));
+      byte[] payload = new Serializer(call.memory()).serialize(call.keys(), handle); call.memory().resizeResult(payload.length); call.reply().bulk(payload);
     }
   }
 }

@@ -13,6 +13,7 @@ import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.keyspace.StringValue;
+import dev.trimaran.cache.core.store.packed.CommandMemory;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.rdb.BadPayloadException;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
@@ -60,6 +61,12 @@ final class Restore implements Handler {
       throw BAD_CHECKSUM;
     }
     Object value = value(call);
+CommandMemory memory = call.memory();
+memory.resizeResult(0);
+memory.reserve(value instanceof byte[] string ? 2L * string.length : ((CollectionValue) value).bytes());
+byte[] payload = journaledPayload(call, value);
+memory.resizeResult(2L * payload.length);
+memory.reserveJournal(payload.length);
     long existing = call.find(1, Access.PEEK);
     if (existing != Keyspace.ABSENT) {
       call.keys().remove(existing);
@@ -77,7 +84,7 @@ final class Restore implements Handler {
         call.keys().restoreAccessStats(handle, options.idleSeconds, options.frequency);
       }
       call.changed(KeyEvent.GENERIC, "restore", 1);
-      journal(call, Math.max(0, expiryTime), value);
+      journal(call, Math.max(0, expiryTime), payload);
     }
     call.reply().ok();
   }
@@ -97,8 +104,8 @@ final class Restore implements Handler {
       }
       Object value =
           type == RdbType.STRING
-              ? in.string()
-              : new Deserializer(limits, call.randomness().nextLong()).collection(type, in);
+              ? in.beforeString(call.memory()::resizeResult).string()
+              : new Deserializer(limits, call.randomness().nextLong(), call.memory()::resizeResult).collection(type, in);
       if (!in.atEnd()
           || value instanceof CollectionValue collection && !collection.shouldKeepKey()) {
         throw BAD_DATA;
@@ -124,30 +131,30 @@ final class Restore implements Handler {
    * Writes the request to the append-only log with an absolute expiry time, because a relative TTL
    * would restart each time the log is replayed.
    */
-  private static void journal(Call call, long expiryTime, Object value) {
+  private static void journal(Call call, long expiryTime, byte[] payload) {
     Arguments args = call.arguments();
     call.journal(
         Arguments.of(
             "RESTORE".getBytes(US_ASCII),
             args.copy(1),
             Long.toString(expiryTime).getBytes(US_ASCII),
-            journaledPayload(args, value),
+            payload,
             "REPLACE".getBytes(US_ASCII),
             "ABSTTL".getBytes(US_ASCII)));
   }
 
   /** Returns a payload that release 0.2.0 can read too, because replicas may run that release. */
-  private static byte[] journaledPayload(Arguments args, Object value) {
+  private static byte[] journaledPayload(Call call, Object value) { Arguments args = call.arguments();
     RdbInput in = new RdbInput(args.array(), args.offset(3), args.length(3));
     int type = in.type();
     if (in.version() <= RdbVersion.REDIS_7_0
         && type <= RdbType.HASH_WITH_TTLS
         && type != RdbType.HASH_ZIPMAP) {
-      return args.copy(3);
+      call.memory().resizeResult(args.length(3)); return args.copy(3);
     }
     return value instanceof byte[] string
-        ? new Serializer().serialize(string, 0, string.length)
-        : new Serializer().serialize((CollectionValue) value);
+        ? new Serializer(call.memory()).serialize(string, 0, string.length)
+        : new Serializer(call.memory()).serialize((CollectionValue) value);
   }
 
   private record Options(boolean replace, boolean absolute, long idleSeconds, int frequency) {

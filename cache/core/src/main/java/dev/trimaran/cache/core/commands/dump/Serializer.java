@@ -9,6 +9,7 @@ import dev.trimaran.cache.core.commands.stream.StreamValue;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.CommandMemory;
 import dev.trimaran.cache.core.store.rdb.RdbOutput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
 
@@ -18,7 +19,12 @@ import dev.trimaran.cache.core.store.rdb.RdbType;
  */
 public final class Serializer {
 
-  private final RdbOutput out = new RdbOutput();
+  private final RdbOutput out;
+
+public Serializer() { out = new RdbOutput(); }
+
+/** Creates a serializer whose buffers count as a command's result. */
+public Serializer(CommandMemory memory) { out = new RdbOutput(memory::resizeResult); }
 
   /** Returns the {@code DUMP} payload of a value. The serializer can be reused afterward. */
   public byte[] serialize(Keyspace keys, long handle) {

@@ -22,13 +22,13 @@ final class GeoMembers {
   private static final Word CH = Word.of("CH");
 
   private final ValueLimits limits;
-  private final View member = new View();
 
   GeoMembers(ValueLimits limits) {
     this.limits = limits;
   }
 
   void add(Call call) {
+    View member = new View();
     Arguments args = call.arguments();
     boolean nx = false;
     boolean xx = false;
@@ -123,7 +123,7 @@ final class GeoMembers {
   }
 
   private @Nullable Point position(Call call, @Nullable SortedSetValue set, int argument) {
-    double score = set == null ? Double.NaN : set.score(member.of(call.arguments(), argument));
+    double score = set == null ? Double.NaN : set.score(new View().of(call.arguments(), argument));
     return Double.isNaN(score) ? null : Point.ofScore(score);
   }
 }

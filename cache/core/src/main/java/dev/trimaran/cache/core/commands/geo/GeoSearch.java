@@ -8,6 +8,7 @@ import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.commands.spec.Handler;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.reply.Reply;
+import dev.trimaran.cache.core.store.packed.CommandMemory;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.ranked.Bound;
@@ -20,11 +21,17 @@ import java.util.List;
 final class GeoSearch {
 
   /** A member in the area, with its distance from the center in the request's unit. */
-  private record Match(byte[] member, double score, double distance) {}
+  private record Match(View member, double score, double distance) {}
 
   private static final byte[] DEL = "DEL".getBytes(US_ASCII);
 
-  private final ValueLimits limits;
+  /** The memory of a match, its view and its slots in the list. The member is not copied. */
+private static final int MATCH_BYTES = 76;
+
+/** How many matches beyond twice the {@code COUNT} are collected before some are discarded. */
+private static final int SPARE_MATCHES = 1024;
+
+private final ValueLimits limits;
 
   GeoSearch(ValueLimits limits) {
     this.limits = limits;
@@ -34,7 +41,7 @@ final class GeoSearch {
   Handler handler(SearchRequest.Form form, boolean mayStore) {
     return call -> {
       SearchRequest request = new SearchRequest(call, form, mayStore);
-      List<Match> matches = request.set == null ? List.of() : find(request.set.members(), request);
+      List<Match> matches = request.set == null ? List.of() : find(request.set.members(), request, call.memory());
       if (request.destination == 0) {
         reply(call.reply(), request, matches);
       } else {
@@ -43,7 +50,7 @@ final class GeoSearch {
     };
   }
 
-  private static List<Match> find(RankedMembers members, SearchRequest request) {
+  private static List<Match> find(RankedMembers members, SearchRequest request, CommandMemory memory) {
     Area area = request.area();
     long limit = request.any ? request.count : Long.MAX_VALUE;
     List<Match> matches = new ArrayList<>();
@@ -58,14 +65,16 @@ final class GeoSearch {
       for (int i = first; i < end && matches.size() < limit && cursor.next(member); i++) {
         double meters = area.distanceIfInside(Point.ofScore(cursor.score()));
         if (meters >= 0) {
-          matches.add(new Match(member.copy(), cursor.score(), meters / request.unit));
+          memory.resizeResult((long) MATCH_BYTES * matches.size()); matches.add(new Match(new View().of(member), cursor.score(), meters / request.unit)); if ((matches.size() - SPARE_MATCHES) / 2 > request.count) { keepBest(matches, request); }
         }
       }
     }
-    if (request.order != 0) {
+    keepBest(matches, request); memory.resizeResult(0); memory.reserve((long) MATCH_BYTES * matches.size()); return matches; }
+
+private static void keepBest(List<Match> matches, SearchRequest request) { if (request.order != 0) {
       matches.sort(Comparator.comparingDouble(match -> request.order * match.distance()));
     }
-    return matches.subList(0, (int) Math.min(matches.size(), request.count));
+    matches.subList((int) Math.min(matches.size(), request.count), matches.size()).clear();
   }
 
   private static void reply(Reply reply, SearchRequest request, List<Match> matches) {
@@ -78,7 +87,7 @@ final class GeoSearch {
       if (extras > 0) {
         reply.array(1 + extras);
       }
-      reply.bulk(match.member());
+      reply.bulk(match.member().array(), match.member().offset(), match.member().length());
       if (request.withDistance) {
         GeoText.writeDistance(reply, match.distance());
       }
@@ -93,10 +102,9 @@ final class GeoSearch {
 
   private void store(Call call, SearchRequest request, List<Match> matches) {
     SortedSetValue result = SortedSets.empty(call);
-    View member = new View();
-    for (Match match : matches) {
+    for (Match match : matches) { call.memory().reserveJournal((long) JournaledMembers.SCORE_BYTES + match.member().length()); call.memory().resizeResult(result.bytesWith(match.member()));
       result.put(
-          member.of(match.member()),
+          match.member(),
           request.storesDistance ? match.distance() : match.score(),
           limits);
     }

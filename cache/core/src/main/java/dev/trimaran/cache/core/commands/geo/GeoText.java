@@ -20,7 +20,7 @@ final class GeoText {
 
   /** Returns the length of the unit that an argument names, in meters. */
   static double unit(Call call, int at) {
-    return switch (call.arguments().text(at).toLowerCase(Locale.ROOT)) {
+    return switch (call.arguments().shortText(at).toLowerCase(Locale.ROOT)) {
       case "m" -> 1;
       case "km" -> 1000;
       case "ft" -> 0.3048;

@@ -3,10 +3,8 @@ package dev.trimaran.cache.core.commands.geo;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.trimaran.cache.core.commands.spec.Call;
-import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.commands.spec.JournalBatch;
 import dev.trimaran.cache.core.store.packed.View;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Journals members as {@code ZADD} requests. The geo commands themselves are never journaled,
@@ -14,29 +12,14 @@ import java.util.List;
  */
 final class JournaledMembers {
 
-  private static final byte[] ZADD = "ZADD".getBytes(US_ASCII);
-  private static final int MAX_ARGUMENTS_PER_REQUEST = 1024;
+  /** The maximum size of a score and of the framing of its member in a change record. */
+static final int SCORE_BYTES = 28;
 
-  private final Call call;
-  private final List<byte[]> request;
+private final JournalBatch batch;
 
-  JournaledMembers(Call call, int key) {
-    this.call = call;
-    request = new ArrayList<>(List.of(ZADD, call.arguments().copy(key)));
-  }
+JournaledMembers(Call call, int key) { batch = new JournalBatch(call, "ZADD", key); }
 
-  void add(View member, double score) {
-    request.add(Double.toString(score).getBytes(US_ASCII));
-    request.add(member.copy());
-    if (request.size() >= MAX_ARGUMENTS_PER_REQUEST) {
-      flush();
-    }
-  }
+void add(View member, double score) { batch.add(Double.toString(score).getBytes(US_ASCII), member.copy()); }
 
-  void flush() {
-    if (request.size() > 2) {
-      call.journal(Arguments.of(request.toArray(byte[][]::new)));
-      request.subList(2, request.size()).clear();
-    }
-  }
+void flush() { batch.flush(); }
 }

@@ -93,7 +93,7 @@ final class SearchRequest {
 
   /** Parses one option. This method and the other parsers return the index of the next argument. */
   private int parseOption(int at) {
-    String option = call.arguments().text(at).toUpperCase(Locale.ROOT);
+    String option = call.arguments().shortText(at).toUpperCase(Locale.ROOT);
     switch (option) {
       case "WITHDIST" -> withDistance = true;
       case "WITHHASH" -> withHash = true;
@@ -193,7 +193,7 @@ final class SearchRequest {
           "ERR exactly one of %s can be specified for %s"
               .formatted(
                   origin.isEmpty() ? "FROMMEMBER or FROMLONLAT" : "BYRADIUS and BYBOX",
-                  call.arguments().text(0)));
+                  call.arguments().shortText(0)));
     }
     if (any && !hasCount) {
       throw new CommandException("ERR the ANY argument requires COUNT argument");

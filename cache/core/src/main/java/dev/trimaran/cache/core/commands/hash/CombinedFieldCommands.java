@@ -22,10 +22,10 @@ final class CombinedFieldCommands {
   private static final byte[] HSET = "HSET".getBytes(US_ASCII);
   private static final byte[] HPERSIST = "HPERSIST".getBytes(US_ASCII);
 
-  private final Hashes hashes;
+  private static final long TTL_RECORD_BYTES = 48;
+
+private final Hashes hashes;
   private final ValueLimits limits;
-  private final View field = new View();
-  private final View value = new View();
 
   CombinedFieldCommands(Hashes hashes, ValueLimits limits) {
     this.hashes = hashes;
@@ -33,6 +33,8 @@ final class CombinedFieldCommands {
   }
 
   void set(Call call) {
+    View value = new View();
+    View field = new View();
     FieldOptions options = new FieldOptions(call, true);
     long handle = hashes.find(call, Access.WRITE);
     HashValue hash = Hashes.atOrNew(call, handle);
@@ -40,7 +42,8 @@ final class CombinedFieldCommands {
       call.reply().integer(0);
       return;
     }
-    List<byte[]> request = new ArrayList<>(List.of(HSET, call.arguments().copy(1)));
+    if (options.keepsTtl && hash.hasTtls()) { // Each kept TTL is journaled with the key.
+call.memory().reserveJournal((TTL_RECORD_BYTES + call.arguments().length(1)) * call.count() / 2); } List<byte[]> request = new ArrayList<>(List.of(HSET, call.arguments().copy(1)));
     List<byte[]> fields = new ArrayList<>();
     for (int i = options.first; i < options.end; i += 2) {
       hash.put(field.of(call.arguments(), i), value.of(call.arguments(), i + 1), limits);
@@ -70,7 +73,7 @@ final class CombinedFieldCommands {
       return false;
     }
     for (int i = options.first; i < options.end && !options.fieldCondition.isEmpty(); i += 2) {
-      boolean exists = hash.find(field.of(call.arguments(), i), value);
+      boolean exists = hash.find(new View().of(call.arguments(), i), new View());
       if (options.fieldCondition.equals(exists ? "FNX" : "FXX")) {
         return false;
       }
@@ -81,7 +84,7 @@ final class CombinedFieldCommands {
   /** The journaled {@code HSET} removes the TTLs of its fields, so they must be set again. */
   private void journalKeptTtls(Call call, HashValue hash, List<byte[]> fields) {
     for (byte[] name : fields) {
-      long expiryTime = hash.expiryTime(field.of(name));
+      long expiryTime = hash.expiryTime(new View().of(name));
       if (expiryTime != Keyspace.NO_EXPIRY) {
         FieldTtlWrites.journalExpiry(call, List.of(name), expiryTime);
       }
@@ -96,7 +99,7 @@ final class CombinedFieldCommands {
     if (options.isExpired()) {
       FieldTtlWrites.reportChanges(call, List.of(), fields, 0);
     } else {
-      fields.forEach(name -> hash.expiryTime(field.of(name), options.expiryTime));
+      fields.forEach(name -> hash.expiryTime(new View().of(name), options.expiryTime));
       FieldTtlWrites.reportChanges(call, fields, List.of(), options.expiryTime);
     }
     finish(call, hash);
@@ -117,7 +120,7 @@ final class CombinedFieldCommands {
     FieldOptions options = new FieldOptions(call, false);
     List<byte[]> found = reply(call, hash, options.first, options.end, options.isExpired());
     if (options.persists) {
-      found.removeIf(name -> !hash.persist(field.of(name)));
+      found.removeIf(name -> !hash.persist(new View().of(name)));
     }
     if (found.isEmpty()) {
       return;
@@ -143,7 +146,9 @@ final class CombinedFieldCommands {
 
   /** Replies with the values of fields, optionally removes them, and returns the fields found. */
   private List<byte[]> reply(Call call, HashValue hash, int first, int end, boolean removes) {
-    List<byte[]> found = new ArrayList<>();
+    View value = new View();
+    View field = new View();
+    long bytes = 0; for (int i = first; i < end; i++) { bytes += Call.bulkBytes(hash.find(field.of(call.arguments(), i), value) ? value.length() : 0); } call.checkReply(bytes); List<byte[]> found = new ArrayList<>();
     call.reply().array(end - first);
     for (int i = first; i < end; i++) {
       if (!hash.find(field.of(call.arguments(), i), value)) {

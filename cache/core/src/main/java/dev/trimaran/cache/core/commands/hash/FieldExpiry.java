@@ -40,7 +40,7 @@ final class FieldExpiry implements PeriodicTask {
   /** The index for each database, by database number. Empty indexes are removed. */
   private final Map<Integer, RankedMembers> indexes = new HashMap<>();
 
-  private final View view = new View();
+  private Runnable beforeRun = () -> {};
 
   /**
    * Creates the task.
@@ -51,6 +51,9 @@ final class FieldExpiry implements PeriodicTask {
   FieldExpiry(long seed) {
     this.seed = seed;
   }
+
+/** Sets an action for each run of this task. The task does not run while the data is frozen. */
+void beforeRun(Runnable action) { beforeRun = action; }
 
   /**
    * Records {@code atMs} as the time at which the first field of the hash stored at {@code key}
@@ -123,7 +126,7 @@ final class FieldExpiry implements PeriodicTask {
   public long nextDeadline() {
     long next = Keyspace.NO_EXPIRY;
     for (RankedMembers index : indexes.values()) {
-      next = PeriodicTask.earlier(next, first(index));
+      next = PeriodicTask.earlier(next, first(index, new View()));
     }
     return next;
   }
@@ -132,19 +135,19 @@ final class FieldExpiry implements PeriodicTask {
    * Returns the earliest expiry time in the index. As a side effect, sets {@code view} to the key
    * of the hash with that expiry time.
    */
-  private long first(RankedMembers index) {
+  private static long first(RankedMembers index, View view) {
     RankedMembers.Cursor cursor = index.ascending(0);
     cursor.next(view);
     return (long) cursor.score();
   }
 
   @Override
-  public int run(Databases databases, Effects effects, int limit) {
+  public int run(Databases databases, Effects effects, int limit) { beforeRun.run(); View view = new View();
     int removed = 0;
     for (int number : List.copyOf(indexes.keySet())) {
       Keyspace keys = databases.database(number);
       RankedMembers index = indexes.get(number);
-      while (index != null && removed < limit && first(index) <= databases.now()) {
+      while (index != null && removed < limit && first(index, view) <= databases.now()) {
         byte[] key = view.copy();
         if (keys.owns(view.of(key))) {
           unschedule(number, view);

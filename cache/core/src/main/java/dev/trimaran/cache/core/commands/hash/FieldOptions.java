@@ -55,7 +55,7 @@ final class FieldOptions {
 
   /** Parses one option, and returns the argument index of the next. */
   private int parse(int at) {
-    String option = call.arguments().text(at).toUpperCase(Locale.ROOT);
+    String option = call.arguments().shortText(at).toUpperCase(Locale.ROOT);
     if (option.equals("FIELDS")) {
       return parseFields(at);
     }
@@ -69,7 +69,7 @@ final class FieldOptions {
       requireFirst(keyCondition.isEmpty(), "XX or NX");
       keyCondition = option;
     } else {
-      throw new CommandException("ERR unknown argument: " + call.arguments().text(at));
+      throw new CommandException("ERR unknown argument: " + call.arguments().shortText(at));
     }
     return at + 1;
   }

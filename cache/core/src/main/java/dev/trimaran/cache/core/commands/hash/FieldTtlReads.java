@@ -12,8 +12,6 @@ final class FieldTtlReads {
   private static final int NO_EXPIRY = -1;
 
   private final Hashes hashes;
-  private final View field = new View();
-  private final View value = new View();
 
   FieldTtlReads(Hashes hashes) {
     this.hashes = hashes;
@@ -38,6 +36,7 @@ final class FieldTtlReads {
   }
 
   private void reply(Call call, LongUnaryOperator converter) {
+    View field = new View();
     HashValue hash = hashes.read(call);
     int first = FieldList.first(call, 2, FieldList.NOT_POSITIVE);
     if (hash == null) {
@@ -46,7 +45,7 @@ final class FieldTtlReads {
     }
     call.reply().array(call.count() - first);
     for (int i = first; i < call.count(); i++) {
-      if (!hash.find(field.of(call.arguments(), i), value)) {
+      if (!hash.find(field.of(call.arguments(), i), new View())) {
         call.reply().integer(NO_FIELD);
         continue;
       }

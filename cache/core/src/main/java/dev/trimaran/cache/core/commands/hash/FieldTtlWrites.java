@@ -45,8 +45,6 @@ final class FieldTtlWrites {
   private static final byte[] FIELDS = "FIELDS".getBytes(StandardCharsets.US_ASCII);
 
   private final Hashes hashes;
-  private final View field = new View();
-  private final View value = new View();
 
   FieldTtlWrites(Hashes hashes) {
     this.hashes = hashes;
@@ -69,6 +67,7 @@ final class FieldTtlWrites {
   }
 
   private void set(Call call, String name, long unitMs, long fromMs) {
+    View field = new View();
     long handle = hashes.find(call, Access.WRITE);
     long expiryTime = expiryTime(call, 2, name, unitMs, fromMs);
     Condition condition = condition(call.arguments());
@@ -104,7 +103,7 @@ final class FieldTtlWrites {
   }
 
   private int set(HashValue hash, View field, long expiryTime, Condition condition) {
-    if (!hash.find(field, value)) {
+    if (!hash.find(field, new View())) {
       return NO_FIELD;
     }
     long before = hash.expiryTime(field);
@@ -190,6 +189,7 @@ final class FieldTtlWrites {
   }
 
   void persist(Call call) {
+    View field = new View();
     long handle = hashes.find(call, Access.WRITE);
     int first = FieldList.first(call, 2, FieldList.NOT_POSITIVE);
     if (handle == Keyspace.ABSENT) {
@@ -200,7 +200,7 @@ final class FieldTtlWrites {
     int persisted = 0;
     call.reply().array(call.count() - first);
     for (int i = first; i < call.count(); i++) {
-      if (!hash.find(field.of(call.arguments(), i), value)) {
+      if (!hash.find(field.of(call.arguments(), i), new View())) {
         call.reply().integer(NO_FIELD);
       } else if (hash.persist(field)) {
         persisted++;

@@ -29,8 +29,6 @@ final class HashNumbers {
 
   private final Hashes hashes;
   private final ValueLimits limits;
-  private final View field = new View();
-  private final View value = new View();
   private final byte[] digits = new byte[Numbers.MAX_DIGITS];
 
   HashNumbers(Hashes hashes, ValueLimits limits) {
@@ -39,6 +37,8 @@ final class HashNumbers {
   }
 
   void add(Call call) {
+    View value = new View();
+    View field = new View();
     long increment = call.integer(3);
     long handle = hashes.find(call, Access.WRITE);
     HashValue hash = Hashes.atOrNew(call, handle);
@@ -60,6 +60,8 @@ final class HashNumbers {
   }
 
   void addFloat(Call call) {
+    View value = new View();
+    View field = new View();
     BigDecimal increment =
         decimal(value.of(call.arguments(), 3), CommandErrors.NOT_A_FLOAT, INFINITE);
     long handle = hashes.find(call, Access.WRITE);
@@ -88,7 +90,7 @@ final class HashNumbers {
     byte[] key = call.arguments().copy(1);
     byte[] name = call.arguments().copy(2);
     call.journal(Arguments.of(HSET, key, name, after));
-    long expiryTime = hash.expiryTime(field);
+    long expiryTime = hash.expiryTime(new View().of(name));
     if (expiryTime != Keyspace.NO_EXPIRY) {
       byte[] atMs = Long.toString(expiryTime).getBytes(StandardCharsets.US_ASCII);
       call.journal(Arguments.of(HPEXPIREAT, key, atMs, FIELDS, ONE, name));

@@ -9,34 +9,32 @@ import org.jspecify.annotations.Nullable;
 final class HashReads {
 
   private final Hashes hashes;
-  private final View field = new View();
-  private final View value = new View();
 
   HashReads(Hashes hashes) {
     this.hashes = hashes;
   }
 
-  private boolean find(Call call, @Nullable HashValue hash, int index) {
-    return hash != null && hash.find(field.of(call.arguments(), index), value);
+  private static boolean find(Call call, @Nullable HashValue hash, int index, View value) {
+    return hash != null && hash.find(new View().of(call.arguments(), index), value);
   }
 
   private static void bulk(Reply reply, View view) {
     reply.bulk(view.array(), view.offset(), view.length());
   }
 
-  void get(Call call) {
-    if (find(call, hashes.read(call), 2)) {
+  void get(Call call) { View value = new View();
+    if (find(call, hashes.read(call), 2, value)) {
       bulk(call.reply(), value);
     } else {
       call.reply().nil();
     }
   }
 
-  void getMany(Call call) {
+  void getMany(Call call) { View value = new View();
     HashValue hash = hashes.read(call);
     call.reply().array(call.count() - 2);
     for (int i = 2; i < call.count(); i++) {
-      if (find(call, hash, i)) {
+      if (find(call, hash, i, value)) {
         bulk(call.reply(), value);
       } else {
         call.reply().nil();
@@ -45,6 +43,8 @@ final class HashReads {
   }
 
   void getAll(Call call) {
+    View value = new View();
+    View field = new View();
     HashValue hash = hashes.read(call);
     Reply reply = call.reply();
     if (hash == null) {
@@ -60,14 +60,14 @@ final class HashReads {
   }
 
   void fields(Call call) {
-    replyWithEach(call, field);
+    replyWithEach(call, false);
   }
 
   void values(Call call) {
-    replyWithEach(call, value);
+    replyWithEach(call, true);
   }
 
-  private void replyWithEach(Call call, View output) {
+  private void replyWithEach(Call call, boolean wantsValues) {
     HashValue hash = hashes.read(call);
     Reply reply = call.reply();
     if (hash == null) {
@@ -76,8 +76,8 @@ final class HashReads {
     }
     reply.array(hash.size());
     HashValue.Cursor cursor = hash.cursor();
-    while (cursor.next(field, value)) {
-      bulk(reply, output);
+    View field = new View(); View value = new View(); while (cursor.next(field, value)) {
+      bulk(reply, wantsValues ? value : field);
     }
   }
 
@@ -87,10 +87,10 @@ final class HashReads {
   }
 
   void exists(Call call) {
-    call.reply().integer(find(call, hashes.read(call), 2) ? 1 : 0);
+    call.reply().integer(find(call, hashes.read(call), 2, new View()) ? 1 : 0);
   }
 
-  void valueLength(Call call) {
-    call.reply().integer(find(call, hashes.read(call), 2) ? value.length() : 0);
+  void valueLength(Call call) { View value = new View();
+    call.reply().integer(find(call, hashes.read(call), 2, value) ? value.length() : 0);
   }
 }

@@ -14,9 +14,7 @@ final class HashSamples {
   private static final Word WITHVALUES = Word.of("WITHVALUES");
 
   private final Hashes hashes;
-  private final ScanRequest request = new ScanRequest();
-  private final View field = new View();
-  private final View value = new View();
+  
 
   HashSamples(Hashes hashes) {
     this.hashes = hashes;
@@ -29,7 +27,7 @@ final class HashSamples {
       ScanRequest.writeEmptyReply(call.reply());
       return;
     }
-    request.readForHash(call, 3);
+    ScanRequest request = new ScanRequest(call).readForHash(3);
     long next =
         hash.scan(
             cursor,
@@ -42,7 +40,7 @@ final class HashSamples {
                 }
               }
             });
-    request.writeReply(call.reply(), next);
+    request.writeReply(next);
   }
 
   void random(Call call) {
@@ -69,18 +67,21 @@ final class HashSamples {
   }
 
   private void randomField(Call call) {
+    View field = new View();
     HashValue hash = hashes.read(call);
     if (hash == null) {
       call.reply().nil();
       return;
     }
-    hash.random(call.randomness(), field, value);
+    hash.random(call.randomness(), field, new View());
     call.reply().bulk(field.array(), field.offset(), field.length());
   }
 
   private void repeated(Call call, HashValue hash, int draws, boolean withValues) {
+    View value = new View();
+    View field = new View();
     writeHeader(call.reply(), draws, withValues);
-    for (int i = 0; i < draws; i++) {
+    for (int i = 0; i < draws && !call.reply().hasOverflowed(); i++) {
       hash.random(call.randomness(), field, value);
       writeElement(call.reply(), field, value, withValues);
     }
@@ -90,7 +91,7 @@ final class HashSamples {
     Reply reply = call.reply();
     writeHeader(reply, (int) Math.min(count, hash.size()), withValues);
     Sample.distinct(
-        hash, count, call.randomness(), (f, v) -> writeElement(reply, f, v, withValues));
+        hash, count, call, (f, v) -> writeElement(reply, f, v, withValues));
   }
 
   private static void writeHeader(Reply reply, int elements, boolean withValues) {

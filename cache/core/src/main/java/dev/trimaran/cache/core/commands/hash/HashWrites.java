@@ -13,8 +13,6 @@ final class HashWrites {
 
   private final Hashes hashes;
   private final ValueLimits limits;
-  private final View field = new View();
-  private final View value = new View();
 
   HashWrites(Hashes hashes, ValueLimits limits) {
     this.hashes = hashes;
@@ -31,6 +29,8 @@ final class HashWrites {
   }
 
   private int setPairs(Call call, String name) {
+    View value = new View();
+    View field = new View();
     if (call.count() % 2 != 0) {
       throw CommandErrors.wrongNumberOfArguments(name);
     }
@@ -49,6 +49,8 @@ final class HashWrites {
   }
 
   void setNew(Call call) {
+    View value = new View();
+    View field = new View();
     long handle = hashes.find(call, Access.WRITE);
     HashValue hash = Hashes.atOrNew(call, handle);
     field.of(call.arguments(), 2);
@@ -70,7 +72,7 @@ final class HashWrites {
     HashValue hash = Hashes.at(call, handle);
     int removed = 0;
     for (int i = 2; i < call.count() && hash.size() > 0; i++) {
-      removed += hash.remove(field.of(call.arguments(), i)) ? 1 : 0;
+      removed += hash.remove(new View().of(call.arguments(), i)) ? 1 : 0;
     }
     if (removed > 0) {
       call.changed(KeyEvent.HASH, "hdel", 1);

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class Hashes {
 
   private final FieldExpiry expiry;
-  private final View key = new View();
 
   /** The hash that was last read while the data was frozen. */
   private @Nullable HashValue original;
@@ -25,7 +24,7 @@ final class Hashes {
   private @Nullable HashValue filtered;
 
   Hashes(FieldExpiry expiry) {
-    this.expiry = expiry;
+    this.expiry = expiry; expiry.beforeRun(this::discardCopy);
   }
 
   /**
@@ -38,18 +37,18 @@ final class Hashes {
       return handle == Keyspace.ABSENT ? null : at(call, handle);
     }
     long handle = call.find(1, Access.READ, ValueType.HASH);
-    return handle == Keyspace.ABSENT ? null : withoutExpired(at(call, handle), call.now());
+    return handle == Keyspace.ABSENT ? null : withoutExpired(at(call, handle), call);
   }
 
   /**
    * Returns a hash without its expired fields, or null if no fields remain. The fields are removed
    * from a copy, because frozen data must not change.
    */
-  private @Nullable HashValue withoutExpired(HashValue hash, long nowMs) {
+  private @Nullable HashValue withoutExpired(HashValue hash, Call call) { long nowMs = call.now();
     if (!hash.hasTtls() || hash.nextExpiryTime() > nowMs) {
       return hash;
     }
-    HashValue copy = hash == original && filtered != null ? filtered : hash.copy();
+    if (hash != original) { discardCopy(); } call.memory().reserve(hash.bytes()); HashValue copy = hash == original && filtered != null ? filtered : hash.copy();
     original = hash;
     filtered = copy;
     while (copy.hasTtls() && copy.nextExpiryTime() <= nowMs) {
@@ -58,13 +57,15 @@ final class Hashes {
     return copy.size() == 0 ? null : copy;
   }
 
+private void discardCopy() { original = null; filtered = null; }
+
   /**
    * Looks up the key at argument 1. Returns the handle that identifies its entry in the {@link
    * Keyspace}, or {@link Keyspace#ABSENT} if the key does not exist.
    */
   long find(Call call, Access access) {
-    original = null; // Discard the cached copy, because the caller may modify the hash.
-    filtered = null;
+    discardCopy(); // The caller may modify the hash.
+
     long handle = call.find(1, access, ValueType.HASH);
     if (handle == Keyspace.ABSENT) {
       return handle;
@@ -85,7 +86,7 @@ final class Hashes {
 
   /** Registers the next expiry time of a hash with {@link FieldExpiry}. */
   void scheduleExpiry(Call call, HashValue hash) {
-    expiry.schedule(call.keys(), key.of(call.arguments(), 1), hash.nextExpiryTime());
+    expiry.schedule(call.keys(), new View().of(call.arguments(), 1), hash.nextExpiryTime());
   }
 
   static HashValue at(Call call, long handle) {

@@ -24,7 +24,7 @@ final class HyperLogLogDebug {
     }
     Keyspace keys = call.keys();
     sketch.open(keys.array(handle), keys.offset(handle), keys.length(handle));
-    String subcommand = call.arguments().text(1);
+    String subcommand = call.arguments().shortText(1);
     keys.markEdited(handle);
     switch (subcommand.toLowerCase(Locale.ROOT)) {
       case "getreg" -> registers(call, handle);

@@ -121,7 +121,7 @@ final class ExpireCommands implements Handler {
         } else if (call.arguments().is(i, LT)) {
           lt = true;
         } else {
-          throw new CommandException("ERR Unsupported option " + call.arguments().text(i));
+          throw new CommandException("ERR Unsupported option " + call.arguments().shortText(i));
         }
       }
       if (nx && (xx || gt || lt)) {

@@ -13,18 +13,13 @@ final class Iteration {
   /** The number of entries that one step of {@code KEYS} visits. */
   private static final int SCAN_BATCH_SIZE = 1024;
 
-  private final ScanRequest request = new ScanRequest();
-  private final Reply matches = new Reply();
-  private final View pattern = new View();
-  private final View key = new View();
-  private int count;
+  
 
   void keys(Call call) {
     Keyspace keys = call.keys();
-    pattern.of(call.arguments(), 1);
+    View key = new View(); View pattern = new View().of(call.arguments(), 1);
     boolean matchesAll = pattern.length() == 1 && pattern.array()[pattern.offset()] == '*';
-    matches.clear();
-    count = 0;
+    Reply reply = call.reply(); int mark = reply.length(); int[] count = {0};
     long cursor = 0;
     do {
       cursor =
@@ -34,18 +29,16 @@ final class Iteration {
               handle -> {
                 key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
                 if (matchesAll || Pattern.matches(pattern, key)) {
-                  matches.bulk(key.array(), key.offset(), key.length());
-                  count++;
+                  reply.bulk(key.array(), key.offset(), key.length());
+                  count[0]++;
                 }
               });
-    } while (cursor != 0);
-    call.reply().array(count);
-    call.reply().append(matches);
+    } while (cursor != 0 && !reply.hasOverflowed()); reply.arrayFrom(mark, count[0]);
   }
 
   void scan(Call call) {
     long cursor = ScanRequest.cursor(call, 1);
-    request.readTyped(call, 2);
+    ScanRequest request = new ScanRequest(call).readTyped(2); View key = new View();
     Keyspace keys = call.keys();
     int steps = (int) Math.min(request.count(), Integer.MAX_VALUE);
     long next =
@@ -58,7 +51,7 @@ final class Iteration {
                 request.found(key);
               }
             });
-    request.writeReply(call.reply(), next);
+    request.writeReply(next);
   }
 
   void random(Call call) {

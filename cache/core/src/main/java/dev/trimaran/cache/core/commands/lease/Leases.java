@@ -7,6 +7,8 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.Bytes;
+import dev.trimaran.cache.core.store.packed.TableMemory;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Locale;
@@ -25,13 +27,19 @@ public final class Leases implements PeriodicTask {
   /** The default maximum number of leases ({@code lease-max-keys}). */
   public static final int DEFAULT_LIMIT = 100_000;
 
-  private static final Comparator<Lease> BY_END =
+  /** The memory of a lease and of its nodes in both indexes, without the bytes of its key. */
+private static final int LEASE_BYTES = 160;
+
+private static final Comparator<Lease> BY_END =
       Comparator.comparingLong(Lease::endMs).thenComparingLong(Lease::token);
 
   private final Map<DatabaseKey, Lease> byKey = new HashMap<>();
   private final TreeSet<Lease> byEnd = new TreeSet<>(BY_END);
   private final LeaseCounts counts = new LeaseCounts();
-  private int limit = DEFAULT_LIMIT;
+  private final TableMemory memory;
+private int limit = DEFAULT_LIMIT;
+
+public Leases(TableMemory memory) { this.memory = memory; }
 
   /** Returns the maximum number of leases. */
   public int limit() {
@@ -48,9 +56,9 @@ public final class Leases implements PeriodicTask {
     return byKey.size();
   }
 
-  boolean isFull() {
-    return byKey.size() >= limit;
-  }
+  boolean hasRoom(int keyLength) { return byKey.size() < limit && memory.hasRoom(bytes(keyLength)); }
+
+private static long bytes(int keyLength) { return LEASE_BYTES + Bytes.padded(keyLength); }
 
   /** Returns the lease counters. */
   public LeaseCounts counts() {
@@ -83,7 +91,7 @@ public final class Leases implements PeriodicTask {
               "ERR too many keys are being loaded (%d); try again, or raise lease-max-keys",
               byKey.size()));
     }
-    Lease lease = new Lease(key, randomness.nextLong() >>> 1, endMs);
+    long bytes = bytes(key.bytes().length); memory.checkRoom(bytes); memory.add(bytes); Lease lease = new Lease(key, randomness.nextLong() >>> 1, endMs);
     byKey.put(key, lease);
     byEnd.add(lease);
     counts.granted++;
@@ -108,7 +116,7 @@ public final class Leases implements PeriodicTask {
   }
 
   private void remove(Lease lease) {
-    byKey.remove(lease.key());
+    byKey.remove(lease.key()); memory.add(-bytes(lease.key().bytes().length));
     byEnd.remove(lease);
   }
 

@@ -18,7 +18,6 @@ final class BlockingListCommands {
 
   private static final Word COUNT = Word.of("COUNT");
 
-  private final View element = new View();
   private final ListEnds ends;
 
   BlockingListCommands(ListEnds ends) {
@@ -30,10 +29,10 @@ final class BlockingListCommands {
     for (int key = 1; key < call.count() - 1; key++) {
       ListValue list = Lists.find(call, key, Access.WRITE);
       if (list != null) {
-        byte[] name = call.arguments().copy(key);
+        Lists.checkPop(call, list, left, 1); byte[] name = call.arguments().copy(key);
         call.reply().array(2);
         call.reply().bulk(name);
-        Lists.reply(call, list.pop(left, element));
+        Lists.reply(call, list.pop(left, new View()));
         Lists.reportChange(call, key, Lists.popEvent(left), list);
         call.journal(Arguments.of((left ? "LPOP" : "RPOP").getBytes(US_ASCII), name));
         return;

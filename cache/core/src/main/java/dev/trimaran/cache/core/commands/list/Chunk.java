@@ -58,7 +58,7 @@ final class Chunk {
   }
 
   long bytes() {
-    return SHALLOW_BYTES + (long) data.length;
+    return SHALLOW_BYTES + Bytes.padded(data.length);
   }
 
   Chunk copy() {

@@ -4,7 +4,6 @@ import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
-import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.packed.View;
 
@@ -25,9 +24,7 @@ final class ListElements {
   private static final CommandException MAXLEN_NEGATIVE =
       new CommandException("ERR MAXLEN can't be negative");
 
-  private final View element = new View();
-  private final View wanted = new View();
-  private final Reply found = new Reply();
+  
 
   void length(Call call) {
     ListValue list = Lists.find(call, 1, Access.READ);
@@ -48,8 +45,7 @@ final class ListElements {
     int count = (int) (last - first + 1);
     call.reply().array(count);
     ListValue.Cursor cursor = list.cursor((int) first, true);
-    for (int i = 0; i < count; i++) {
-      Lists.reply(call, cursor.view(element));
+    View element = new View(); for (int i = 0; i < count; i++) { Lists.reply(call, cursor.view(element));
       cursor.advance();
     }
   }
@@ -62,7 +58,7 @@ final class ListElements {
     }
     ListValue.Cursor cursor = list.cursor(indexOf(call.integer(2), list.size()), true);
     if (cursor.isValid()) {
-      Lists.reply(call, cursor.view(element));
+      Lists.reply(call, cursor.view(new View()));
     } else {
       call.reply().nil();
     }
@@ -82,12 +78,13 @@ final class ListElements {
     if (!cursor.isValid()) {
       throw CommandErrors.INDEX_OUT_OF_RANGE;
     }
-    cursor.replace(wanted.of(call.arguments(), 3));
+    call.memory().reserve(cursor.chunkBytes()); cursor.replace(new View().of(call.arguments(), 3));
     Lists.reportChange(call, 1, "lset", list);
     call.reply().ok();
   }
 
   void remove(Call call) {
+    View wanted = new View();
     long requested = call.integer(2);
     ListValue list = Lists.find(call, 1, Access.WRITE);
     if (list == null) {
@@ -133,6 +130,7 @@ final class ListElements {
   }
 
   void insert(Call call) {
+    View wanted = new View();
     boolean before = call.arguments().is(2, BEFORE);
     if (!before && !call.arguments().is(2, AFTER)) {
       throw CommandErrors.SYNTAX;
@@ -151,7 +149,8 @@ final class ListElements {
       call.reply().integer(-1);
       return;
     }
-    cursor.insert(before, wanted.of(call.arguments(), 4));
+    call.memory().reserve(2 * cursor.chunkBytes()); // The chunk may grow and then split.
+cursor.insert(before, wanted.of(call.arguments(), 4));
     Lists.reportChange(call, 1, "linsert", list);
     call.reply().integer(list.size());
   }
@@ -177,23 +176,17 @@ final class ListElements {
       }
     }
     ListValue list = Lists.find(call, 1, Access.READ);
-    int matches = list == null ? 0 : search(call, list, rank, count, maxCompared);
+    int mark = call.reply().length(); int matches = list == null ? 0 : search(call, list, rank, count, maxCompared);
     if (count >= 0) {
-      call.reply().array(matches);
-      call.reply().append(found);
-    } else if (matches == 0) {
-      call.reply().nil();
-    } else {
-      call.reply().append(found);
-    }
-    found.clear();
+      call.reply().arrayFrom(mark, matches); } else if (matches == 0) { call.reply().nil(); }
   }
 
   /**
-   * Searches the list for {@code LPOS}. Writes the index of each reported match to {@code found},
+   * Searches the list for {@code LPOS}. Writes the index of each reported match to the reply,
    * and returns the number of indexes written.
    */
   private int search(Call call, ListValue list, long rank, long count, long maxCompared) {
+    View wanted = new View();
     wanted.of(call.arguments(), 2);
     boolean forward = rank > 0;
     // A rank of Long.MIN_VALUE cannot be negated. Like Redis, treat it as -1, the last match.
@@ -206,7 +199,7 @@ final class ListElements {
     while (cursor.isValid() && matches < max && (maxCompared == 0 || compared < maxCompared)) {
       if (cursor.matches(wanted)) {
         if (skip == 0) {
-          found.integer(index);
+          call.reply().integer(index);
           matches++;
         } else {
           skip--;

@@ -11,7 +11,6 @@ import dev.trimaran.cache.core.store.packed.View;
 /** The commands that push and pop elements at the ends of a list. */
 final class ListEnds {
 
-  private final View element = new View();
 
   void push(Call call, boolean left) {
     long handle = call.find(1, Access.WRITE, ValueType.LIST);
@@ -33,7 +32,7 @@ final class ListEnds {
   private void push(Call call, boolean left, long handle) {
     ListValue list = (ListValue) call.keys().collection(handle);
     for (int i = 2; i < call.count(); i++) {
-      list.push(left, element.of(call.arguments(), i));
+      list.push(left, new View().of(call.arguments(), i));
     }
     call.dirty(call.count() - 3L);
     call.changed(KeyEvent.LIST, Lists.pushEvent(left), 1);
@@ -58,8 +57,7 @@ final class ListEnds {
     }
     if (counted) {
       popInto(call, 1, list, left, count);
-    } else {
-      Lists.reply(call, list.pop(left, element));
+    } else { Lists.checkPop(call, list, left, 1); Lists.reply(call, list.pop(left, new View()));
       Lists.reportChange(call, 1, Lists.popEvent(left), list);
     }
   }
@@ -67,9 +65,9 @@ final class ListEnds {
   /** Pops up to {@code count} elements and replies with them as an array. */
   void popInto(Call call, int key, ListValue list, boolean left, long count) {
     int taken = (int) Math.min(count, list.size());
-    call.reply().array(taken);
+    Lists.checkPop(call, list, left, taken); call.reply().array(taken);
     for (int i = 0; i < taken; i++) {
-      Lists.reply(call, list.pop(left, element));
+      Lists.reply(call, list.pop(left, new View()));
     }
     if (taken > 0) {
       call.dirty(taken - 1L);
@@ -88,7 +86,7 @@ final class ListEnds {
       return;
     }
     ListValue target = Lists.target(call, 2);
-    View moved = new View().of(source.pop(fromLeft, element).copy());
+    call.memory().reserve(2L * source.maxEndBytes(fromLeft)); Lists.checkPop(call, source, fromLeft, 1); View moved = new View().of(source.pop(fromLeft, new View()).copy());
     if (target == null) {
       target = Lists.findOrCreate(call, 2);
     }

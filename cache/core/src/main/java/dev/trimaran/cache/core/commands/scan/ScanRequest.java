@@ -11,8 +11,7 @@ import dev.trimaran.cache.core.store.packed.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the options of a command such as {@code HSCAN} and collects its reply. Instances are
- * reused from call to call.
+ * Parses the options of a command such as {@code HSCAN} and writes its reply.
  */
 public final class ScanRequest {
 
@@ -23,13 +22,18 @@ public final class ScanRequest {
   private static final Word NOVALUES = Word.of("NOVALUES");
   private static final long DEFAULT_COUNT = 10;
 
-  private final Reply found = new Reply();
+  private final Call call;
+private final Reply reply;
+private final int mark;
   private final View pattern = new View();
   private boolean hasPattern;
-  private boolean wantsValues;
+  private boolean wantsValues = true;
   private @Nullable String type;
-  private long count;
+  private long count = DEFAULT_COUNT;
   private int elements;
+
+/** Starts a scan. Nothing else may write to the reply until {@link #writeReply}. */
+public ScanRequest(Call call) { this.call = call; reply = call.reply(); mark = reply.length(); }
 
   /** Parses a cursor argument as an unsigned 64-bit number, like {@code strtoul}. */
   public static long cursor(Call call, int index) {
@@ -55,26 +59,23 @@ public final class ScanRequest {
   }
 
   /** Parses the options, starting at argument {@code first}. */
-  public ScanRequest read(Call call, int first) {
-    return read(call, first, null);
+  public ScanRequest read(int first) {
+    return read(first, null);
   }
 
-  /** Parses the options like {@link #read(Call, int)}, and also accepts {@code TYPE}. */
-  public ScanRequest readTyped(Call call, int first) {
-    return read(call, first, TYPE);
+  /** Parses the options like {@link #read(int)}, and also accepts {@code TYPE}. */
+  public ScanRequest readTyped(int first) {
+    return read(first, TYPE);
   }
 
-  /** Parses the options like {@link #read(Call, int)}, and also accepts {@code NOVALUES}. */
-  public ScanRequest readForHash(Call call, int first) {
-    return read(call, first, NOVALUES);
+  /** Parses the options like {@link #read(int)}, and also accepts {@code NOVALUES}. */
+  public ScanRequest readForHash(int first) {
+    return read(first, NOVALUES);
   }
 
-  private ScanRequest read(Call call, int first, @Nullable Word extraOption) {
+  private ScanRequest read(int first, @Nullable Word extraOption) {
     Arguments arguments = call.arguments();
-    hasPattern = false;
-    wantsValues = true;
-    type = null;
-    count = DEFAULT_COUNT;
+    
     for (int i = first; i < call.count(); i++) {
       boolean hasValue = i + 1 < call.count();
       if (hasValue && arguments.is(i, COUNT)) {
@@ -86,15 +87,14 @@ public final class ScanRequest {
         pattern.of(arguments, ++i);
         hasPattern = pattern.length() != 1 || pattern.array()[pattern.offset()] != '*';
       } else if (hasValue && TYPE.equals(extraOption) && arguments.is(i, TYPE)) {
-        type = arguments.text(++i);
+        type = arguments.shortText(++i);
       } else if (NOVALUES.equals(extraOption) && arguments.is(i, NOVALUES)) {
         wantsValues = false;
       } else {
         throw CommandErrors.SYNTAX;
       }
     }
-    found.clear();
-    elements = 0;
+    
     return this;
   }
 
@@ -120,16 +120,16 @@ public final class ScanRequest {
 
   /** Adds a string to the reply. */
   public void found(View element) {
-    found.bulk(element.array(), element.offset(), element.length());
+    reply.bulk(element.array(), element.offset(), element.length());
     elements++;
   }
 
-  /** Writes the reply: the next cursor and the collected elements. */
-  public void writeReply(Reply reply, long cursor) {
+  /** Completes the reply by inserting the next cursor before the elements. */
+  public void writeReply(long cursor) { int end = reply.length();
     reply.array(2);
     reply.bulk(Long.toUnsignedString(cursor));
     reply.array(elements);
-    reply.append(found);
+    reply.moveHead(mark, end);
   }
 
   /** Writes the reply for a key that does not exist. */

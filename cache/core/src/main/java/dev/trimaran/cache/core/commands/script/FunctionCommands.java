@@ -17,6 +17,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.packed.Bytes;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.rdb.RdbOutput;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ final class FunctionCommands {
   private static final Word WITH_CODE = Word.of("WITHCODE");
   private static final Word LIBRARY_NAME = Word.of("LIBRARYNAME");
   private static final String ENGINE = "LUA";
+
+/** Restored code is decompressed, compiled, serialized again and journaled. */
+private static final int RESTORE_COPIES = 6;
 
   private final Libraries libraries;
   private final ScriptRunner runner;
@@ -89,7 +93,7 @@ final class FunctionCommands {
     int last = call.count() - 1;
     for (int i = 2; i < last; i++) {
       if (!call.arguments().is(i, REPLACE)) {
-        throw new CommandException("ERR Unknown option given: " + call.arguments().text(i));
+        throw new CommandException("ERR Unknown option given: " + call.arguments().shortText(i));
       }
     }
     byte[] code = call.arguments().copy(last);
@@ -201,7 +205,7 @@ final class FunctionCommands {
   }
 
   private void dump(Call call) {
-    RdbOutput out = new RdbOutput();
+    RdbOutput out = new RdbOutput(call.memory()::resizeResult);
     for (Library library : libraries.all()) {
       out.library(library.code());
     }
@@ -211,7 +215,7 @@ final class FunctionCommands {
   private void restore(Call call) {
     checkCount(call, 4);
     Libraries.Policy policy =
-        switch (call.count() == 3 ? "append" : call.arguments().text(3).toLowerCase(Locale.ROOT)) {
+        switch (call.count() == 3 ? "append" : call.arguments().shortText(3).toLowerCase(Locale.ROOT)) {
           case "append" -> Libraries.Policy.APPEND;
           case "replace" -> Libraries.Policy.REPLACE;
           case "flush" -> Libraries.Policy.FLUSH;
@@ -220,7 +224,7 @@ final class FunctionCommands {
                   "ERR Wrong restore policy given, value should be either FLUSH, APPEND or"
                       + " REPLACE.");
         };
-    List<byte[]> codes = LibraryPayload.codes(call.arguments().copy(2));
+    List<byte[]> codes = LibraryPayload.codes(call.arguments().copy(2), bytes -> call.memory().reserve(RESTORE_COPIES * (Bytes.ARRAY_HEADER + bytes)));
     if (policy == Libraries.Policy.APPEND
         && codes.stream().allMatch(code -> isRepeated(call, code))) {
       policy = Libraries.Policy.REPLACE;
@@ -254,7 +258,7 @@ final class FunctionCommands {
       reply.bulk("command");
       reply.array(running.request().count());
       for (int i = 0; i < running.request().count(); i++) {
-        reply.bulk(running.request().copy(i));
+        Arguments request = running.request(); reply.bulk(request.array(), request.offset(i), request.length(i));
       }
       reply.bulk("duration_ms");
       reply.integer(running.milliseconds());

@@ -1,6 +1,8 @@
 package dev.trimaran.cache.core.commands.script;
 
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.store.packed.TableMemory;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ public final class Libraries {
   private static final int MAX_REMOVED_NAMES = 1024;
 
   private final Interpreter interpreter;
+private final TableMemory memory;
   private Map<String, Library> byName = new TreeMap<>();
   private Map<String, Script> functions = new HashMap<>();
 
@@ -42,7 +46,10 @@ public final class Libraries {
    */
   private final LinkedHashSet<String> removedElsewhere = new LinkedHashSet<>();
 
-  public Libraries(Interpreter interpreter) {
+  /** Creates libraries without a memory limit. */
+public Libraries(Interpreter interpreter) { this(interpreter, new TableMemory(new ValueLimits())); }
+
+public Libraries(Interpreter interpreter, TableMemory memory) { this.memory = memory;
     this.interpreter = interpreter;
   }
 
@@ -60,7 +67,9 @@ public final class Libraries {
   }
 
   /** Loads libraries from their code atomically: if one fails, none is added. */
-  void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer) {
+  void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer) { add(codes, policy, timer, memory::checkRoom); }
+
+private void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer, LongConsumer checkGrowth) { long growth = policy == Policy.FLUSH ? -memory.bytes() : 0;
     Map<String, Library> next = new TreeMap<>(policy == Policy.FLUSH ? Map.of() : byName);
     List<Library> loaded = new ArrayList<>();
     try {
@@ -70,7 +79,7 @@ public final class Libraries {
           throw new CommandException("ERR Library '" + name + "' already exists");
         }
         loaded.add(Library.load(code, interpreter, timer.get()));
-        next.put(name, loaded.getLast());
+        Library replaced = next.put(name, loaded.getLast()); growth += loaded.getLast().bytes(); if (replaced != null && replaced == byName.get(name)) { growth -= replaced.bytes(); } checkGrowth.accept(growth);
       }
       functions = functionsOf(next.values(), loaded);
     } catch (CommandException error) {
@@ -79,7 +88,7 @@ public final class Libraries {
     }
     loaded.addAll(byName.values());
     loaded.stream().filter(library -> next.get(library.name()) != library).forEach(Library::close);
-    byName = next;
+    byName = next; memory.set(next.values().stream().mapToLong(Library::bytes).sum());
     removedElsewhere.removeIf(next::containsKey);
   }
 
@@ -102,12 +111,12 @@ public final class Libraries {
 
   /**
    * Removes the named libraries and loads libraries that another node has already accepted. The
-   * usual timeout for loading a library does not apply.
+   * usual timeout and memory limits for loading a library do not apply.
    */
   public void replace(List<String> names, List<byte[]> codes) {
     names.stream().filter(byName::containsKey).forEach(this::remove);
     removedElsewhere.addAll(names);
-    add(codes, Policy.REPLACE, () -> () -> true);
+    interpreter.withoutLimits(() -> add(codes, Policy.REPLACE, () -> () -> true, unused -> {}));
     while (removedElsewhere.size() > MAX_REMOVED_NAMES) {
       removedElsewhere.removeFirst();
     }
@@ -124,12 +133,12 @@ public final class Libraries {
       throw new CommandException("ERR Library not found");
     }
     functions = functionsOf(byName.values(), List.of());
-    library.close();
+    library.close(); memory.add(-library.bytes());
   }
 
   void flush() {
     byName.values().forEach(Library::close);
-    byName.clear();
+    byName.clear(); memory.set(0);
     functions.clear();
     removedElsewhere.clear();
     interpreter.collect();

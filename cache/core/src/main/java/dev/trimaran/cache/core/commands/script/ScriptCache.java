@@ -5,6 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.store.packed.Bytes;
+import dev.trimaran.cache.core.store.packed.TableMemory;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,6 +38,9 @@ public final class ScriptCache {
 
   private static final String FLAGS_PREFIX = "flags=";
 
+/** The heap that a cached script needs besides its source. */
+private static final int ENTRY_BYTES = 288;
+
   /**
    * The text of a cached script, which a cluster node passes on to other nodes.
    *
@@ -49,12 +55,13 @@ public final class ScriptCache {
   private final Map<String, Entry> loaded = new HashMap<>();
   private final LinkedHashMap<String, Entry> evaluated = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** The total source size of {@link #evaluated}. */
-  private long evaluatedBytes;
+  private final ValueLimits limits;
+private final TableMemory loadedMemory;
+private final TableMemory evaluatedMemory;
 
   private long generation = 1;
 
-  public ScriptCache(Interpreter interpreter) {
+  public ScriptCache(Interpreter interpreter, ValueLimits limits) { this.limits = limits; loadedMemory = new TableMemory(limits); evaluatedMemory = new TableMemory(limits);
     this.interpreter = interpreter;
   }
 
@@ -104,33 +111,36 @@ public final class ScriptCache {
 
   /** Returns the script whose source is the given argument, compiling it if necessary. */
   Script getOrCompile(Arguments request, int index) {
-    String name = Digests.sha1Hex(request.array(), request.offset(index), request.length(index));
+    String name = digest(request, index);
     Script script = find(name);
     if (script == null) {
-      byte[] code = request.copy(index);
-      makeRoom(code.length);
+      long bytes = bytes(request.length(index)); limits.checkRoom(2 * bytes); makeRoom(bytes); byte[] code = request.copy(index);
       script = compile(name, code);
       evaluated.put(name, new Entry(script, new Source(code, false)));
-      evaluatedBytes += code.length;
+      evaluatedMemory.add(bytes);
     }
     return script;
   }
 
-  private void makeRoom(int bytes) {
-    while (evaluated.size() >= MAX_EVALUATED
-        || (!evaluated.isEmpty() && evaluatedBytes + bytes > MAX_EVALUATED_BYTES)) {
-      Entry evicted = requireNonNull(evaluated.pollFirstEntry()).getValue();
-      evaluatedBytes -= evicted.source().code().length;
-      evicted.script().routine().close();
-    }
-  }
+  private static String digest(Arguments request, int index) { return Digests.sha1Hex(request.array(), request.offset(index), request.length(index)); }
+
+private static long bytes(int sourceLength) { return ENTRY_BYTES + Bytes.padded(sourceLength); }
+
+private void makeRoom(long bytes) {
+ evaluatedMemory.checkRoom(bytes - evaluatedMemory.bytes());
+ while (evaluated.size() >= MAX_EVALUATED || evaluatedMemory.shouldEvict(bytes) || (!evaluated.isEmpty() && evaluatedMemory.bytes() + bytes > MAX_EVALUATED_BYTES)) {
+  Entry evicted = requireNonNull(evaluated.pollFirstEntry()).getValue();
+  evaluatedMemory.add(-bytes(evicted.source().code().length));
+  evicted.script().routine().close();
+ }
+}
 
   /** Compiles a script if necessary, and keeps it until {@link #flush}. */
   Script load(Arguments request, int index) {
-    Script script = getOrCompile(request, index);
+    long bytes = bytes(request.length(index)); if (!loaded.containsKey(digest(request, index))) { loadedMemory.checkRoom(bytes); } Script script = getOrCompile(request, index);
     Entry entry = evaluated.remove(script.name());
     if (entry != null) {
-      evaluatedBytes -= entry.source().code().length;
+      evaluatedMemory.add(-bytes); loadedMemory.add(bytes);
       loaded.put(script.name(), new Entry(script, new Source(entry.source().code(), true)));
     }
     return script;
@@ -141,7 +151,7 @@ public final class ScriptCache {
       entries.values().forEach(entry -> entry.script().routine().close());
       entries.clear();
     }
-    evaluatedBytes = 0;
+    evaluatedMemory.set(0); loadedMemory.set(0);
     generation++;
     interpreter.collect();
   }

@@ -75,9 +75,9 @@ public final class ScriptCommands {
       CommandSpec spec, Arguments request, ScriptCache cache, Libraries libraries) {
     Script script;
     if (spec.name().startsWith("fcall")) {
-      script = libraries.function(request.text(1));
+      script = libraries.function(request.shortText(1));
     } else if (spec.name().startsWith("evalsha")) {
-      script = cache.find(request.text(1).toLowerCase(Locale.ROOT));
+      script = cache.find(request.shortText(1).toLowerCase(Locale.ROOT));
     } else {
       return ScriptCache.declares(request.copy(1), ScriptFlag.NO_WRITES);
     }
@@ -145,11 +145,11 @@ public final class ScriptCommands {
   }
 
   private @Nullable Script find(Call call, int index) {
-    return cache.find(call.arguments().text(index).toLowerCase(Locale.ROOT));
+    return cache.find(call.arguments().shortText(index).toLowerCase(Locale.ROOT));
   }
 
   private void callFunction(Call call, boolean readOnly) {
-    Script function = libraries.function(call.arguments().text(1));
+    Script function = libraries.function(call.arguments().shortText(1));
     if (function == null) {
       throw NO_FUNCTION;
     }
@@ -191,7 +191,7 @@ public final class ScriptCommands {
   }
 
   private static void debug(Call call) {
-    switch (call.arguments().text(2).toLowerCase(Locale.ROOT)) {
+    switch (call.arguments().shortText(2).toLowerCase(Locale.ROOT)) {
       case "no" -> call.reply().ok();
       case "yes", "sync" ->
           throw new CommandException(

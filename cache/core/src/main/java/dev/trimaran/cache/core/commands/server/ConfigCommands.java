@@ -26,7 +26,12 @@ final class ConfigCommands {
   private static final CommandException NO_FILE =
       new CommandException("ERR The server is running without a config file");
 
-  private final ServerContext server;
+  private static final int MAX_VALUE_BYTES = 64 << 10;
+
+/** {@code INFO} repeats the list of percentiles for each command. */
+private static final int MAX_PERCENTILES_BYTES = 512;
+
+private final ServerContext server;
 
   private ConfigCommands(ServerContext server) {
     this.server = server;
@@ -89,7 +94,7 @@ final class ConfigCommands {
     }
     Map<String, String> values = new LinkedHashMap<>();
     for (int i = 2; i < call.count(); i += 2) {
-      if (values.put(call.arguments().text(i), call.arguments().text(i + 1)) != null) {
+      checkLength(call.arguments().shortText(i), call.arguments().length(i + 1)); if (values.put(call.arguments().text(i), call.arguments().text(i + 1)) != null) {
         throw new CommandException(
             "ERR CONFIG SET failed (possibly related to argument '%s') - duplicate parameter"
                 .formatted(call.arguments().text(i)));
@@ -98,6 +103,11 @@ final class ConfigCommands {
     server.settings().change(values);
     call.reply().ok();
   }
+
+private static void checkLength(String name, int bytes) {
+ int max = name.equalsIgnoreCase("latency-tracking-info-percentiles") ? MAX_PERCENTILES_BYTES : MAX_VALUE_BYTES;
+ if (bytes > max) { throw new CommandException("ERR CONFIG SET failed (possibly related to argument '" + name + "') - the value must have at most " + max + " bytes"); }
+}
 
   private void resetStat(Call call) {
     server.counters().reset();

@@ -16,6 +16,7 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.CommandMemory;
 import dev.trimaran.cache.core.store.rdb.Crc64;
 import dev.trimaran.cache.core.store.rdb.RdbOutput;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
@@ -53,14 +54,15 @@ final class Export {
    */
   private static final int MEMORY_DIVISOR = 6;
 
-  private final Serializer serializer = new Serializer();
+  private final Serializer serializer;
+private final CommandMemory memory;
   private final RdbOutput out = new RdbOutput();
   private final Reply file;
 
   /** The lowest RDB version that has all value types written so far. */
   private int version = RdbVersion.REDIS_7_0;
 
-  private Export(Reply file) {
+  private Export(Reply file, CommandMemory memory) { this.memory = memory; serializer = new Serializer(memory);
     this.file = file;
   }
 
@@ -91,7 +93,7 @@ final class Export {
       throw NO_REPLICAS;
     }
     Reply file = new Reply(call.databases().heapBudget() / MEMORY_DIVISOR);
-    new Export(file).write(call.databases(), libraries);
+    new Export(file, call.memory()).write(call.databases(), libraries);
     if (file.hasOverflowed()) {
       throw TOO_LARGE;
     }
@@ -120,12 +122,13 @@ final class Export {
     }
   }
 
-  private void entry(Keyspace keys, long handle) {
+  private void entry(Keyspace keys, long handle) { if (file.hasOverflowed()) { return; }
     if (keys.expiryTime(handle) != Keyspace.NO_EXPIRY) {
       put(out.type(EXPIRY_OPCODE).time(keys.expiryTime(handle)));
     }
     byte[] value = serializer.serialize(keys, handle);
-    version = Math.max(version, RdbVersion.requiredBy(value[0]));
+    memory.reserve(2L * (value.length + keys.keyLength(handle))); // The file's buffer doubles.
+version = Math.max(version, RdbVersion.requiredBy(value[0]));
     put(
         out.type(value[0])
             .string(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle)));

@@ -3,9 +3,10 @@ package dev.trimaran.cache.core.commands.server;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.packed.Bytes;
+import dev.trimaran.cache.core.store.packed.TableMemory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.Locale;
 
@@ -14,14 +15,19 @@ public final class Slowlog {
 
   private static final int MAX_ARGUMENTS = 32;
   private static final int MAX_ARGUMENT_BYTES = 128;
+private static final int ENTRY_BYTES = 160;
 
   private record Entry(
-      long id, long atSeconds, long micros, byte[][] arguments, String address, String name) {}
+      long id, long atSeconds, long micros, byte[][] arguments, String address, String name) {
+long bytes() { long bytes = ENTRY_BYTES + Bytes.padded(name.length()); for (byte[] argument : arguments) { bytes += 2 * Bytes.ARRAY_HEADER + argument.length; } return bytes; } }
 
   private final Deque<Entry> entries = new ArrayDeque<>();
-  private long nextId;
+  private final TableMemory memory;
+private long nextId;
   private long thresholdMicros = 10_000;
   private int max = 128;
+
+public Slowlog(TableMemory memory) { this.memory = memory; }
 
   /**
    * Sets the minimum duration of a logged request, in microseconds. A negative value disables the
@@ -59,7 +65,7 @@ public final class Slowlog {
       } else if (length > MAX_ARGUMENT_BYTES) {
         byte[] suffix =
             utf8(String.format(Locale.ROOT, "... (%d more bytes)", length - MAX_ARGUMENT_BYTES));
-        byte[] truncated = Arrays.copyOf(request.copy(i), MAX_ARGUMENT_BYTES + suffix.length);
+        byte[] truncated = new byte[MAX_ARGUMENT_BYTES + suffix.length]; System.arraycopy(request.array(), request.offset(i), truncated, 0, MAX_ARGUMENT_BYTES);
         System.arraycopy(suffix, 0, truncated, MAX_ARGUMENT_BYTES, suffix.length);
         arguments[i] = truncated;
       } else {
@@ -69,7 +75,7 @@ public final class Slowlog {
     String address = session.outbox().remoteAddress();
     entries.addFirst(
         new Entry(
-            nextId++, session.lastRequestMs() / 1000, micros, arguments, address, session.name()));
+            nextId++, session.lastRequestMs() / 1000, micros, arguments, address, session.name())); memory.add(entries.getFirst().bytes());
     trim();
   }
 
@@ -78,8 +84,7 @@ public final class Slowlog {
   }
 
   private void trim() {
-    while (entries.size() > max) {
-      entries.removeLast();
+    while (entries.size() > max || memory.shouldEvict(0)) { memory.add(-entries.removeLast().bytes());
     }
   }
 
@@ -88,7 +93,7 @@ public final class Slowlog {
   }
 
   void clear() {
-    entries.clear();
+    entries.clear(); memory.set(0);
   }
 
   void write(Reply reply, long limit) {

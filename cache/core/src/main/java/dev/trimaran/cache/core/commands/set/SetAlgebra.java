@@ -8,12 +8,12 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
-import dev.trimaran.cache.core.store.packed.PackedTable;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The commands for intersections, unions and differences of sets. */
@@ -23,34 +23,43 @@ final class SetAlgebra {
       new CommandException("ERR Number of keys can't be greater than number of args");
   private static final Word LIMIT = Word.of("LIMIT");
 
-  private final ValueLimits limits;
+  /** The result of smaller inputs is built as a set, which orders integers as Redis does. */
+private static final long MIN_STREAMED_BYTES = 256 << 10;
+
+/** A streamed union looks up each member in all earlier sets, so it suits only a few sets. */
+private static final int MAX_STREAMED_UNION_SETS = 8;
+
+/** Visits the members of the result of a set operation. */
+private interface Operation { void forEach(List<@Nullable SetValue> sets, Consumer<View> visitor); }
+
+private final ValueLimits limits;
 
   SetAlgebra(ValueLimits limits) {
     this.limits = limits;
   }
 
   void intersect(Call call) {
-    SetMembers.writeReply(call.reply(), intersection(call, sets(call, 1, call.count())));
+    reply(call, SetAlgebra::intersection);
   }
 
   void unite(Call call) {
-    SetMembers.writeReply(call.reply(), union(call, sets(call, 1, call.count())));
+    if (call.count() - 1 <= MAX_STREAMED_UNION_SETS) { reply(call, SetAlgebra::distinctUnion); } else { SetMembers.writeReply(call.reply(), build(call, sets(call, 1, call.count()), SetAlgebra::union)); }
   }
 
   void subtract(Call call) {
-    SetMembers.writeReply(call.reply(), difference(call, sets(call, 1, call.count())));
+    reply(call, SetAlgebra::difference);
   }
 
   void storeIntersection(Call call) {
-    store(call, intersection(call, sets(call, 2, call.count())), "sinterstore");
+    store(call, build(call, sets(call, 2, call.count()), SetAlgebra::intersection), "sinterstore");
   }
 
   void storeUnion(Call call) {
-    store(call, union(call, sets(call, 2, call.count())), "sunionstore");
+    store(call, build(call, sets(call, 2, call.count()), SetAlgebra::union), "sunionstore");
   }
 
   void storeDifference(Call call) {
-    store(call, difference(call, sets(call, 2, call.count())), "sdiffstore");
+    store(call, build(call, sets(call, 2, call.count()), SetAlgebra::difference), "sdiffstore");
   }
 
   void countIntersection(Call call) {
@@ -87,20 +96,27 @@ final class SetAlgebra {
     return sets;
   }
 
-  private static SetValue empty(Call call) {
-    return new SetValue(call.randomness().nextLong());
-  }
+  private void reply(Call call, Operation operation) {
+ List<@Nullable SetValue> sets = sets(call, 1, call.count());
+ Reply reply = call.reply();
+ long inputBytes = 0;
+ for (SetValue set : sets) { inputBytes += set == null ? 0 : set.bytes(); }
+ if (inputBytes < MIN_STREAMED_BYTES) { SetMembers.writeReply(reply, build(call, sets, operation)); return; }
+ int mark = reply.length();
+ int[] count = {0};
+ operation.forEach(sets, member -> { reply.bulk(member.array(), member.offset(), member.length()); count[0]++; });
+ int end = reply.length();
+ reply.set(count[0]);
+ reply.moveHead(mark, end);
+}
 
-  private SetValue intersection(Call call, List<@Nullable SetValue> sets) {
-    SetValue result = empty(call);
-    forEachCommon(
-        sets,
-        member -> {
-          result.add(member, limits);
-          return true;
-        });
-    return result;
-  }
+private SetValue build(Call call, List<@Nullable SetValue> sets, Operation operation) {
+ SetValue result = new SetValue(call.randomness().nextLong());
+ operation.forEach(sets, member -> { call.memory().resizeResult(result.bytes() + result.reallocationBytes() + member.length()); result.add(member, limits); });
+ return result;
+}
+
+  private static void intersection(List<@Nullable SetValue> sets, Consumer<View> visitor) { forEachCommon(sets, member -> { visitor.accept(member); return true; }); }
 
   private static long count(List<@Nullable SetValue> sets, long limit) {
     long[] count = new long[1];
@@ -139,35 +155,17 @@ final class SetAlgebra {
     }
   }
 
-  private SetValue union(Call call, List<@Nullable SetValue> sets) {
-    SetValue result = empty(call);
-    for (SetValue set : sets) {
-      if (set != null) {
-        set.forEach((member, unused) -> result.add(member, limits));
-      }
-    }
-    return result;
-  }
+  /** Visits a member once for each set that contains it. */
+private static void union(List<@Nullable SetValue> sets, Consumer<View> visitor) { sets.forEach(set -> forEachExcept(set, List.of(), visitor)); }
 
-  private SetValue difference(Call call, List<@Nullable SetValue> sets) {
-    SetValue result = empty(call);
-    SetValue first = sets.getFirst();
-    if (first == null) {
-      return result;
-    }
-    List<@Nullable SetValue> others = sets.subList(1, sets.size());
-    PackedTable.Visitor keep =
-        (member, unused) -> {
-          for (SetValue other : others) {
-            if (other != null && other.has(member)) {
-              return;
-            }
-          }
-          result.add(member, limits);
-        };
-    first.forEach(keep);
-    return result;
-  }
+private static void distinctUnion(List<@Nullable SetValue> sets, Consumer<View> visitor) { for (int i = 0; i < sets.size(); i++) { forEachExcept(sets.get(i), sets.subList(0, i), visitor); } }
+
+  private static void difference(List<@Nullable SetValue> sets, Consumer<View> visitor) { forEachExcept(sets.getFirst(), sets.subList(1, sets.size()), visitor); }
+
+private static void forEachExcept(@Nullable SetValue set, List<? extends @Nullable SetValue> excluded, Consumer<View> visitor) {
+ if (set == null) { return; }
+ set.forEach((member, unused) -> { for (SetValue other : excluded) { if (other != null && other.has(member)) { return; } } visitor.accept(member); });
+}
 
   private static void store(Call call, SetValue result, String event) {
     Reply reply = call.reply();

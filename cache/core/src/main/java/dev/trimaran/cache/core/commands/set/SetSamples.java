@@ -3,6 +3,7 @@ package dev.trimaran.cache.core.commands.set;
 import dev.trimaran.cache.core.commands.scan.Sample;
 import dev.trimaran.cache.core.commands.scan.ScanRequest;
 import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.commands.spec.JournalBatch;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.KeyEvent;
@@ -20,10 +21,9 @@ final class SetSamples {
 
   private static final byte[] SREM = "SREM".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
-  private static final int JOURNAL_BATCH = 1024;
+  
 
-  private final ScanRequest request = new ScanRequest();
-  private final View member = new View();
+  
 
   void scan(Call call) {
     long cursor = ScanRequest.cursor(call, 2);
@@ -32,7 +32,7 @@ final class SetSamples {
       ScanRequest.writeEmptyReply(call.reply());
       return;
     }
-    request.read(call, 3);
+    ScanRequest request = new ScanRequest(call).read(3);
     long next =
         set.scan(
             cursor,
@@ -42,10 +42,11 @@ final class SetSamples {
                 request.found(found);
               }
             });
-    request.writeReply(call.reply(), next);
+    request.writeReply(next);
   }
 
   void random(Call call) {
+    View member = new View();
     if (call.count() > 3) {
       throw CommandErrors.SYNTAX;
     }
@@ -64,13 +65,13 @@ final class SetSamples {
     } else if (count < 0) {
       int draws = Sample.draws(count, set);
       reply.array(draws);
-      for (int i = 0; i < draws; i++) {
+      for (int i = 0; i < draws && !call.reply().hasOverflowed(); i++) {
         set.random(call.randomness(), member);
         bulk(reply, member);
       }
     } else {
       reply.array((int) Math.min(count, set.size()));
-      Sample.distinct(set, count, call.randomness(), (found, unused) -> bulk(reply, found));
+      Sample.distinct(set, count, call, (found, unused) -> bulk(reply, found));
     }
   }
 
@@ -79,6 +80,7 @@ final class SetSamples {
   }
 
   void pop(Call call) {
+    View member = new View();
     if (call.count() > 3) {
       throw CommandErrors.SYNTAX;
     }
@@ -93,7 +95,7 @@ final class SetSamples {
     }
     SetValue set = (SetValue) call.keys().collection(handle);
     set.random(call.randomness(), member);
-    byte[] popped = member.copy();
+    byte[] popped = call.memory().copy(member); JournalBatch.reserve(call, List.of(popped)); call.checkReply(Call.bulkBytes(popped.length));
     set.remove(member.of(popped));
     call.journal(Arguments.of(SREM, call.arguments().copy(1), popped));
     call.changed(KeyEvent.SET, "spop", 1);
@@ -117,11 +119,11 @@ final class SetSamples {
       return;
     }
     Reply reply = call.reply();
-    List<byte[]> popped = new ArrayList<>((int) count);
-    Sample.distinct(set, count, call.randomness(), (found, unused) -> popped.add(found.copy()));
+    List<byte[]> popped = new ArrayList<>();
+    Sample.distinct(set, count, call, (found, unused) -> popped.add(call.memory().copy(found))); call.memory().resizeResult(0); JournalBatch.reserve(call, popped); call.checkReply(popped.stream().mapToLong(each -> Call.bulkBytes(each.length)).sum());
     reply.set(popped.size());
     for (byte[] each : popped) {
-      set.remove(member.of(each));
+      set.remove(new View().of(each));
       reply.bulk(each);
     }
     journalRemoval(call, popped);
@@ -131,7 +133,7 @@ final class SetSamples {
   }
 
   private static void popAll(Call call, long handle, SetValue set) {
-    SetMembers.writeReply(call.reply(), set);
+    long[] bytes = {0}; set.forEach((each, unused) -> bytes[0] += Call.bulkBytes(each.length())); call.checkReply(bytes[0]); SetMembers.writeReply(call.reply(), set);
     call.dirty(set.size() - 1);
     call.journal(Arguments.of(DEL, call.arguments().copy(1)));
     call.changed(KeyEvent.SET, "spop", 1);
@@ -139,14 +141,5 @@ final class SetSamples {
     call.event(call.keys(), KeyEvent.GENERIC, "del", 1);
   }
 
-  private static void journalRemoval(Call call, List<byte[]> popped) {
-    byte[] key = call.arguments().copy(1);
-    for (int from = 0; from < popped.size(); from += JOURNAL_BATCH) {
-      List<byte[]> args = new ArrayList<>();
-      args.add(SREM);
-      args.add(key);
-      args.addAll(popped.subList(from, Math.min(popped.size(), from + JOURNAL_BATCH)));
-      call.journal(Arguments.of(args.toArray(byte[][]::new)));
-    }
-  }
+  private static void journalRemoval(Call call, List<byte[]> popped) { JournalBatch batch = new JournalBatch(call, "SREM", 1); popped.forEach(batch::add); batch.flush(); }
 }

@@ -4,8 +4,8 @@ import dev.trimaran.cache.core.commands.hash.HashValue;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.CommandMemory;
 import dev.trimaran.cache.core.store.packed.View;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class Lookup {
 
   private final Keyspace keys;
+private final CommandMemory memory;
 
-  Lookup(Keyspace keys) {
+  Lookup(Keyspace keys, CommandMemory memory) { this.memory = memory;
     this.keys = keys;
   }
 
@@ -32,7 +33,7 @@ final class Lookup {
     }
     int arrow = arrowAfter(pattern, star);
     int end = arrow < 0 ? pattern.length : arrow;
-    byte[] key = new byte[end - 1 + element.length];
+    memory.resizeResult((long) end + element.length); byte[] key = new byte[end - 1 + element.length];
     System.arraycopy(pattern, 0, key, 0, star);
     System.arraycopy(element, 0, key, star, element.length);
     System.arraycopy(pattern, star + 1, key, star + element.length, end - star - 1);
@@ -61,7 +62,7 @@ final class Lookup {
       return null;
     }
     int offset = keys.offset(handle);
-    return Arrays.copyOfRange(keys.array(handle), offset, offset + keys.length(handle));
+    return memory.copy(new View().of(keys.array(handle), offset, keys.length(handle)));
   }
 
   private byte @Nullable [] field(long handle, byte[] pattern, int from) {
@@ -70,6 +71,6 @@ final class Lookup {
     }
     View value = new View();
     View field = new View().of(pattern, from, pattern.length - from);
-    return ((HashValue) keys.collection(handle)).find(field, value) ? value.copy() : null;
+    return ((HashValue) keys.collection(handle)).find(field, value) ? memory.copy(value) : null;
   }
 }

@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.commands.list.ListValue;
 import dev.trimaran.cache.core.commands.set.SetValue;
 import dev.trimaran.cache.core.commands.sortedset.SortedSetValue;
 import dev.trimaran.cache.core.commands.spec.Call;
+import dev.trimaran.cache.core.commands.spec.JournalBatch;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.KeyEvent;
@@ -28,7 +29,12 @@ final class Sort {
 
   private static final byte[] EMPTY = new byte[0];
   private static final byte[] DEL = "DEL".getBytes(US_ASCII);
-  private static final byte[] RPUSH = "RPUSH".getBytes(US_ASCII);
+  
+/** The memory of a reference in a growing list. */
+private static final long SLOT_BYTES = 10;
+
+/** The memory of a {@link WeightedElement} and of its references during the sort. */
+private static final long WEIGHT_BYTES = 44;
 
   private final Call call;
   private final SortRequest request;
@@ -37,7 +43,7 @@ final class Sort {
   private Sort(Call call, SortRequest request) {
     this.call = call;
     this.request = request;
-    lookup = new Lookup(call.keys());
+    lookup = new Lookup(call.keys(), call.memory());
   }
 
   static void run(Call call, boolean mayStore) {
@@ -71,21 +77,21 @@ final class Sort {
     List<byte[]> elements = new ArrayList<>();
     switch (type) {
       case LIST ->
-          ((ListValue) call.keys().collection(handle)).forEach(each -> elements.add(each.copy()));
+          ((ListValue) call.keys().collection(handle)).forEach(each -> elements.add(call.memory().copy(each)));
       case SET ->
           ((SetValue) call.keys().collection(handle))
-              .forEach((each, value) -> elements.add(each.copy()));
+              .forEach((each, value) -> elements.add(call.memory().copy(each)));
       case SORTED_SET ->
           ((SortedSetValue) call.keys().collection(handle))
               .members()
-              .forEach((each, value) -> elements.add(each.copy()));
+              .forEach((each, value) -> elements.add(call.memory().copy(each)));
       case STRING, HASH, STREAM -> throw CommandErrors.WRONG_TYPE;
     }
     return elements;
   }
 
   private List<byte[]> sorted(List<byte[]> elements, boolean alpha, byte @Nullable [] by) {
-    List<WeightedElement> weighted = new ArrayList<>();
+    call.memory().reserve(WEIGHT_BYTES * elements.size()); List<WeightedElement> weighted = new ArrayList<>();
     for (byte[] element : elements) {
       byte[] weight = by == null ? element : lookup.find(by, element);
       weighted.add(WeightedElement.of(element, weight, alpha));
@@ -106,7 +112,7 @@ final class Sort {
 
   /** Returns the elements themselves, or the value of each {@code GET} pattern for each element. */
   private List<byte @Nullable []> results(List<byte[]> elements) {
-    List<byte @Nullable []> results = new ArrayList<>();
+    call.memory().reserve(SLOT_BYTES * elements.size() * Math.max(1, request.get().size())); List<byte @Nullable []> results = new ArrayList<>();
     for (byte[] element : elements) {
       if (request.get().isEmpty()) {
         results.add(element);
@@ -139,11 +145,15 @@ final class Sort {
     } else {
       ListValue list = new ListValue();
       View element = new View();
-      results.forEach(each -> list.push(false, element.of(each == null ? EMPTY : each)));
+      call.memory().reserve(SLOT_BYTES * results.size());
+List<byte[]> stored = new ArrayList<>(results.size());
+results.forEach(each -> stored.add(each == null ? EMPTY : each));
+for (byte[] each : stored) { call.memory().resizeResult(list.bytes() + each.length); list.push(false, element.of(each)); }
+boolean readsOtherKeys = request.by() != null || !request.get().isEmpty();
+if (readsOtherKeys) { JournalBatch.reserve(call, stored); }
       call.put(key, list, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.LIST, "sortstore", key);
-      if (request.by() != null || !request.get().isEmpty()) {
-        journal(results, call.arguments().copy(key));
+      if (readsOtherKeys) { journal(stored, key);
       }
     }
     call.reply().integer(results.size());
@@ -154,10 +164,5 @@ final class Sort {
    * request may read only the keys that appear in its arguments, whereas {@code BY} and {@code GET}
    * patterns read other keys.
    */
-  private void journal(List<byte @Nullable []> results, byte[] key) {
-    List<byte[]> args = new ArrayList<>(List.of(RPUSH, key));
-    results.forEach(each -> args.add(each == null ? EMPTY : each));
-    call.journal(Arguments.of(DEL, key));
-    call.journal(Arguments.of(args.toArray(byte[][]::new)));
-  }
+  private void journal(List<byte[]> elements, int key) { call.journal(Arguments.of(DEL, call.arguments().copy(key))); JournalBatch batch = new JournalBatch(call, "RPUSH", key); elements.forEach(batch::add); batch.flush(); }
 }

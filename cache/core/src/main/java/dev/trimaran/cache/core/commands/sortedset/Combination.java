@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.commands.sortedset;
 
+import dev.trimaran.cache.core.store.packed.CommandMemory;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 
 /**
@@ -7,7 +8,7 @@ import dev.trimaran.cache.core.store.packed.ValueLimits;
  * sources are processed from smallest to largest. The order must match Redis's, because the order
  * of floating-point additions affects the result.
  */
-record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limits) {
+record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limits, CommandMemory memory) {
 
   void union(Source[] sources) {
     for (Source source : Source.bySize(sources)) {
@@ -15,7 +16,7 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
         double weighted = nanToZero(source.weight() * score);
         double before = result.score(member);
         double after = Double.isNaN(before) ? weighted : aggregate.of(before, weighted);
-        result.put(member, before, after, limits);
+        memory.resizeResult(result.bytesWith(member)); result.put(member, before, after, limits);
       });
     }
   }
@@ -32,7 +33,7 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
         }
         combined = aggregate.of(combined, other * sorted[i].weight());
       }
-      result.put(member, combined, limits);
+      memory.resizeResult(result.bytesWith(member)); result.put(member, combined, limits);
     });
   }
 
@@ -43,7 +44,7 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
           return;
         }
       }
-      result.put(member, score, limits);
+      memory.resizeResult(result.bytesWith(member)); result.put(member, score, limits);
     });
   }
 

@@ -31,7 +31,6 @@ final class SortedSetAlgebra {
   }
 
   private final ValueLimits limits;
-  private final View member = new View();
   private Aggregate aggregate = Aggregate.SUM;
   private boolean withScores;
   private long limit;
@@ -80,6 +79,7 @@ final class SortedSetAlgebra {
   }
 
   private void reply(Call call, Operation operation, String name) {
+    View member = new View();
     SortedSetValue result = result(call, operation, 1, name);
     Reply reply = call.reply();
     SortedSets.writeHeader(reply, result.size(), withScores);
@@ -109,7 +109,7 @@ final class SortedSetAlgebra {
     }
     SortedSetValue result = SortedSets.empty(call);
     result.markSkiplist();
-    Combination combination = new Combination(result, aggregate, limits);
+    Combination combination = new Combination(result, aggregate, limits, call.memory());
     switch (operation) {
       case UNION -> combination.union(sources);
       case INTER -> combination.intersection(sources);

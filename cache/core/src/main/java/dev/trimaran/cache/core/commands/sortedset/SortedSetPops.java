@@ -19,13 +19,15 @@ import java.nio.charset.StandardCharsets;
  */
 final class SortedSetPops {
 
-  private static final Word MIN = Word.of("MIN");
+  /** The maximum size of a score and of the header of its pair in a reply. */
+private static final int SCORE_BYTES = 36;
+
+private static final Word MIN = Word.of("MIN");
   private static final Word MAX = Word.of("MAX");
   private static final Word COUNT = Word.of("COUNT");
   private static final byte[] ZPOPMIN = "ZPOPMIN".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] ZPOPMAX = "ZPOPMAX".getBytes(StandardCharsets.US_ASCII);
 
-  private final View member = new View();
 
   void popMin(Call call) {
     pop(call, false);
@@ -50,7 +52,7 @@ final class SortedSetPops {
       return;
     }
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
-    int taken = (int) Math.min(count, set.size());
+    int taken = (int) Math.min(count, set.size()); checkReply(call, set, highest, taken);
     boolean nested = counted && call.reply().resp3();
     call.reply().array(nested ? taken : 2 * taken);
     take(call, new Pop(1, highest, taken, nested), handle, set);
@@ -66,7 +68,17 @@ final class SortedSetPops {
    */
   private record Pop(int key, boolean highest, int members, boolean nested) {}
 
-  private void take(Call call, Pop spec, long handle, SortedSetValue set) {
+  private static void checkReply(Call call, SortedSetValue set, boolean highest, int count) {
+ RankedMembers members = set.members();
+ if (!Call.isLarge(count * (Call.bulkBytes(members.maxMemberBytes()) + SCORE_BYTES))) { return; }
+ RankedMembers.Cursor cursor = members.ascending(highest ? set.size() - count : 0);
+ View member = new View();
+ long bytes = 0;
+ for (int i = 0; i < count && cursor.next(member); i++) { bytes += Call.bulkBytes(member.length()) + SCORE_BYTES; }
+ call.checkReply(bytes);
+}
+
+private void take(Call call, Pop spec, long handle, SortedSetValue set) {
     Reply reply = call.reply();
     call.changed(KeyEvent.SORTED_SET, spec.highest ? "zpopmax" : "zpopmin", spec.key);
     for (int i = 0; i < spec.members; i++) {
@@ -77,10 +89,9 @@ final class SortedSetPops {
       if (spec.nested) {
         reply.array(2);
       }
-      byte[] copy = member.copy();
-      reply.bulk(copy);
+      reply.bulk(member.array(), member.offset(), member.length());
       reply.number(cursor.score());
-      set.remove(member.of(copy));
+      set.removeAt(spec.highest ? set.size() - 1 : 0);
     }
     call.dirty(spec.members - 1);
     call.finishUpdate(spec.key, handle, set);
@@ -138,7 +149,7 @@ final class SortedSetPops {
   private void popFrom(Call call, int key, boolean highest, long count) {
     long handle = call.find(key, Access.PEEK);
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
-    int taken = (int) Math.min(count, set.size());
+    int taken = (int) Math.min(count, set.size()); checkReply(call, set, highest, taken);
     Reply reply = call.reply();
     reply.array(2);
     bulk(reply, call.arguments(), key);
@@ -165,7 +176,7 @@ final class SortedSetPops {
     }
     long handle = call.find(key, Access.PEEK);
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
-    call.reply().array(3);
+    checkReply(call, set, highest, 1); call.reply().array(3);
     bulk(call.reply(), call.arguments(), key);
     call.journal(Arguments.of(highest ? ZPOPMAX : ZPOPMIN, call.arguments().copy(key)));
     take(call, new Pop(key, highest, 1, false), handle, set);

@@ -13,8 +13,6 @@ import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.ranked.RankedMembers;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * The sorted set commands that read, store or remove a range of members. The range is given by
@@ -44,7 +42,6 @@ final class SortedSetRanges {
   private static final Word BYSCORE = Word.of("BYSCORE");
 
   private final ValueLimits limits;
-  private final View member = new View();
   private RangeKind by = RangeKind.RANK;
   private boolean allowsBy;
   private boolean reverse;
@@ -98,6 +95,7 @@ final class SortedSetRanges {
   }
 
   private void reply(Call call) {
+    View member = new View();
     options(call, 4, false);
     Range range = range(call, 2);
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
@@ -122,6 +120,7 @@ final class SortedSetRanges {
 
   /** Runs {@code ZRANGESTORE}. */
   void store(Call call) {
+    View member = new View();
     begin(RangeKind.RANK, true, false, true);
     options(call, 5, true);
     Range range = range(call, 3);
@@ -131,7 +130,7 @@ final class SortedSetRanges {
       Span span = range.ranksIn(set.members(), reverse).limited(offset, limit, reverse);
       RankedMembers.Cursor cursor = cursor(set, span);
       for (int i = 0; i < span.size() && cursor.next(member); i++) {
-        result.put(member, cursor.score(), limits);
+        call.memory().resizeResult(result.bytesWith(member)); result.put(member, cursor.score(), limits);
       }
     }
     SortedSets.replace(call, 1, result, "zrangestore");
@@ -206,14 +205,9 @@ final class SortedSetRanges {
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     Span span = range.ranksIn(set.members(), false);
     if (span.size() > 0) {
-      List<byte[]> removed = new ArrayList<>(span.size());
-      RankedMembers.Cursor cursor = set.members().ascending(span.first());
-      for (int i = 0; i < span.size() && cursor.next(member); i++) {
-        removed.add(member.copy());
-      }
-      removed.forEach(each -> set.remove(member.of(each)));
+      for (int rank = span.end() - 1; rank >= span.first(); rank--) { set.removeAt(rank); }
       call.changed(KeyEvent.SORTED_SET, event, 1);
-      call.dirty(removed.size() - 1);
+      call.dirty(span.size() - 1);
       call.finishUpdate(1, handle, set);
     }
     call.reply().integer(span.size());

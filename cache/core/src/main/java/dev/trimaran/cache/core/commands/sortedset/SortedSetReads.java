@@ -18,20 +18,19 @@ final class SortedSetReads {
 
   private static final Word WITHSCORE = Word.of("WITHSCORE");
 
-  private final ScanRequest request = new ScanRequest();
-  private final View member = new View();
+  
   private final View text = new View();
 
   void score(Call call) {
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
-    replyScore(call, set == null ? Double.NaN : set.score(member.of(call.arguments(), 2)));
+    replyScore(call, set == null ? Double.NaN : set.score(new View().of(call.arguments(), 2)));
   }
 
   void scores(Call call) {
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
     call.reply().array(call.count() - 2);
     for (int i = 2; i < call.count(); i++) {
-      replyScore(call, set == null ? Double.NaN : set.score(member.of(call.arguments(), i)));
+      replyScore(call, set == null ? Double.NaN : set.score(new View().of(call.arguments(), i)));
     }
   }
 
@@ -70,6 +69,7 @@ final class SortedSetReads {
   }
 
   private void rank(Call call, boolean reverse) {
+    View member = new View();
     if (call.count() > 4) {
       throw CommandErrors.wrongNumberOfArguments(reverse ? "zrevrank" : "zrank");
     }
@@ -104,7 +104,7 @@ final class SortedSetReads {
       ScanRequest.writeEmptyReply(call.reply());
       return;
     }
-    request.read(call, 3);
+    ScanRequest request = new ScanRequest(call).read(3);
     long next =
         set.members()
             .scan(
@@ -116,7 +116,7 @@ final class SortedSetReads {
                     request.found(formatScore(set, score));
                   }
                 });
-    request.writeReply(call.reply(), next);
+    request.writeReply(next);
   }
 
   /**
@@ -153,14 +153,14 @@ final class SortedSetReads {
       SortedSets.writeHeader(reply, (int) Math.min(count, set.size()), scores);
       Sample.distinct(
           set,
-          count,
-          call.randomness(),
+          count, call,
           (found, unused) ->
               SortedSets.writeElement(reply, found, scores ? set.score(found) : 0, scores));
     }
   }
 
   private void randomMember(Call call) {
+    View member = new View();
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
     if (set == null) {
       call.reply().nil();
@@ -171,8 +171,9 @@ final class SortedSetReads {
   }
 
   private void repeated(Call call, SortedSetValue set, int draws, boolean scores) {
+    View member = new View();
     SortedSets.writeHeader(call.reply(), draws, scores);
-    for (int i = 0; i < draws; i++) {
+    for (int i = 0; i < draws && !call.reply().hasOverflowed(); i++) {
       double score = set.members().random(call.randomness(), member);
       SortedSets.writeElement(call.reply(), member, score, scores);
     }

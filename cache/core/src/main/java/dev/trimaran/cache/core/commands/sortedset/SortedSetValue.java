@@ -47,6 +47,13 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
     return SHALLOW_BYTES + members.bytes();
   }
 
+@Override
+public long reallocationBytes() { return members.reallocationBytes(); }
+
+/** Returns the peak memory of this set while a member is added. */
+public long bytesWith(View member) { return bytes() + Math.max(reallocationBytes(), RankedMembers.COPIES_PER_INSERTION * Bytes.padded(member.length())); }
+
+
   @Override
   public String encoding() {
     return reportsListpack ? "listpack" : "skiplist";
@@ -107,6 +114,9 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
   public boolean remove(View member) {
     return members.remove(member);
   }
+
+void removeAt(int rank) { members.removeAt(rank); }
+
 
   boolean isListpack() {
     return reportsListpack;

@@ -29,11 +29,9 @@ final class SortedSetWrites {
   private static final Word LT = Word.of("LT");
   private static final Word CH = Word.of("CH");
   private static final Word INCR = Word.of("INCR");
-  private static final int INITIAL_SCORES = 16;
 
   private final ValueLimits limits;
-  private final View member = new View();
-  private double[] scores = new double[INITIAL_SCORES];
+  
   private boolean nx;
   private boolean xx;
   private boolean gt;
@@ -94,7 +92,7 @@ final class SortedSetWrites {
       throw CommandErrors.SYNTAX;
     }
     check(pairs);
-    readScores(call, first, pairs);
+    double[] scores = readScores(call, first, pairs);
     long handle = call.find(1, Access.WRITE, ValueType.SORTED_SET);
     if (handle == Keyspace.ABSENT && xx) {
       writeReply(call, Double.NaN);
@@ -108,15 +106,13 @@ final class SortedSetWrites {
     updated = 0;
     double last = Double.NaN;
     for (int i = 0; i < pairs; i++) {
-      last = put(set, member.of(call.arguments(), first + 2 * i + 1), scores[i]);
+      last = put(set, new View().of(call.arguments(), first + 2 * i + 1), scores[i]);
     }
     if (added + updated > 0) {
       store(call, handle, set);
     }
     writeReply(call, last);
-    if (scores.length > INITIAL_SCORES) {
-      scores = new double[INITIAL_SCORES];
-    }
+    
   }
 
   private void check(int pairs) {
@@ -133,14 +129,7 @@ final class SortedSetWrites {
     updated = 0;
   }
 
-  private void readScores(Call call, int first, int pairs) {
-    if (pairs > scores.length) {
-      scores = new double[pairs];
-    }
-    for (int i = 0; i < pairs; i++) {
-      scores[i] = call.number(first + 2 * i);
-    }
-  }
+  private static double[] readScores(Call call, int first, int pairs) { double[] scores = new double[pairs]; for (int i = 0; i < pairs; i++) { scores[i] = call.number(first + 2 * i); } return scores; }
 
   /**
    * Adds or updates one member. Returns its new score, or NaN if the options prevented the change.
@@ -204,7 +193,7 @@ final class SortedSetWrites {
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     int removed = 0;
     for (int i = 2; i < call.count() && set.size() > 0; i++) {
-      removed += set.remove(member.of(call.arguments(), i)) ? 1 : 0;
+      removed += set.remove(new View().of(call.arguments(), i)) ? 1 : 0;
     }
     if (removed > 0) {
       call.changed(KeyEvent.SORTED_SET, "zrem", 1);

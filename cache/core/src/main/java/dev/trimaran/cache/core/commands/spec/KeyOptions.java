@@ -43,7 +43,7 @@ final class KeyOptions {
    */
   private static KeyUse set(Arguments request) {
     for (int i = 3; i < request.count(); i++) {
-      if (request.is(i, GET) || request.text(i).regionMatches(true, 0, "IF", 0, 2)) {
+      if (request.is(i, GET) || request.shortText(i).regionMatches(true, 0, "IF", 0, 2)) {
         return KeyUse.READ_AND_UPDATE;
       }
     }

@@ -2,7 +2,6 @@ package dev.trimaran.cache.core.commands.spec;
 
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.text.Numbers;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the key arguments of a request, using the {@link KeySpec}s of its command. */
@@ -37,7 +36,7 @@ public final class KeyPositions {
 
   /** Returns the keys in argument order, or an empty list if the request is malformed. */
   public static List<KeyArgument> of(CommandSpec spec, Arguments request) {
-    List<KeyArgument> found = new ArrayList<>();
+    KeyRuns found = new KeyRuns();
     for (KeySpec each : spec.keys()) {
       if (!each.isIndependentOfOptions()) {
         return KeyOptions.of(spec, request);
@@ -49,7 +48,7 @@ public final class KeyPositions {
     return found;
   }
 
-  private static boolean add(KeySpec spec, Arguments request, List<KeyArgument> found) {
+  private static boolean add(KeySpec spec, Arguments request, KeyRuns found) {
     int first = spec.counted() ? spec.at() + 1 : spec.at();
     long last = spec.last() < 0 ? request.count() + spec.last() : spec.last();
     if (spec.counted()) {
@@ -62,9 +61,7 @@ public final class KeyPositions {
     if (last < first || last >= request.count()) {
       return false;
     }
-    for (int i = first; i <= last; i += spec.step()) {
-      found.add(new KeyArgument(i, spec.use()));
-    }
+    found.addRun(first, (int) last, spec);
     return true;
   }
 

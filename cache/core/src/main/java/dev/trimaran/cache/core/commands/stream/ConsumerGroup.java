@@ -51,7 +51,7 @@ final class ConsumerGroup {
     this.name = name;
     this.footprint = footprint;
     pending = new IdTable(3, footprint);
-    footprint.add((long) SHALLOW_BYTES + name.bytes().length);
+    footprint.add((long) SHALLOW_BYTES + Bytes.padded(name.bytes().length));
   }
 
   Name name() {
@@ -101,7 +101,7 @@ final class ConsumerGroup {
         new GroupConsumer(consumerName, freeNumbers.pop(), new IdTable(0, footprint), seenMs);
     byNumber.set(consumer.number(), consumer);
     consumers.put(consumerName, consumer);
-    footprint.add((long) CONSUMER_BYTES + consumerName.bytes().length);
+    footprint.add((long) CONSUMER_BYTES + Bytes.padded(consumerName.bytes().length));
     return consumer;
   }
 
@@ -116,14 +116,14 @@ final class ConsumerGroup {
 
   private void release(GroupConsumer consumer) {
     consumer.pending().release();
-    footprint.add(-(long) CONSUMER_BYTES - consumer.name().bytes().length);
+    footprint.add(-(long) CONSUMER_BYTES - Bytes.padded(consumer.name().bytes().length));
   }
 
   /** Removes this group from the memory accounting. The group must not be used afterward. */
   void release() {
     consumers.values().forEach(this::release);
     pending.release();
-    footprint.add(-(long) NUMBER_BYTES * byNumber.size() - SHALLOW_BYTES - name.bytes().length);
+    footprint.add(-(long) NUMBER_BYTES * byNumber.size() - SHALLOW_BYTES - Bytes.padded(name.bytes().length));
   }
 
   int pendingCount() {

@@ -15,7 +15,7 @@ import java.util.List;
 final class GroupUpdate {
 
   /** The maximum number of IDs in one journaled request. */
-  private static final int MAX_IDS = 1000;
+  static final int MAX_IDS = 1000;
 
   private final Call call;
   private final StreamJournal journal;

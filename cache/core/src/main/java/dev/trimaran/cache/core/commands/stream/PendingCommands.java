@@ -6,7 +6,6 @@ import dev.trimaran.cache.core.model.Name;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.keyspace.Access;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Implements {@code XACK} and {@code XPENDING}. */
@@ -52,7 +51,7 @@ final class PendingCommands {
     ConsumerGroup group = GroupAtKey.require(call).group();
     boolean hasConsumer = at + 3 < call.count();
     GroupConsumer owner = hasConsumer ? group.consumer(Name.of(call.arguments(), at + 3)) : null;
-    List<PendingEntry> found = new ArrayList<>();
+    int mark = call.reply().length(); int[] count = {0};
     if (max > 0 && (owner != null || !hasConsumer)) {
       group.walk(
           owner,
@@ -60,24 +59,22 @@ final class PendingCommands {
           entry -> {
             boolean inRange = !entry.id().isAfter(end);
             if (inRange && entry.isIdleFor(idleMs, call.now())) {
-              found.add(entry);
+              details(entry, call); count[0]++;
             }
-            return inRange && found.size() < max;
+            return inRange && count[0] < max;
           });
     }
-    details(found, call);
+    call.reply().arrayFrom(mark, count[0]);
   }
 
-  private static void details(List<PendingEntry> entries, Call call) {
+  private static void details(PendingEntry entry, Call call) {
     Reply reply = call.reply();
-    reply.array(entries.size());
-    for (PendingEntry entry : entries) {
+    
       reply.array(4);
       Streams.reply(reply, entry.id());
       reply.bulk(entry.consumer().name().bytes());
       reply.integer(entry.idleMs(call.now()));
       reply.integer(entry.deliveries());
-    }
   }
 
   private static void summary(ConsumerGroup group, Reply reply) {

@@ -73,7 +73,7 @@ record ReadOptions(
     if (call.session().inScript()) {
       throw new CommandException(
           "ERR %s command is not allowed with BLOCK option from scripts"
-              .formatted(call.arguments().text(0)));
+              .formatted(call.arguments().shortText(0)));
     }
   }
 

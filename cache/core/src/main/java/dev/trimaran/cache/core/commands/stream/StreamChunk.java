@@ -158,7 +158,7 @@ final class StreamChunk {
   }
 
   long bytes() {
-    return SHALLOW_BYTES + (long) elements.array().length;
+    return SHALLOW_BYTES + Bytes.padded(elements.array().length);
   }
 
   /** Returns a reader for the elements starting at an offset. */

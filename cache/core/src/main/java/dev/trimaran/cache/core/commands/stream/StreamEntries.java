@@ -124,6 +124,10 @@ final class StreamEntries {
     return chunks.isEmpty() ? null : chunks.lastEntry().getValue();
   }
 
+/** Returns the memory that growing or sealing the last chunk may need. */
+long reallocationBytes() { StreamChunk tail = tail(); return tail == null ? 0 : tail.bytes() / 2 * 3; }
+
+
   private static boolean isFull(StreamChunk chunk, long moreBytes, ValueLimits limits) {
     long bytes = limits.streamChunkBytes();
     long entries = limits.streamChunkEntries();

@@ -5,7 +5,6 @@ import dev.trimaran.cache.core.model.Name;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.keyspace.Access;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The subcommands of {@code XINFO}. */
@@ -118,7 +117,7 @@ final class StreamInfo {
       name(group.name());
       position(group);
       field("pel-count", group.pendingCount());
-      pending(group.pending(null, StreamId.MIN, max), true);
+      pending(group, null, max);
       reply.bulk("consumers");
       reply.array(group.consumers().size());
       for (GroupConsumer consumer : group.consumers()) {
@@ -127,23 +126,21 @@ final class StreamInfo {
         field("seen-time", consumer.seenMs());
         field("active-time", consumer.activeMs());
         field("pel-count", consumer.pending().size());
-        pending(group.pending(consumer, StreamId.MIN, max), false);
+        pending(group, consumer, max);
       }
     }
   }
 
-  private void pending(List<PendingEntry> entries, boolean withConsumers) {
+  private void pending(ConsumerGroup group, @Nullable GroupConsumer owner, long max) { boolean withConsumers = owner == null;
     reply.bulk("pending");
-    reply.array(entries.size());
-    for (PendingEntry entry : entries) {
+    int mark = reply.length(); int[] count = {0}; group.walk(owner, StreamId.MIN, entry -> {
       reply.array(withConsumers ? 4 : 3);
       Streams.reply(reply, entry.id());
       if (withConsumers) {
         reply.bulk(entry.consumer().name().bytes());
       }
       reply.integer(entry.deliveredMs());
-      reply.integer(entry.deliveries());
-    }
+      reply.integer(entry.deliveries()); count[0]++; return count[0] < max; }); reply.arrayFrom(mark, count[0]);
   }
 
   private void position(ConsumerGroup group) {

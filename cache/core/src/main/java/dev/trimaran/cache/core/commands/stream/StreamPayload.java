@@ -6,6 +6,7 @@ import dev.trimaran.cache.core.store.rdb.BadPayloadException;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
 import dev.trimaran.cache.core.store.rdb.RdbOutput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
+import java.util.function.Consumer;
 
 /**
  * Serializes streams in the format of Redis's snapshots and {@code DUMP}. In the layout below,
@@ -38,7 +39,7 @@ public final class StreamPayload {
     out.type(RdbType.STREAM_WITH_COUNTS).length(entries.chunks().size());
     for (StreamChunk chunk : entries.chunks()) {
       writeFixed(chunk.base(), out.length(ID_BYTES));
-      writeString(chunk.listpack(), out);
+      out.reserve(chunk.listpackBytes()); writeString(chunk.listpack(), out);
     }
     out.longLength(entries.length());
     writeId(stream.lastId(), out);
@@ -89,10 +90,10 @@ public final class StreamPayload {
   /**
    * Reads a stream written by Redis 5 to 8.8. The type byte must already have been read.
    *
+   * @param onCreated receives the empty stream, so that the caller can watch its size
    * @throws BadPayloadException if the payload is malformed or inconsistent
    */
-  public static StreamValue read(int type, RdbInput in) {
-    StreamValue stream = new StreamValue();
+  public static StreamValue read(int type, RdbInput in, Consumer<StreamValue> onCreated) { StreamValue stream = new StreamValue(); onCreated.accept(stream);
     StreamEntries entries = stream.entries();
     for (int chunks = in.length(); chunks > 0; chunks--) {
       StreamChunk chunk = StreamChunk.of(base(in.string()), in.string());

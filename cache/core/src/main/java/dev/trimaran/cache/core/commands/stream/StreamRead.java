@@ -9,7 +9,9 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -109,7 +111,7 @@ final class StreamRead {
   private void firstAttempt(Call call) {
     int mark = call.reply().length();
     long max = options.count() == 0 ? Long.MAX_VALUE : options.count();
-    int served = 0;
+    checkDeliveries(call, 0, ids.length, max); int served = 0;
     for (int i = 0; i < ids.length; i++) {
       StreamValue stream = Streams.find(call, options.key(i), Access.PEEK);
       if (stream != null && serve(call, i, stream, max)) {
@@ -126,7 +128,33 @@ final class StreamRead {
     publishEvents();
   }
 
-  private void block(Call call) {
+  /** Checks that a group's deliveries from a range of the request's streams fit in memory. */
+private void checkDeliveries(Call call, int first, int end, long max) {
+ if (!options.inGroup()) { return; }
+ DeliveryCost cost = new DeliveryCost(call);
+ Set<ConsumerGroup> advanced = new HashSet<>();
+ for (int i = first; i < end; i++) {
+  StreamValue stream = Streams.require(call, options.key(i), Access.PEEK);
+  ConsumerGroup group = group(call, stream);
+  cost.beginStream(options.key(i), options.groupAt());
+  GroupConsumer consumer = group.consumer(Name.of(call.arguments(), options.groupAt() + 1));
+  if (ids[i].equals(NEW_ENTRIES)) {
+   advanced.add(group);
+  } else if (consumer != null) {
+   long[] count = {0};
+   group.walk(consumer, ids[i].next(), pending -> { cost.addClaim(stream.entries().find(pending.id()), pending.deliveries(), false); count[0]++; return count[0] < max; });
+  }
+  // A request that names a stream twice can redeliver the entries that it has just delivered.
+  StreamCursor entries = advanced.contains(group) ? stream.after(group.lastId()) : null;
+  for (long count = 0; entries != null && count < max && entries.next(); count++) {
+   cost.addReply(entries.entry());
+   if (!options.noAck()) { cost.addDelivery(1); }
+  }
+  cost.checkReply();
+ }
+}
+
+private void block(Call call) {
     call.block(options.deadlineMs(), timedOut -> timedOut.reply().nilArray(), this::retry);
   }
 
@@ -162,7 +190,7 @@ final class StreamRead {
       return;
     }
     int mark = call.reply().length();
-    serve(call, chosen, stream, options.count() == 0 ? COUNT_AFTER_WAIT : options.count());
+    long max = options.count() == 0 ? COUNT_AFTER_WAIT : options.count(); checkDeliveries(call, chosen, chosen + 1, max); serve(call, chosen, stream, max);
     end(call, mark, 1);
     publishEvents();
   }

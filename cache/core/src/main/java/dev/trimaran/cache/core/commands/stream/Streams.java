@@ -82,7 +82,7 @@ final class Streams {
    * byte.
    */
   static String quotable(Call call, int index) {
-    String text = call.arguments().text(index);
+    String text = call.arguments().shortText(index);
     int zero = text.indexOf(0);
     return zero < 0 ? text : text.substring(0, zero);
   }

@@ -8,8 +8,9 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -20,7 +21,7 @@ import java.util.List;
  */
 final class CommonSubsequence {
 
-  /** The maximum number of cells in the dynamic programming table. Each cell takes 4 bytes. */
+  /** The maximum number of cells in the dynamic programming table. Each cell takes one bit. */
   private static final long MAX_CELLS = 64L << 20;
 
   private static final Word IDX = Word.of("IDX");
@@ -59,8 +60,7 @@ final class CommonSubsequence {
     if ((one.length + 1L) * (other.length + 1L) > MAX_CELLS) {
       throw TOO_LARGE;
     }
-    int[] table = table(one, other);
-    int length = table[table.length - 1];
+    int cells = one.length * other.length; call.memory().reserve(cells / Byte.SIZE + (long) Integer.BYTES * other.length); BitSet table = new BitSet(cells); int length = fill(table, one, other);
     Reply reply = call.reply();
     if (options.length()) {
       reply.integer(length);
@@ -104,7 +104,7 @@ final class CommonSubsequence {
       throw NOT_STRINGS;
     }
     int offset = keys.offset(handle);
-    return Arrays.copyOfRange(keys.array(handle), offset, offset + keys.length(handle));
+    return call.memory().copy(new View().of(keys.array(handle), offset, keys.length(handle)));
   }
 
   private static Options options(Call call) {
@@ -129,31 +129,30 @@ final class CommonSubsequence {
   }
 
   /**
-   * Returns a table with the length of the longest common subsequence for every pair of prefixes.
-   * The table has one row for each prefix of the first string.
-   */
-  private static int[] table(byte[] one, byte[] other) {
-    int width = other.length + 1;
-    int[] table = new int[(one.length + 1) * width];
-    for (int i = 1; i <= one.length; i++) {
-      int row = i * width;
-      for (int j = 1; j <= other.length; j++) {
-        table[row + j] =
-            one[i - 1] == other[j - 1]
-                ? table[row - width + j - 1] + 1
-                : Math.max(table[row - width + j], table[row + j - 1]);
-      }
-    }
-    return table;
+ * Returns the length of the longest common subsequence. The lengths for the prefixes are kept for
+ * only one row. For each pair of different bytes, the table records whether dropping the byte of the
+ * first string leaves the longer subsequence, which is all that backtracking needs.
+ */
+private static int fill(BitSet table, byte[] one, byte[] other) {
+ int[] row = new int[other.length + 1];
+ for (int i = 0; i < one.length; i++) {
+  int diagonal = 0;
+  for (int j = 0; j < other.length; j++) {
+   int above = row[j + 1];
+   if (one[i] == other[j]) { row[j + 1] = diagonal + 1; } else if (above > row[j]) { table.set(i * other.length + j); } else { row[j + 1] = row[j]; }
+   diagonal = above;
   }
+ }
+ return row[other.length];
+}
 
   /**
    * Backtracks through the table and writes the longest common subsequence into {@code common}.
    * Returns the matching ranges from last to first.
    */
-  private static List<Match> backtrack(byte[] one, byte[] other, int[] table, byte[] common) {
+  private static List<Match> backtrack(byte[] one, byte[] other, BitSet table, byte[] common) {
     List<Match> matches = new ArrayList<>();
-    int width = other.length + 1;
+    
     int remaining = common.length;
     Match open = null;
     for (int i = one.length, j = other.length; i > 0 && j > 0; ) {
@@ -170,7 +169,7 @@ final class CommonSubsequence {
         ends |= open.from() == 0 || open.otherFrom() == 0;
         i--;
         j--;
-      } else if (table[(i - 1) * width + j] > table[i * width + j - 1]) {
+      } else if (table.get((i - 1) * other.length + j - 1)) {
         i--;
       } else {
         j--;

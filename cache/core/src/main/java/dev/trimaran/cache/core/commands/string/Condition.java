@@ -57,7 +57,7 @@ enum Condition {
     if (args.length(operand) != DIGEST_LENGTH) {
       throw new CommandException("ERR must be exactly 16 hexadecimal characters");
     }
-    return digest(keys, handle).equalsIgnoreCase(args.text(operand)) == wantsEqual;
+    return digest(keys, handle).equalsIgnoreCase(args.shortText(operand)) == wantsEqual;
   }
 
   /** Returns the XXH3 hash of a string as 16 hexadecimal digits. */

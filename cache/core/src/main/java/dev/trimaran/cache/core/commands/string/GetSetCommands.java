@@ -40,6 +40,8 @@ final class GetSetCommands {
     }
   }
 
+private static void replyBeforeChange(Call call, long handle) { if (handle != Keyspace.ABSENT) { call.checkReply(Call.bulkBytes(call.keys().length(handle))); } reply(call,handle); }
+
   void set(Call call) {
     options.read(call, 3, true);
     long expiryTime = options.expiryTime(call, "set");
@@ -59,7 +61,7 @@ final class GetSetCommands {
             ? !condition.isMet(call, handle, options.operand)
             : options.nx && exists || options.xx && !exists;
     if (options.get) {
-      reply(call, handle);
+      replyBeforeChange(call, handle);
     } else if (skipped) {
       call.reply().nil();
     }
@@ -102,14 +104,13 @@ final class GetSetCommands {
     call.reply().integer(exists ? 0 : 1);
   }
 
-  void getAndSet(Call call) {
-    reply(call, call.find(1, Access.READ, ValueType.STRING));
+  void getAndSet(Call call) { replyBeforeChange(call, call.find(1, Access.READ, ValueType.STRING));
     store(call, 2, Keyspace.NO_EXPIRY, false);
   }
 
   void getAndRemove(Call call) {
     long handle = call.find(1, Access.READ, ValueType.STRING);
-    reply(call, handle);
+    replyBeforeChange(call, handle);
     if (handle != Keyspace.ABSENT) {
       remove(call, handle);
     } else {
@@ -174,7 +175,7 @@ final class GetSetCommands {
       return;
     }
     long expiryTime = options.expiryTime(call, "getex");
-    reply(call, handle);
+    replyBeforeChange(call, handle);
     byte[] key = call.arguments().copy(1);
     if (options.hasExpiry() && expiryTime <= call.now()) {
       call.keys().remove(handle);

@@ -8,7 +8,10 @@ public final class Doubles {
   /** The maximum number of decimal digits that a double always represents exactly. */
   private static final int EXACT_DIGITS = 15;
 
-  private static final double[] POWERS = {
+  /** Longer text is not a number, because parsing would copy it several times. */
+private static final int MAX_TEXT_BYTES = 256 << 10;
+
+private static final double[] POWERS = {
     1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
   };
 
@@ -36,7 +39,7 @@ public final class Doubles {
     if (!Double.isNaN(exact)) {
       return exact;
     }
-    if (length == 0) {
+    if (length == 0 || length > MAX_TEXT_BYTES) {
       return Double.NaN;
     }
     String text = new String(array, offset, length, StandardCharsets.ISO_8859_1);

@@ -34,7 +34,7 @@ final class LargeRecords {
 
   /** Stores the array without copying it and returns its index. */
   int add(byte[] bytes) {
-    recordBytes += Bytes.ARRAY_HEADER + bytes.length;
+    recordBytes += Bytes.ARRAY_HEADER + Bytes.padded(bytes.length);
     int free = firstFreeHint;
     while (free < records.length && records[free] != FREE) {
       free++;
@@ -49,7 +49,7 @@ final class LargeRecords {
   }
 
   void remove(int index) {
-    recordBytes -= Bytes.ARRAY_HEADER + records[index].length;
+    recordBytes -= Bytes.ARRAY_HEADER + Bytes.padded(records[index].length);
     records[index] = FREE;
     firstFreeHint = Math.min(firstFreeHint, index);
   }

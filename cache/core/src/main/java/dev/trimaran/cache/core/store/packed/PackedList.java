@@ -31,7 +31,7 @@ public final class PackedList {
 
   /** Returns the memory used in bytes, including this object. */
   public long bytes() {
-    return SHALLOW_BYTES + (long) data.length;
+    return SHALLOW_BYTES + Bytes.padded(data.length);
   }
 
   /** Points the view at the element at {@code at}. */

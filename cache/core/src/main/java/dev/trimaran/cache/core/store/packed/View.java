@@ -6,7 +6,8 @@ import java.util.Arrays;
 
 /**
  * A reusable reference to a range of a byte array. The view does not copy the bytes, so its
- * contents are valid only until the array's owner modifies the array.
+ * contents are valid only until the array's owner modifies the array. A view keeps the whole array
+ * alive, so a long-lived object must not keep a view of a request or of a stored value.
  */
 public final class View {
 

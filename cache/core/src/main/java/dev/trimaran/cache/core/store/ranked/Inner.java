@@ -24,7 +24,6 @@ final class Inner extends Node {
   private final double[] lowScores = new double[CAPACITY];
   private final byte[][] lowMembers = new byte[CAPACITY][];
   private final int[] sizes = new int[CAPACITY];
-  private final View scratch = new View();
   private int count;
   private int size;
 
@@ -57,7 +56,7 @@ final class Inner extends Node {
   long bytes() {
     long bytes = SHALLOW_BYTES;
     for (int i = 0; i < count; i++) {
-      bytes += Bytes.ARRAY_HEADER + lowMembers[i].length + children[i].bytes();
+      bytes += Bytes.ARRAY_HEADER + Bytes.padded(lowMembers[i].length) + children[i].bytes();
     }
     return bytes;
   }
@@ -97,7 +96,7 @@ final class Inner extends Node {
     if (score != lowScores[index]) {
       return score > lowScores[index];
     }
-    return Bytes.compare(member, scratch.of(lowMembers[index])) >= 0;
+    return Bytes.compare(member, new View().of(lowMembers[index])) >= 0;
   }
 
   @Override
@@ -162,7 +161,7 @@ final class Inner extends Node {
     double low = lowScores[index];
     return bound.hasScore() && low != bound.score()
         ? low < bound.score()
-        : bound.isAfter(low, scratch.of(lowMembers[index]));
+        : bound.isAfter(low, new View().of(lowMembers[index]));
   }
 
   @Override
@@ -251,10 +250,10 @@ final class Inner extends Node {
   /** Sets a child's lower bound to its first element. */
   private void setLow(int index) {
     Leaf first = children[index].firstLeaf();
-    treeBytes.bytes -= lowMembers[index].length;
+    treeBytes.bytes -= Bytes.padded(lowMembers[index].length);
     lowScores[index] = first.score(0);
-    lowMembers[index] = first.members().view(0, scratch).copy();
-    treeBytes.bytes += lowMembers[index].length;
+    lowMembers[index] = first.members().view(0, new View()).copy();
+    treeBytes.bytes += Bytes.padded(lowMembers[index].length);
   }
 
   private void mergeWithNext(int index) {
@@ -266,7 +265,7 @@ final class Inner extends Node {
   }
 
   private void drop(int index) {
-    treeBytes.bytes -= Bytes.ARRAY_HEADER + lowMembers[index].length;
+    treeBytes.bytes -= Bytes.ARRAY_HEADER + Bytes.padded(lowMembers[index].length);
     int moved = count - index - 1;
     System.arraycopy(children, index + 1, children, index, moved);
     System.arraycopy(lowScores, index + 1, lowScores, index, moved);

@@ -20,7 +20,6 @@ final class Leaf extends Node {
 
   private double[] scores = NONE;
   private PackedList members = new PackedList();
-  private final View scratch = new View();
   @Nullable Leaf previous;
   @Nullable Leaf next;
 
@@ -55,7 +54,7 @@ final class Leaf extends Node {
     int at = members.at(index);
     while (index < count
         && scores[index] == score
-        && Bytes.compare(members.view(at, scratch), member) < 0) {
+        && Bytes.compare(members.view(at, new View()), member) < 0) {
       at = members.next(at);
       index++;
     }
@@ -77,7 +76,7 @@ final class Leaf extends Node {
       return false;
     }
     int at = members.at(index);
-    if (!bound.matches(scores[index], members.view(at, scratch))) {
+    if (!bound.matches(scores[index], members.view(at, new View()))) {
       return false;
     }
     long before = bytes();
@@ -95,7 +94,7 @@ final class Leaf extends Node {
     int count = size();
     int index = bound.hasScore() ? lowerBound(bound.score()) : 0;
     int at = members.at(index);
-    while (index < count && bound.isAfter(scores[index], members.view(at, scratch))) {
+    while (index < count && bound.isAfter(scores[index], members.view(at, new View()))) {
       at = members.next(at);
       index++;
     }
@@ -123,7 +122,7 @@ final class Leaf extends Node {
   int find(View member) {
     int at = 0;
     for (int index = 0; index < size(); index++) {
-      if (members.view(at, scratch).contentEquals(member)) {
+      if (members.view(at, new View()).contentEquals(member)) {
         return index;
       }
       at = members.next(at);

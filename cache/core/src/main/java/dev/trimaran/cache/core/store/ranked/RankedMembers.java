@@ -26,15 +26,19 @@ public final class RankedMembers {
     void visit(View member, double score);
   }
 
-  private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT_HEADER + 64;
+  /** An insertion can copy a member into a larger leaf, a split leaf, its parent and the table. */
+public static final int COPIES_PER_INSERTION = 4;
+
+private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT_HEADER + 64;
 
   private final long seed;
   private final TreeBytes treeBytes = new TreeBytes();
-  private final Bound bound = new Bound();
-  private final View value = new View();
   private final byte[] bits = new byte[Long.BYTES];
   private Node root = new Leaf(treeBytes);
   private @Nullable PackedTable table;
+
+/** The length of the longest member since the set was last empty. */
+private int maxMemberBytes;
 
   /**
    * Creates an empty set.
@@ -66,6 +70,7 @@ public final class RankedMembers {
 
   /** Returns the score of a member, or NaN if the member does not exist. */
   public double score(View member) {
+    View value = new View();
     PackedTable large = table;
     if (large != null) {
       return large.find(member, value) ? readScore(value) : Double.NaN;
@@ -93,11 +98,12 @@ public final class RankedMembers {
    * member does not exist. Returns whether the member is new.
    */
   public boolean put(View member, double oldScore, double score) {
+    View value = new View();
     Checks.that(!Double.isNaN(score), "a score must not be NaN");
     boolean isNew = Double.isNaN(oldScore);
     if (!isNew) {
       Checks.that(
-          root.remove(bound.beforeElement(oldScore, member)), "a member must be in the tree");
+          root.remove(new Bound().beforeElement(oldScore, member)), "a member must be in the tree");
       shrink();
     }
     insert(member, score);
@@ -116,7 +122,7 @@ public final class RankedMembers {
     if (Double.isNaN(score)) {
       return false;
     }
-    Checks.that(root.remove(bound.beforeElement(score, member)), "a member must be in the tree");
+    Checks.that(root.remove(new Bound().beforeElement(score, member)), "a member must be in the tree");
     if (table != null) {
       table.remove(member);
     }
@@ -124,8 +130,34 @@ public final class RankedMembers {
     return true;
   }
 
+/** Removes the member with the given rank, without copying it. */
+public void removeAt(int rank) {
+  Node at = root;
+  int index = rank;
+  while (at instanceof Inner inner) {
+    int child = 0;
+    for (; index >= inner.sizeOf(child); child++) { index -= inner.sizeOf(child); }
+    at = inner.child(child);
+  }
+  Leaf leaf = at.firstLeaf();
+  View member = leaf.members().view(leaf.members().at(index), new View());
+  if (table != null) {
+    table.remove(member); // First, because the view points into the tree.
+  }
+  Checks.that(root.remove(new Bound().beforeElement(leaf.score(index), member)), "a member must be in the tree");
+  shrink();
+}
+
+/** Returns an upper bound for the length of a member. */
+public int maxMemberBytes() { return maxMemberBytes; }
+
+/** Returns the memory that an insertion may need for copies of the existing members. */
+public long reallocationBytes() { return COPIES_PER_INSERTION * Math.min(Bytes.padded(maxMemberBytes), bytes()); }
+
+
   private void insert(View member, double score) {
-    boolean atEnd = root.insert(score, member);
+    maxMemberBytes = Math.max(size() == 0 ? 0 : maxMemberBytes, member.length());
+boolean atEnd = root.insert(score, member);
     if (root.isFull()) {
       Node right = root.split(atEnd);
       root = new Inner(treeBytes, root, right);
@@ -163,7 +195,7 @@ public final class RankedMembers {
 
   /** Returns the rank of a member. {@code score} must be the member's current score. */
   public int rank(View member, double score) {
-    return root.countBefore(bound.beforeElement(score, member));
+    return root.countBefore(new Bound().beforeElement(score, member));
   }
 
   /**
@@ -273,6 +305,7 @@ public final class RankedMembers {
    * Points the view at a uniformly random member and returns its score. The set must not be empty.
    */
   public double random(Randomness randomness, View member) {
+    View value = new View();
     PackedTable large = table;
     if (large != null) {
       large.random(randomness, member, value);
@@ -285,7 +318,7 @@ public final class RankedMembers {
 
   private View writeScore(double score) {
     LittleEndian.putLong(bits, 0, Double.doubleToRawLongBits(score));
-    return value.of(bits, 0, Long.BYTES);
+    return new View().of(bits, 0, Long.BYTES);
   }
 
   private static double readScore(View view) {

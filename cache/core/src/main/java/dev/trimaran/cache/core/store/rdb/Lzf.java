@@ -17,8 +17,10 @@ public final class Lzf {
 
   private Lzf() {}
 
+static boolean isPlausible(int compressedBytes, int size) { return size <= (long) MAX_RATIO * compressedBytes; }
+
   public static byte[] decompress(byte[] array, int offset, int length, int size) {
-    check(size <= (long) MAX_RATIO * length); // A corrupt size must not exhaust the heap.
+    check(isPlausible(length, size)); // A corrupt size must not exhaust the heap.
     byte[] out = new byte[size];
     int end = offset + length;
     int from = offset;

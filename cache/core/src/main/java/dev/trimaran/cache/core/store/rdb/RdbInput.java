@@ -2,6 +2,7 @@ package dev.trimaran.cache.core.store.rdb;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * Reads a {@code DUMP} payload, which is a value serialized in Redis's RDB format. Malformed input
@@ -18,6 +19,7 @@ public final class RdbInput {
   private final byte[] array;
   private final int end;
   private int at;
+private LongConsumer beforeString = unused -> {};
 
   /**
    * Creates a reader for the payload in the given range. The reader stops before the footer, the
@@ -28,6 +30,9 @@ public final class RdbInput {
     at = offset;
     end = offset + length - FOOTER_BYTES;
   }
+
+/** Sets a check that receives the length of each string before it is allocated. */
+public RdbInput beforeString(LongConsumer check) { beforeString = check; return this; }
 
   /** Returns whether the footer has the correct checksum. */
   public static boolean hasValidFooter(byte[] array, int offset, int length) {
@@ -98,7 +103,8 @@ public final class RdbInput {
     if ((array[at] & 0xC0) != 0xC0) {
       return take(length());
     }
-    switch (readByte() & 0x3F) {
+    beforeString.accept(0); // An integer is short, but a payload can have many of them.
+switch (readByte() & 0x3F) {
       case ENCODED_8_BITS:
         return digits((byte) readByte());
       case ENCODED_16_BITS:
@@ -109,7 +115,7 @@ public final class RdbInput {
         int compressed = length();
         int size = length();
         check(compressed <= end - at && size <= 512 << 20, "compressed string");
-        byte[] out = Lzf.decompress(array, at, compressed, size);
+        check(Lzf.isPlausible(compressed, size), "compressed string"); beforeString.accept(size); byte[] out = Lzf.decompress(array, at, compressed, size);
         at += compressed;
         return out;
       default:
@@ -146,7 +152,7 @@ public final class RdbInput {
 
   private byte[] take(int size) {
     check(size <= end - at, "string");
-    byte[] taken = Arrays.copyOfRange(array, at, at + size);
+    beforeString.accept(size); byte[] taken = Arrays.copyOfRange(array, at, at + size);
     at += size;
     return taken;
   }

@@ -1,6 +1,8 @@
 package dev.trimaran.cache.core.store.rdb;
 
+import dev.trimaran.cache.core.model.CommandException;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * Writes a {@code DUMP} payload, which is a value serialized in Redis's RDB format. A payload
@@ -13,11 +15,18 @@ public final class RdbOutput {
   public static final int LIBRARY = 0xF5;
 
   private static final int FOOTER_BYTES = 10;
+private static final long MAX_BYTES = Integer.MAX_VALUE - 16;
   private static final int SIX_BITS = 1 << 6;
   private static final int FOURTEEN_BITS = 1 << 14;
 
-  private byte[] array = new byte[256];
+  private final LongConsumer beforeGrowth;
+private byte[] array = new byte[256];
   private int length;
+
+public RdbOutput() { this(unused -> {}); }
+
+/** Creates an output that reports its total memory before each allocation. */
+public RdbOutput(LongConsumer beforeGrowth) { this.beforeGrowth = beforeGrowth; }
 
   public RdbOutput type(int type) {
     length = 0;
@@ -104,7 +113,7 @@ public final class RdbOutput {
     writeByte(version);
     writeByte(version >> 8);
     writeLittleEndian(Crc64.of(array, 0, length));
-    return Arrays.copyOf(array, length);
+    beforeGrowth.accept((long) array.length + length); return Arrays.copyOf(array, length);
   }
 
   private void writeLittleEndian(long value) {
@@ -118,9 +127,11 @@ public final class RdbOutput {
     array[length++] = (byte) value;
   }
 
-  private void reserve(int extraBytes) {
-    if (array.length - length < extraBytes) {
-      array = Arrays.copyOf(array, Math.max(2 * array.length, length + extraBytes + FOOTER_BYTES));
-    }
-  }
+  /** Makes room for more bytes, and reports enough memory for a temporary copy of them. */
+public void reserve(int extraBytes) { if (array.length - length < extraBytes) {
+ long needed = (long) length + extraBytes + FOOTER_BYTES;
+ if (needed > MAX_BYTES) { throw new CommandException("ERR the value is too large to serialize; read it in parts"); }
+ int capacity = (int) Math.clamp(array.length * 3L / 2, needed, MAX_BYTES);
+ beforeGrowth.accept(capacity + needed);
+ array = Arrays.copyOf(array, capacity); } }
 }
