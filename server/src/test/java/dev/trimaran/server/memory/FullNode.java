@@ -60,7 +60,8 @@ final class FullNode implements AutoCloseable {
             .program()
             .with("--listen-metrics", Target.address(target.metrics()))
             .with("--dashboard-listen", Target.address(target.dashboard()))
-            .with("--cache-shards", "1", "--cache-max-memory-policy", "noeviction"),
+            .with("--cache-shards", "1", "--cache-max-memory-policy", "noeviction")
+            .with("--cache-debug-command", "yes"),
         1);
     cluster.awaitProbe(Port.CLIENT, "/readyz");
     for (RecipeBook book : books.values()) {

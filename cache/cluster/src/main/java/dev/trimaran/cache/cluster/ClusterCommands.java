@@ -293,12 +293,15 @@ public final class ClusterCommands {
     if (limit < 0) {
       throw new CommandException("ERR Invalid slot or number of keys");
     }
-    int mark = call.reply().length(); int[] count = {0};
+    int mark = call.reply().length();
+    int[] count = {0};
     visitSlot(
         call,
         view,
         key -> {
-          if (count[0] < limit) { count[0]++; call.reply().bulk(key.array(), key.offset(), key.length());
+          if (count[0] < limit) {
+            count[0]++;
+            call.reply().bulk(key.array(), key.offset(), key.length());
           }
         });
     call.reply().arrayFrom(mark, count[0]);

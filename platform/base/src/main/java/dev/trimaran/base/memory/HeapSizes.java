@@ -12,6 +12,10 @@ public final class HeapSizes {
 
   private HeapSizes() {}
 
+  public static long regionBytes() {
+    return REGION_BYTES;
+  }
+
   /** Returns the size of a byte array. G1 uses whole regions for an array above half a region. */
   public static long ofArray(long length) {
     long bytes = length + ARRAY_HEADER_BYTES;

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class RedisBook implements RecipeBook {
 
   /** Each paragraph has a reason in its first line, and then the commands to which it applies. */
-private static final String BOUNDED =
+  private static final String BOUNDED =
       """
       works in place, with a short reply and a change record no longer than the request
       BITCOUNT BITPOS DECR DECRBY DELEX DELIFEQ DELLEASE DIGEST EXPIREAT EXPIRETIME GEODIST GETBIT
@@ -70,7 +70,7 @@ private static final String BOUNDED =
       BGREWRITEAOF BGSAVE SHUTDOWN
       """;
 
-private final Target target;
+  private final Target target;
 
   public RedisBook(Target target) {
     this.target = target;
@@ -78,26 +78,55 @@ private final Target target;
 
   @Override
   public Set<String> operations() {
- var listeners = new CacheConfig.Listeners(List.of(new InetSocketAddress(Target.HOST, 0)), "auto", Optional.empty(), 10, 0);
- var config = new CacheConfig(listeners, new CacheConfig.Memory(0, "noeviction", 1), Durability.NONE, Optional.empty(), "");
- // Only a running node has the whole table, with the commands of its shell and of the cluster.
- try (CacheNode node = CacheNode.start(config, new CacheNode.Outside(new SystemClock(), new SystemRandomness(), null));
-   RespClient redis = new RespClient(node.addresses().getFirst())) {
-  return redis.call("COMMAND", "LIST").lines().map(name -> "redis " + name.toUpperCase(Locale.ROOT)).collect(Collectors.toSet());
- } catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    var listeners =
+        new CacheConfig.Listeners(
+            List.of(new InetSocketAddress(Target.HOST, 0)), "auto", Optional.empty(), 10, 0);
+    var config =
+        new CacheConfig(
+            listeners,
+            new CacheConfig.Memory(0, "noeviction", 1),
+            Durability.NONE,
+            Optional.empty(),
+            "");
+    // Only a running node has the whole table, with the commands of its shell and of the cluster.
+    try (CacheNode node =
+            CacheNode.start(
+                config, new CacheNode.Outside(new SystemClock(), new SystemRandomness(), null));
+        RespClient redis = new RespClient(node.addresses().getFirst())) {
+      return redis
+          .call("COMMAND", "LIST")
+          .lines()
+          .map(name -> "redis " + name.toUpperCase(Locale.ROOT))
+          .collect(Collectors.toSet());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   @Override
   public Map<String, String> bounded() {
     Map<String, String> bounded = new TreeMap<>();
-for (String operation : operations()) { if (operation.endsWith("|HELP")) { bounded.put(operation, "returns a fixed text"); bounded.put(operation.replace("|HELP", ""), "only selects a subcommand"); } }
-for (String paragraph : BOUNDED.strip().split("\n\n", -1)) { String[] parts = paragraph.split("\n", 2); for (String command : parts[1].split("\\s", -1)) { bounded.put("redis " + command, parts[0]); } }
-return bounded;
+    for (String operation : operations()) {
+      if (operation.endsWith("|HELP")) {
+        bounded.put(operation, "returns a fixed text");
+        bounded.put(operation.replace("|HELP", ""), "only selects a subcommand");
+      }
+    }
+    for (String paragraph : BOUNDED.strip().split("\n\n", -1)) {
+      String[] parts = paragraph.split("\n", 2);
+      for (String command : parts[1].split("\\s", -1)) {
+        bounded.put("redis " + command, parts[0]);
+      }
+    }
+    return bounded;
   }
 
   @Override
   public List<Recipe> recipes() {
-    return Stream.concat(Sequences.all().map(each -> each.recipe(target.cache())), new Accumulations(target.cache()).recipes().stream()).toList();
+    return Stream.concat(
+            Sequences.all().map(each -> each.recipe(target.cache())),
+            new Accumulations(target.cache()).recipes().stream())
+        .toList();
   }
 
   @Override

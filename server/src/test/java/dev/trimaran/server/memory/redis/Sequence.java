@@ -14,10 +14,11 @@ import java.util.List;
  * Connection#read summary} of the last reply. The last request is the operation under test.
  *
  * <ul>
- *   <li>{@code =>} requires success when the client is alone, and {@code ->} also accepts {@code OOM}.
+ *   <li>{@code =>} requires success when the client is alone, and {@code ->} also accepts {@code
+ *       OOM}.
  *   <li>{@code tmp} and {@code tmp2} are keys of the client, which are deleted afterward.
- *   <li>{@code LONG} is a long argument. {@code [a,#]} repeats its arguments {@code MANY} times, with
- *       a counter in place of {@code #}. Such a line must also succeed with small sizes.
+ *   <li>{@code LONG} is a long argument. {@code [a,#]} repeats its arguments {@code MANY} times,
+ *       with a counter in place of {@code #}. Such a line must also succeed with small sizes.
  * </ul>
  */
 record Sequence(List<String> requests, boolean mustFit, String expected) {
@@ -36,7 +37,8 @@ record Sequence(List<String> requests, boolean mustFit, String expected) {
 
   Recipe recipe(int port) {
     String operation = "redis " + requests.getLast().split(" ", 2)[0];
-    return Recipe.of(requests.getLast(), client -> send(port, client), operation).withClients(CLIENTS);
+    return Recipe.of(requests.getLast(), client -> send(port, client), operation)
+        .withClients(CLIENTS);
   }
 
   private void send(int port, int client) throws IOException {
@@ -48,14 +50,22 @@ record Sequence(List<String> requests, boolean mustFit, String expected) {
     }
   }
 
-  private void run(Connection redis, int client, int bytes, boolean mustSucceed) throws IOException {
+  private void run(Connection redis, int client, int bytes, boolean mustSucceed)
+      throws IOException {
     String many = Integer.toString(bytes / BYTES_PER_REPETITION);
     String reply = "";
     for (int i = 0; i < requests.size() && !reply.startsWith("-"); i++) {
-      reply = redis.call(encode(requests.get(i).replace("tmp", client + ":tmp").replace("MANY", many), bytes));
+      reply =
+          redis.call(
+              encode(requests.get(i).replace("tmp", client + ":tmp").replace("MANY", many), bytes));
     }
     if (mustSucceed || !reply.startsWith("-OOM")) {
-      assertThat(reply).matches(expected.replace("MANY", many).replace("LONG", "" + bytes).replaceFirst("^[*$]", "[$0]"));
+      assertThat(reply)
+          .matches(
+              expected
+                  .replace("MANY", many)
+                  .replace("LONG", "" + bytes)
+                  .replaceFirst("^[*$]", "[$0]"));
     }
     for (int database : List.of(1, 0)) {
       assertThat(redis.call("SELECT", database)).isEqualTo("OK");

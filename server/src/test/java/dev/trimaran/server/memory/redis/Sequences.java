@@ -112,8 +112,7 @@ final class Sequences {
       DELIVERED; XCLAIM tmp g other 0 [1] -> *MANY
       DELIVERED; XAUTOCLAIM tmp g other 0 0 COUNT 1000000 => *3
       DELIVERED; XACK tmp g [#] => 10|8000
-      """
-;
+      """;
 
   private static final String LARGE_REQUESTS =
       """
@@ -191,6 +190,9 @@ final class Sequences {
 
   static Stream<Sequence> all() {
     return (LARGE_RESULTS + REMOVALS + LARGE_REQUESTS)
-        .replace("SORTED", "ZRANGESTORE tmp fill:zset 0 2999").replace("DELIVERED", DELIVERED).lines().map(Sequence::parse);
+        .replace("SORTED", "ZRANGESTORE tmp fill:zset 0 2999")
+        .replace("DELIVERED", DELIVERED)
+        .lines()
+        .map(Sequence::parse);
   }
 }

@@ -32,9 +32,11 @@ final class Admission {
   private static final int OVERDRAFT_DIVISOR = 6;
 
   /** The commands that can add any amount of data although they lack the flag {@code denyoom}. */
-  private static final Set<String> GROWING = Set.of(
-      ("hexpire hexpireat hgetex hpexpire hpexpireat pfdebug rename renamenx smove softexpire"
-      + " softexpireat xautoclaim xclaim xreadgroup").split(" "));
+  private static final Set<String> GROWING =
+      Set.of(
+          ("hexpire hexpireat hgetex hpexpire hpexpireat pfdebug rename renamenx smove softexpire"
+                  + " softexpireat xautoclaim xclaim xreadgroup")
+              .split(" "));
 
   /** The peak memory of a command, as copies of its arguments plus bytes for each argument. */
   private record Cost(int copies, int argumentBytes) {}
@@ -50,16 +52,25 @@ final class Admission {
   /** The size of the change records of the current request, which are buffered until it ends. */
   private long journaledBytes;
 
-  Admission(Databases databases, ValueLimits limits) { this.databases = databases; this.limits = limits; }
+  Admission(Databases databases, ValueLimits limits) {
+    this.databases = databases;
+    this.limits = limits;
+  }
 
-  void journaled(Arguments record) { journaledBytes += record.span() + (long) JournalBatch.ARGUMENT_BYTES * record.count(); }
+  void journaled(Arguments record) {
+    journaledBytes += record.span() + (long) JournalBatch.ARGUMENT_BYTES * record.count();
+  }
 
   /** Throws the {@code OOM} error if the command must not start. */
   void check(CommandSpec spec, Call call, boolean isNested) {
-    if (!isNested) { journaledBytes = 0; }
+    if (!isNested) {
+      journaledBytes = 0;
+    }
     if (spec.is(Flag.DENYOOM)) {
       call.expectInsertion();
-      if (isNested && isOverdrawn()) { throw overdrawn(); }
+      if (isNested && isOverdrawn()) {
+        throw overdrawn();
+      }
     } else if (spec.is(Flag.WRITE) && isOverdrawn() && GROWING.contains(spec.name())) {
       throw overdrawn();
     }
@@ -72,12 +83,16 @@ final class Admission {
 
   private boolean isOverdrawn() {
     long budget = databases.heapBudget();
-    return databases.usedBytes() + limits.tableBytes() - budget > budget / OVERDRAFT_DIVISOR && !limits.isReplaying();
+    return databases.usedBytes() + limits.tableBytes() - budget > budget / OVERDRAFT_DIVISOR
+        && !limits.isReplaying();
   }
 
   private CommandException overdrawn() {
-    return new CommandException(CommandErrors.OUT_OF_MEMORY.text() + " The limit is set by the Java heap, which has room for "
-      + databases.heapBudget() + " bytes of entries. Delete keys, or increase the heap size (-Xmx).");
+    return new CommandException(
+        CommandErrors.OUT_OF_MEMORY.text()
+            + " The limit is set by the Java heap, which has room for "
+            + databases.heapBudget()
+            + " bytes of entries. Delete keys, or increase the heap size (-Xmx).");
   }
 
   private long estimate(CommandSpec spec, Arguments request) {
@@ -91,16 +106,34 @@ final class Admission {
     Cost cost = cost(spec, request);
     // Looking up a key in the tables of watches, leases and blocked clients copies the key.
     long lookup = spec.keys().isEmpty() ? 0 : longest;
-    long bytes = Math.max(lookup, cost.copies * total) + (long) cost.argumentBytes * request.count();
+    long bytes =
+        Math.max(lookup, cost.copies * total) + (long) cost.argumentBytes * request.count();
     if (spec.is(Flag.WRITE)) {
-      bytes += limits.journalCopies() * (journaledBytes + total + (long) JournalBatch.ARGUMENT_BYTES * request.count());
+      bytes +=
+          limits.journalCopies()
+              * (journaledBytes + total + (long) JournalBatch.ARGUMENT_BYTES * request.count());
     }
     return bytes;
   }
 
   private static Cost cost(CommandSpec spec, Arguments request) {
     return switch (spec.name()) {
-      case "echo", "ping", "del", "unlink", "exists", "touch", "mget", "hdel", "hmget", "srem", "smismember", "zrem", "zmscore", "pfadd", "pfcount" -> NONE;
+      case "echo",
+          "ping",
+          "del",
+          "unlink",
+          "exists",
+          "touch",
+          "mget",
+          "hdel",
+          "hmget",
+          "srem",
+          "smismember",
+          "zrem",
+          "zmscore",
+          "pfadd",
+          "pfcount" ->
+          NONE;
       case "append", "setrange", "setnx", "getset", "mset", "msetnx" -> new Cost(1, 32);
       case "set" -> new Cost(request.count() == 3 ? 1 : 3, 0);
       case "lpush", "rpush", "lpushx", "rpushx" -> new Cost(1, 4);

@@ -24,7 +24,7 @@ final class Change {
 
   private static final int MAX_RETAINED_BYTES = 256 << 10;
 
-final View key = new View();
+  final View key = new View();
   Keyspace keys;
   Cause cause = Cause.COMMAND;
 
@@ -58,6 +58,10 @@ final View key = new View();
     return this;
   }
 
-/** Drops the reference to the key's array if it is large, such as the buffer of a request. */
-void releaseLargeKey() { if (key.array().length > MAX_RETAINED_BYTES) { key.of(new byte[0]); } }
+  /** Drops the reference to the key's array if it is large, such as the buffer of a request. */
+  void releaseLargeKey() {
+    if (key.array().length > MAX_RETAINED_BYTES) {
+      key.of(new byte[0]);
+    }
+  }
 }

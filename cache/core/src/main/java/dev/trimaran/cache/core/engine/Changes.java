@@ -35,8 +35,8 @@ final class Changes implements Effects, StoreListener {
   final Watches watches = new Watches();
   final BlockedRequests blocked = new BlockedRequests();
   final Leases leases;
-final ValueLimits limits;
-final Admission admission;
+  final ValueLimits limits;
+  final Admission admission;
   final Tracking tracking;
   final KeyspaceEvents events;
   final MaintainedDatabases databases;
@@ -65,12 +65,16 @@ final Admission admission;
       CommandTable table,
       Journal journal,
       Sessions sessions,
-      PubSub pubSub, ValueLimits limits) { this.limits = limits; leases = new Leases(new TableMemory(limits));
+      PubSub pubSub,
+      ValueLimits limits) {
+    this.limits = limits;
+    leases = new Leases(new TableMemory(limits));
     this.table = table;
     this.journal = journal;
     tracking = new Tracking(sessions);
     events = new KeyspaceEvents(pubSub);
-    databases = store.apply(this); admission = new Admission(databases, limits);
+    databases = store.apply(this);
+    admission = new Admission(databases, limits);
     keyChanges = new KeyChanges(databases);
     commandChange = new Change(databases.database(0));
     storeChange = new Change(databases.database(0));
@@ -80,9 +84,12 @@ final Admission admission;
     observer = other;
   }
 
-  private void dispatch(Change change) { distribute(change); change.releaseLargeKey(); }
+  private void dispatch(Change change) {
+    distribute(change);
+    change.releaseLargeKey();
+  }
 
-private void distribute(Change change) {
+  private void distribute(Change change) {
     Keyspace keys = change.keys;
     View key = change.key;
     KeyEvent kind = change.kind;
@@ -174,7 +181,8 @@ private void distribute(Change change) {
   @Override
   public void journal(int database, Arguments request) {
     if (!replicating) {
-      admission.journaled(request); journal.append(database, request);
+      admission.journaled(request);
+      journal.append(database, request);
     }
   }
 

@@ -30,7 +30,9 @@ final class CommandObserver {
   final HotKeys hotKeys;
   final BigKeys bigKeys;
 
-  CommandObserver(EngineContext context, Settings settings, Databases databases, ValueLimits limits) { slowlog = new Slowlog(new TableMemory(limits));
+  CommandObserver(
+      EngineContext context, Settings settings, Databases databases, ValueLimits limits) {
+    slowlog = new Slowlog(new TableMemory(limits));
     nanoTime = context.nanoTime();
     monitors = new Monitors(context.process()::micros);
     hotKeys = new HotKeys(context.randomness());

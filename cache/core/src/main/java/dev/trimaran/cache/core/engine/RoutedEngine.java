@@ -33,7 +33,7 @@ public final class RoutedEngine {
 
   private static final String USER_PREFIX = "user ";
   private static final String LIBRARY_PREFIX = "library ";
-private static final int MAX_DISCARDED_BYTES = 64 << 10;
+  private static final int MAX_DISCARDED_BYTES = 64 << 10;
 
   private final CacheEngine engine;
   private final Changes changes;

@@ -15,6 +15,7 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Databases;
+import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,8 @@ final class Runner {
   private final CommandObserver observer;
   private final Tracking tracking;
   private final Users users;
+  private final ValueLimits limits;
+  private final Admission admission;
   private final BlockedRequests blocking;
 
   /**
@@ -49,6 +52,8 @@ final class Runner {
 
   Runner(EngineContext context, Changes changeSink, CommandObserver observer, Users users) {
     this.users = users;
+    limits = changeSink.limits;
+    admission = changeSink.admission;
     databases = changeSink.databases;
     blocking = changeSink.blocked;
     randomness = context.randomness();
@@ -56,7 +61,7 @@ final class Runner {
     effects = changeSink;
     this.observer = observer;
     tracking = changeSink.tracking;
-    Arrays.setAll(calls, unused -> new Call(databases, randomness, effects));
+    Arrays.setAll(calls, unused -> new Call(databases, randomness, effects, limits));
   }
 
   BlockedRequests blocking() {
@@ -73,6 +78,15 @@ final class Runner {
    * so that it can be retried.
    */
   void run(Client client, CommandSpec spec, Arguments request, Reply reply, boolean mayBlock) {
+    try {
+      runAndJournal(client, spec, request, reply, mayBlock);
+    } finally {
+      calls[depth].end();
+    }
+  }
+
+  private void runAndJournal(
+      Client client, CommandSpec spec, Arguments request, Reply reply, boolean mayBlock) {
     Call call = calls[depth];
     if (spec.is(Flag.WRITE)) {
       journal.admit(spec, request);
@@ -132,7 +146,11 @@ final class Runner {
   void apply(Session session, CommandSpec spec, Arguments effect, Reply reply) {
     journal.beforeChange(spec, session.database(), effect);
     Call call = calls[depth].begin(session, effect, reply, false);
-    Dispatcher.run(spec, call);
+    try {
+      Dispatcher.run(spec, call);
+    } finally {
+      call.end();
+    }
     changes += call.dirty();
   }
 
@@ -141,6 +159,7 @@ final class Runner {
     if (call.dirty() > 0) {
       changes += call.dirty();
       if (!call.isJournaled()) {
+        admission.journaled(call.arguments());
         journal.append(call.session().database(), call.arguments());
       }
     }
@@ -148,10 +167,17 @@ final class Runner {
 
   private void runTimed(Client client, CommandSpec spec, Call call) {
     Session session = call.session();
+    try {
+      admission.check(spec, call, depth > 0);
+    } catch (CommandException error) {
+      spec.stats().recordRejection();
+      throw error;
+    }
     long startNanos = observer.begin(session, spec, call.arguments(), databases.now());
     databases.trackAccesses(!session.noTouch() || spec.name().equals("touch"));
     depth++;
     try {
+
       Dispatcher.run(spec, call);
     } catch (CommandException error) {
       spec.stats().recordFailure();
@@ -183,7 +209,7 @@ final class Runner {
 
   private void timeOut(BlockedRequest waiting) {
     Client client = waiting.client();
-    Call timeout = new Call(databases, randomness, effects);
+    Call timeout = new Call(databases, randomness, effects, limits);
     waiting
         .onTimeout()
         .run(timeout.begin(client.session, waiting.request(), client.outbox.reply(), true));
@@ -210,12 +236,14 @@ final class Runner {
     Client client = waiting.client();
     Reply reply = client.outbox.reply();
     int mark = beginReply(waiting.spec(), reply);
-    Call retryCall = new Call(databases, randomness, effects);
+    Call retryCall = new Call(databases, randomness, effects, limits);
     journal.beforeChange(waiting.spec(), client.session.database(), waiting.request());
     try {
       // The user may have lost its permissions while the request was blocked.
       users.check(client.session, waiting.spec(), waiting.request(), databases.now());
-      waiting.onChange().run(retryCall.begin(client.session, waiting.request(), reply, true));
+      retryCall.begin(client.session, waiting.request(), reply, true);
+      admission.check(waiting.spec(), retryCall, true);
+      waiting.onChange().run(retryCall);
     } catch (CommandException error) {
       discardIfOverflowed(client, waiting.spec(), reply, mark);
       reply.rewind(mark);
@@ -224,6 +252,8 @@ final class Runner {
       }
       reply.refused(error);
       observer.counters.countError(error.text());
+    } finally {
+      retryCall.memory().release();
     }
     if (discardIfOverflowed(client, waiting.spec(), reply, mark)) {
       reply.refused(ClientMemoryErrors.ofReply(retryCall.dirty() > 0));

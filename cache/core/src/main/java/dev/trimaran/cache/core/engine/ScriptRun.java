@@ -40,7 +40,7 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
   private static final long SHUTDOWN_TIMEOUT_NANOS = 5_000_000_000L;
 
   private static final Arguments NO_REQUEST = new Arguments();
-private static final CommandException NOT_BUSY =
+  private static final CommandException NOT_BUSY =
       new CommandException("NOTBUSY No scripts in execution right now.");
   private static final CommandException UNKILLABLE =
       new CommandException(
@@ -147,7 +147,8 @@ private static final CommandException NOT_BUSY =
     session.inScript(false);
     session.database(database);
     script = null;
-    client = null; request = NO_REQUEST;
+    client = null;
+    request = NO_REQUEST;
     replies.clear();
     if (busy) {
       busy = false;

@@ -15,7 +15,7 @@ public final class Arguments {
 
   private static final int MAX_SHORT_TEXT_BYTES = 4096;
 
-private byte[] array;
+  private byte[] array;
   private int[] offsets;
   private int[] lengths;
   private int count;
@@ -130,9 +130,14 @@ private byte[] array;
     return new String(array, offsets[index], lengths[index], StandardCharsets.UTF_8);
   }
 
-/** Like {@link #text}, but truncates a long argument. This is for options and error messages. */
-public String shortText(int index) { return new String(array, offsets[index], Math.min(lengths[index], MAX_SHORT_TEXT_BYTES), StandardCharsets.UTF_8); }
-
+  /** Like {@link #text}, but truncates a long argument. This is for options and error messages. */
+  public String shortText(int index) {
+    return new String(
+        array,
+        offsets[index],
+        Math.min(lengths[index], MAX_SHORT_TEXT_BYTES),
+        StandardCharsets.UTF_8);
+  }
 
   /** Returns a copy that remains valid after the request. */
   public Arguments detached() {

@@ -15,8 +15,8 @@ final class OverflowValue {
   /** The key, if it is longer than {@link Records#MAX_INLINE_KEY}. */
   byte @Nullable [] key;
 
-/** The length of the key, wherever it is stored. */
-int keyLength;
+  /** The length of the key, wherever it is stored. */
+  int keyLength;
 
   /** The string, in the first {@code length} bytes. Empty if the value is a collection. */
   byte[] bytes = new byte[0];
@@ -37,7 +37,7 @@ int keyLength;
   long computeBytes(MemoryTracker memory) {
     long sum = SHALLOW_BYTES;
     if (key != null) {
-      sum += memory.arrayBytes(key.length) ;
+      sum += memory.arrayBytes(key.length);
     }
     if (bytes.length > 0) {
       sum += memory.arrayBytes(bytes.length);

@@ -67,7 +67,8 @@ final class RecordAllocator {
    */
   long overflow(byte[] key, int offset, int length, OverflowValue overflow) {
     boolean isLong = length > Records.MAX_INLINE_KEY;
-    overflow.keyLength = length; overflow.key = isLong ? Arrays.copyOfRange(key, offset, offset + length) : null;
+    overflow.keyLength = length;
+    overflow.key = isLong ? Arrays.copyOfRange(key, offset, offset + length) : null;
     long handle = inline(key, offset, isLong ? 0 : length, Integer.BYTES, 0);
     LittleEndian.putInt(
         records.array(handle), records.valueOffset(handle), entries.overflowTable.add(overflow));

@@ -36,7 +36,14 @@ final class CommandMemoryTest {
     node.limits.clientLimit(8 << 20, bytes -> hasRoom);
     node.limits.account(bytes -> heldBytes += bytes, () -> 3);
     for (int i = 1; i <= ELEMENTS; i++) {
-      for (String add : List.of("APPEND string ", "RPUSH list ", "SADD set ", "ZADD zset # ", "HSET hash # ", "XADD stream # f ")) {
+      for (String add :
+          List.of(
+              "APPEND string ",
+              "RPUSH list ",
+              "SADD set ",
+              "ZADD zset # ",
+              "HSET hash # ",
+              "XADD stream # f ")) {
         user.run(add.replace("#", "" + i) + i + PADDING);
       }
     }
@@ -49,13 +56,32 @@ final class CommandMemoryTest {
   }
 
   @AfterEach
-  void allMemoryIsReleased() { assertThat(heldBytes).isZero(); }
+  void allMemoryIsReleased() {
+    assertThat(heldBytes).isZero();
+  }
 
-  private String digest() { return Digest.of(node.engine.databases()) + user.run("XINFO GROUPS stream"); }
+  private String digest() {
+    return Digest.of(node.engine.databases()) + user.run("XINFO GROUPS stream");
+  }
 
   @ParameterizedTest
-  @ValueSource(strings = {"COPY list target REPLACE", "MOVE string 1", "BITOP NOT target string", "SETRANGE target 2000000 x", "SUNIONSTORE target set", "SINTERSTORE target set set", "SDIFFSTORE target set none",
-    "ZUNIONSTORE target 2 zset set", "ZINTERSTORE target 1 zset", "ZDIFFSTORE target 1 zset", "ZRANGESTORE target zset 0 -1", "GEORADIUS zset -180 -85 100 km STORE target", "SORT list ALPHA GET # STORE target", "SPOP set 299"})
+  @ValueSource(
+      strings = {
+        "COPY list target REPLACE",
+        "MOVE string 1",
+        "BITOP NOT target string",
+        "SETRANGE target 2000000 x",
+        "SUNIONSTORE target set",
+        "SINTERSTORE target set set",
+        "SDIFFSTORE target set none",
+        "ZUNIONSTORE target 2 zset set",
+        "ZINTERSTORE target 1 zset",
+        "ZDIFFSTORE target 1 zset",
+        "ZRANGESTORE target zset 0 -1",
+        "GEORADIUS zset -180 -85 100 km STORE target",
+        "SORT list ALPHA GET # STORE target",
+        "SPOP set 299"
+      })
   void aWriteThatDoesNotFitHasNoEffectButIsAppliedOnAReplica(String request) {
     String before = digest();
     assertThat(user.run(request)).startsWith("-OOM");
@@ -67,7 +93,14 @@ final class CommandMemoryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ZUNION 1 zset", "DUMP stream", "DUMP string", "SORT_RO set ALPHA", "LCS string target"})
+  @ValueSource(
+      strings = {
+        "ZUNION 1 zset",
+        "DUMP stream",
+        "DUMP string",
+        "SORT_RO set ALPHA",
+        "LCS string target"
+      })
   void aReadIsRejectedOnlyWhileItsTemporaryCopyDoesNotFit(String request) {
     assertThat(user.run(request)).startsWith("-OOM");
     hasRoom = true;
@@ -75,18 +108,41 @@ final class CommandMemoryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"GETDEL string", "SET string x GET", "LPOP list 300", "BLMPOP 0 1 list RIGHT COUNT 300", "SPOP set 300", "ZPOPMAX zset 300", "XREADGROUP GROUP new c STREAMS stream >", "XREADGROUP GROUP read c STREAMS stream 0", "XAUTOCLAIM stream read other 0 0 COUNT 300"})
+  @ValueSource(
+      strings = {
+        "GETDEL string",
+        "SET string x GET",
+        "LPOP list 300",
+        "BLMPOP 0 1 list RIGHT COUNT 300",
+        "SPOP set 300",
+        "ZPOPMAX zset 300",
+        "XREADGROUP GROUP new c STREAMS stream >",
+        "XREADGROUP GROUP read c STREAMS stream 0",
+        "XAUTOCLAIM stream read other 0 0 COUNT 300"
+      })
   void aWriteWhoseReplyDoesNotFitHasNoEffect(String request) {
     String before = digest();
     Reply reply = new Reply(1 << 20);
     node.engine.request(user.client, Arguments.of(request.split(" ")), reply, node.nowMs);
-    assertThat(new String(reply.array(), 0, reply.length(), StandardCharsets.UTF_8)).startsWith("-OOM");
+    assertThat(new String(reply.array(), 0, reply.length(), StandardCharsets.UTF_8))
+        .startsWith("-OOM");
     assertThat(digest()).isEqualTo(before);
     assertThat(node.journalled).isEmpty();
   }
 
   @ParameterizedTest
-  @CsvSource({"SUNION set none set, *300 $", "SINTER set set, *300 $", "SDIFF set none, *300 $", "SDIFF set set, *0", "GEORADIUS zset -180 -85 100 km, *300 $", "ZREMRANGEBYRANK zset 1 -2, :298", "LTRIM list 0 0, +OK", "XTRIM stream MAXLEN 0, :300", "DEL string list set zset hash stream, :6", "FLUSHALL, +OK"})
+  @CsvSource({
+    "SUNION set none set, *300 $",
+    "SINTER set set, *300 $",
+    "SDIFF set none, *300 $",
+    "SDIFF set set, *0",
+    "GEORADIUS zset -180 -85 100 km, *300 $",
+    "ZREMRANGEBYRANK zset 1 -2, :298",
+    "LTRIM list 0 0, +OK",
+    "XTRIM stream MAXLEN 0, :300",
+    "DEL string list set zset hash stream, :6",
+    "FLUSHALL, +OK"
+  })
   void streamedReadsAndDeletionsNeedNoFreeMemory(String request, String reply) {
     assertThat(user.run(request)).startsWith(reply);
   }
@@ -120,7 +176,9 @@ final class CommandMemoryTest {
     hasRoom = true;
     node.engine.databases().heapBudget(16 << 20, 0);
     user.run("MULTI");
-    for (int i = 0; i < 100; i++) { user.run("SETRANGE " + i + " 200000 x"); }
+    for (int i = 0; i < 100; i++) {
+      user.run("SETRANGE " + i + " 200000 x");
+    }
     assertThat(user.run("EXEC")).contains(":200001 -OOM");
     assertThat(node.engine.databases().usedBytes()).isLessThan(19 << 20);
     assertThat(user.run("XREADGROUP GROUP new c STREAMS stream >")).startsWith("-OOM");
@@ -132,27 +190,38 @@ final class CommandMemoryTest {
   void tablesAreLimitedInBytesAndDoNotDisableEachOther(String add, String remove) {
     long initialBytes = node.limits.tableBytes();
     int count = 0;
-    while (count < 1000 && !user.run(add.replace("#", count + PADDING)).startsWith("-OOM")) { count++; }
+    while (count < 1000 && !user.run(add.replace("#", count + PADDING)).startsWith("-OOM")) {
+      count++;
+    }
     assertThat(count).isBetween(50, 700);
-    assertThat(user.run(add.startsWith("ACL") ? "GETLEASE " + PADDING + " 1" : "ACL SETUSER " + PADDING)).doesNotStartWith("-");
+    assertThat(
+            user.run(
+                add.startsWith("ACL") ? "GETLEASE " + PADDING + " 1" : "ACL SETUSER " + PADDING))
+        .doesNotStartWith("-");
     user.run("DEL " + PADDING);
     user.run("ACL DELUSER " + PADDING);
-    for (int i = 0; i < count; i++) { user.run(remove.replace("#", i + PADDING)); }
+    for (int i = 0; i < count; i++) {
+      user.run(remove.replace("#", i + PADDING));
+    }
     assertThat(node.limits.tableBytes()).isEqualTo(initialBytes);
   }
 
   @Test
   void logsDiscardTheirOldestEntriesAtTheirLimitInBytes() {
     user.run("CONFIG SET slowlog-log-slower-than 0 slowlog-max-len 100000 acllog-max-len 100000");
-    for (int i = 0; i < 4000; i++) { user.run("AUTH " + i + PADDING + " password"); }
+    for (int i = 0; i < 4000; i++) {
+      user.run("AUTH " + i + PADDING + " password");
+    }
     assertThat(Integer.parseInt(user.run("SLOWLOG LEN").substring(1))).isBetween(1000, 3000);
     assertThat(user.run("ACL LOG 4000").substring(0, 4)).matches("\\*\\d\\d ");
   }
 
   @Test
   void parameterValuesAreLimited() {
-    assertThat(user.run("CONFIG SET requirepass " + PADDING.repeat(14))).endsWith("at most 65536 bytes");
-    assertThat(user.run("CONFIG SET latency-tracking-info-percentiles " + "0".repeat(513))).endsWith("at most 512 bytes");
+    assertThat(user.run("CONFIG SET requirepass " + PADDING.repeat(14)))
+        .endsWith("at most 65536 bytes");
+    assertThat(user.run("CONFIG SET latency-tracking-info-percentiles " + "0".repeat(513)))
+        .endsWith("at most 512 bytes");
   }
 
   @Test
@@ -166,10 +235,26 @@ final class CommandMemoryTest {
   void noCommandKeepsALargeRequestAlive() {
     hasRoom = true;
     List<WeakReference<byte[]>> buffers = new ArrayList<>();
-    for (String request : List.of("HGET hash", "HDEL hash", "HSCAN hash 0 MATCH", "KEYS", "LPOS list", "RPUSH list", "SADD set", "ZSCORE zset", "ZREM zset 1" + PADDING, "GEOPOS zset", "SET target")) {
+    for (String request :
+        List.of(
+            "HGET hash",
+            "HDEL hash",
+            "HSCAN hash 0 MATCH",
+            "KEYS",
+            "LPOS list",
+            "RPUSH list",
+            "SADD set",
+            "ZSCORE zset",
+            "ZREM zset 1" + PADDING,
+            "GEOPOS zset",
+            "SET target")) {
       buffers.add(send(request + " " + PADDING.repeat(60)));
     }
-    Await.that("the requests are collected").untilAsserted(() -> { System.gc(); assertThat(buffers).allMatch(buffer -> buffer.refersTo(null)); });
+    Await.that("the requests are collected")
+        .untilAsserted(() -> {
+          System.gc();
+          assertThat(buffers).allMatch(buffer -> buffer.refersTo(null));
+        });
   }
 
   private WeakReference<byte[]> send(String line) {

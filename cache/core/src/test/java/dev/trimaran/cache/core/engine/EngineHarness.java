@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class EngineHarness implements Journal {
 
   final List<String> journalled = new ArrayList<>();
+  final ValueLimits limits = new ValueLimits();
   final CacheEngine engine;
   long nowMs = 1_000_000;
 
@@ -26,7 +27,7 @@ final class EngineHarness implements Journal {
   EngineHarness(long seed) {
     SeededRandomness randomness = new SeededRandomness(seed);
     AtomicLong versions = new AtomicLong();
-    ValueLimits limits = new ValueLimits();
+
     engine =
         new CacheEngine(
             listener ->

@@ -15,7 +15,7 @@ final class ByteSink {
   private final Lua lua;
   private byte[] array = new byte[INITIAL_BYTES];
   private int length;
-private boolean isReleaseScheduled;
+  private boolean isReleaseScheduled;
 
   ByteSink(Lua lua) {
     this.lua = lua;
@@ -87,9 +87,16 @@ private boolean isReleaseScheduled;
     if (array.length - length < more) {
       long size = Math.max(2L * array.length, length + more);
       lua.addWork(size);
-      array = Arrays.copyOf(array, lua.checkArraySize(size, 2)); if (size > MAX_RETAINED_BYTES && !isReleaseScheduled) { isReleaseScheduled = true; lua.memory().releaseLater(this::release); }
+      array = Arrays.copyOf(array, lua.checkArraySize(size, 2));
+      if (size > MAX_RETAINED_BYTES && !isReleaseScheduled) {
+        isReleaseScheduled = true;
+        lua.memory().releaseLater(this::release);
+      }
     }
   }
 
-private void release() { isReleaseScheduled = false; clear(); }
+  private void release() {
+    isReleaseScheduled = false;
+    clear();
+  }
 }

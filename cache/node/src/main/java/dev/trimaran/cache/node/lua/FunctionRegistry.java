@@ -32,10 +32,11 @@ final class FunctionRegistry {
 
   private final Map<String, Script> functions = new LinkedHashMap<>();
   private @Nullable RoutineFactory routines;
-private long heapBytes;
+  private long heapBytes;
 
   void begin(RoutineFactory factory) {
-    routines = factory; heapBytes = 0;
+    routines = factory;
+    heapBytes = 0;
   }
 
   List<Script> end() {
@@ -73,7 +74,9 @@ private long heapBytes;
     if (functions.containsKey(name)) {
       throw rejected("Function already exists in the library");
     }
-    heapBytes += Script.bytes(name, description); lua.checkArraySize(heapBytes, 1); lua.pushValue(CALLBACK_INDEX);
+    heapBytes += Script.bytes(name, description);
+    lua.checkArraySize(heapBytes, 1);
+    lua.pushValue(CALLBACK_INDEX);
     functions.put(
         name,
         new Script(

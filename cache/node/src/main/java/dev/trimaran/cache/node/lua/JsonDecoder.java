@@ -71,7 +71,8 @@ final class JsonDecoder {
     if (lua.top() != 1) {
       throw lua.badArgument(1, "expected 1 argument");
     }
-    text = new String(lua.stringArgument(1), ISO_8859_1); lua.memory().releaseLater(() -> text = "");
+    text = new String(lua.stringArgument(1), ISO_8859_1);
+    lua.memory().releaseLater(() -> text = "");
     position = 0;
     if (text.length() >= 2 && (text.charAt(0) == 0 || text.charAt(1) == 0)) {
       throw LuaError.of("JSON parser does not support UTF-16 or UTF-32");

@@ -233,7 +233,8 @@ final class Lua implements AutoCloseable {
       hook(caller);
       return 0;
     } finally {
-      inLua = wasInLua; memory.releaseBuffers();
+      inLua = wasInLua;
+      memory.releaseBuffers();
     }
   }
 
@@ -328,9 +329,11 @@ final class Lua implements AutoCloseable {
     }
   }
 
-  LuaMemory memory() { return memory; }
+  LuaMemory memory() {
+    return memory;
+  }
 
-long usedBytes() {
+  long usedBytes() {
     return usedBytes;
   }
 

@@ -73,8 +73,10 @@ public final class LuaInterpreter implements Interpreter, AutoCloseable {
     memory.maxBytes(bytes);
   }
 
-@Override
-public void withoutLimits(Runnable loading) { memory.withoutLimits(loading); }
+  @Override
+  public void withoutLimits(Runnable loading) {
+    memory.withoutLimits(loading);
+  }
 
   @Override
   public void collect() {

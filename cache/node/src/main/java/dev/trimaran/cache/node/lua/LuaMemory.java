@@ -18,14 +18,14 @@ final class LuaMemory {
   private static final int STEPS = 16;
 
   /** The copies that Java code makes of text, such as an error that it edits and encodes. */
-static final int TEXT_COPIES = 6;
+  static final int TEXT_COPIES = 6;
 
-private final List<Runnable> releases = new ArrayList<>();
-private final LongPredicate hasHeap;
+  private final List<Runnable> releases = new ArrayList<>();
+  private final LongPredicate hasHeap;
   private final Runnable collectAll;
   private long maxBytes = Long.MAX_VALUE;
   private long usedBytes;
-private boolean isUnlimited;
+  private boolean isUnlimited;
 
   /** The usage after the last full collection. */
   private long liveBytes;
@@ -96,17 +96,34 @@ private boolean isUnlimited;
 
   /** Returns whether a host function may allocate this many Java arrays of the given size. */
   boolean mayHold(long bytes, int copies) {
-    return bytes <= Math.min(maxBytes, Integer.MAX_VALUE - 8) && (isUnlimited || hasHeap.test(copies * bytes));
+    return bytes <= Math.min(maxBytes, Integer.MAX_VALUE - 8)
+        && (isUnlimited || hasHeap.test(copies * bytes));
   }
 
   void add(long bytes) {
     usedBytes += bytes;
   }
 
-void withoutLimits(Runnable work) { long limit = maxBytes; maxBytes = Long.MAX_VALUE; isUnlimited = true; try { work.run(); } finally { maxBytes = limit; isUnlimited = false; } }
+  void withoutLimits(Runnable work) {
+    long limit = maxBytes;
+    maxBytes = Long.MAX_VALUE;
+    isUnlimited = true;
+    try {
+      work.run();
+    } finally {
+      maxBytes = limit;
+      isUnlimited = false;
+    }
+  }
 
-/** Schedules the release of a Java buffer for the end of the host function, even if it fails. */
-void releaseLater(Runnable release) { releases.add(release); }
+  /** Schedules the release of a Java buffer for the end of the host function, even if it fails. */
+  void releaseLater(Runnable release) {
+    releases.add(release);
+  }
 
-void releaseBuffers() { while (!releases.isEmpty()) { releases.removeLast().run(); } }
+  void releaseBuffers() {
+    while (!releases.isEmpty()) {
+      releases.removeLast().run();
+    }
+  }
 }

@@ -157,7 +157,8 @@ final class MessagePackLibrary {
    * offset of the next value.
    */
   private int unpack(long limit, long offset) {
-    in = lua.stringArgument(1); lua.memory().releaseLater(() -> in = new byte[0]);
+    in = lua.stringArgument(1);
+    lua.memory().releaseLater(() -> in = new byte[0]);
     if (limit < 0 || offset < 0) {
       throw LuaError.of(
           "Invalid request to unpack with offset of "

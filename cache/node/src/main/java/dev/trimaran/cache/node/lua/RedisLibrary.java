@@ -39,7 +39,8 @@ final class RedisLibrary {
    * ends.
    */
   void host(@Nullable ScriptHost next) {
-    host = next; request.begin(bytes.clear().array());
+    host = next;
+    request.begin(bytes.clear().array());
   }
 
   private ScriptHost host() {
@@ -183,7 +184,7 @@ final class RedisLibrary {
       words.add(word, 0, word.length);
     }
     lua.checkArraySize(words.length(), 2 * LuaMemory.TEXT_COPIES);
-// Replace control characters, so that a script cannot forge log lines.
+    // Replace control characters, so that a script cannot forge log lines.
     String line = new String(words.array(), 0, words.length(), UTF_8).replaceAll("\\p{Cntrl}", " ");
     switch (LEVELS.get(level)) {
       case "WARNING" -> LOG.warn("script: {}", line);

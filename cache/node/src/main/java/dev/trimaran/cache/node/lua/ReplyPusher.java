@@ -10,7 +10,7 @@ import dev.trimaran.cache.core.protocol.text.Numbers;
 final class ReplyPusher {
 
   private static final int FORMAT_BYTES = 3;
-private static final byte[] NONE = new byte[0];
+  private static final byte[] NONE = new byte[0];
 
   private final Lua lua;
   private byte[] array = NONE;
@@ -22,7 +22,12 @@ private static final byte[] NONE = new byte[0];
 
   void push(Reply reply) {
     array = reply.array();
-    at = 0; try { value(); } finally { array = NONE; }
+    at = 0;
+    try {
+      value();
+    } finally {
+      array = NONE;
+    }
   }
 
   private void value() {

@@ -135,8 +135,13 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
-private String syntaxError(String prefix) { try { return prefix + lua.text(-1); } catch (LuaError e) { return outOfMemory(); // The error quotes a token that is too large.
-} }
+  private String syntaxError(String prefix) {
+    try {
+      return prefix + lua.text(-1);
+    } catch (LuaError e) {
+      return outOfMemory(); // The error quotes a token that is too large.
+    }
+  }
 
   List<Script> load(byte[] code, BooleanSupplier mayContinue) {
     lua.pushRef(handler);
@@ -283,7 +288,8 @@ private String syntaxError(String prefix) { try { return prefix + lua.text(-1); 
    * Empties the Lua stack after a script. Also collects garbage if there may be enough of it to
    * reduce the memory available to the next script.
    */
-  private void clean() { memory.releaseBuffers();
+  private void clean() {
+    memory.releaseBuffers();
     lua.top(0);
     long garbage = lua.usedBytes() - collectedBytes;
     if (garbage > memory.maxBytes() / 16 || !memory.hasRoom(garbage)) {

@@ -159,7 +159,7 @@ public final class EngineLoop implements RequestHandler {
     shutdown = new CacheShutdown(context.onEnd());
     saves = new Saves(shutdown, this::requester);
     heap = context.heap();
-    interpreter = new LuaInterpreter(randomness, heap::hasRoom);
+    interpreter = new LuaInterpreter(randomness, limits::mayAllocate);
     script = new BusyScript(new LoopTasks(loop), this::mustFreeze, onFailure);
     logWaits = new LogWaits(loop, script, this::requester, () -> persistence);
     process =
@@ -234,8 +234,7 @@ public final class EngineLoop implements RequestHandler {
     } else {
       Checks.argument(!config.durability().appendOnly(), "the append-only log requires a disk");
     }
-    // These limits do not apply to the replay.
-    limits.clientLimit(heap.forClient(), size -> heap.hasRoom(size) && role.haveReplicasRoom(size));
+    CommandLimits.apply(limits, heap, role, persistence);
     memory.applyLimit();
     process.attach(serving);
     parameters.set(config);

@@ -25,9 +25,9 @@ final class EngineReplayer implements Replayer {
   private static final Logger LOG = LoggerFactory.getLogger(EngineReplayer.class);
 
   /** Only errors are read, so longer replies are not kept. */
-private static final int MAX_REPLY_BYTES = 256 << 10;
+  private static final int MAX_REPLY_BYTES = 256 << 10;
 
-private final CacheEngine engine;
+  private final CacheEngine engine;
   private final Client client;
   private final Reply discardedReply;
   private final Runnable check;

@@ -15,8 +15,8 @@ import java.util.Iterator;
 final class AccessLog {
 
   private static final long MERGE_WINDOW_MS = 60_000;
-private static final int ENTRY_BYTES = 224;
-private static final int MAX_TEXT_LENGTH = 4096;
+  private static final int ENTRY_BYTES = 224;
+  private static final int MAX_TEXT_LENGTH = 4096;
 
   private static final class Entry {
     private final Denial denial;
@@ -34,14 +34,18 @@ private static final int MAX_TEXT_LENGTH = 4096;
       this.atMs = atMs;
     }
 
-long bytes() { return ENTRY_BYTES + 2L * (denial.target().length() + user.length() + client.length()); }
+    long bytes() {
+      return ENTRY_BYTES + 2L * (denial.target().length() + user.length() + client.length());
+    }
   }
 
   private final Deque<Entry> entries = new ArrayDeque<>();
   private final TableMemory memory;
-private int capacity = 128;
+  private int capacity = 128;
 
-AccessLog(TableMemory memory) { this.memory = memory; }
+  AccessLog(TableMemory memory) {
+    this.memory = memory;
+  }
 
   void setMaxEntries(int maxEntries) {
     capacity = maxEntries;
@@ -49,7 +53,8 @@ AccessLog(TableMemory memory) { this.memory = memory; }
   }
 
   /** Records a denial. {@code inTransaction} is true if the request is part of a transaction. */
-  void add(Denial denial, String name, Session session, boolean inTransaction, long nowMs) { String user = truncated(name);
+  void add(Denial denial, String name, Session session, boolean inTransaction, long nowMs) {
+    String user = truncated(name);
     String context = session.inScript() ? "lua" : inTransaction ? "multi" : "toplevel";
     String client = truncated(ClientLine.of(session, nowMs));
     for (Iterator<Entry> iterator = entries.iterator(); iterator.hasNext(); ) {
@@ -60,25 +65,33 @@ AccessLog(TableMemory memory) { this.memory = memory; }
           && nowMs - entry.atMs <= MERGE_WINDOW_MS) {
         entry.count++;
         entry.atMs = nowMs;
-        memory.add(-entry.bytes()); entry.client = client; memory.add(entry.bytes());
+        memory.add(-entry.bytes());
+        entry.client = client;
+        memory.add(entry.bytes());
         iterator.remove();
-        entries.addFirst(entry); trim();
+        entries.addFirst(entry);
+        trim();
         return;
       }
     }
-    entries.addFirst(new Entry(denial, user, context, client, nowMs)); memory.add(entries.getFirst().bytes());
+    entries.addFirst(new Entry(denial, user, context, client, nowMs));
+    memory.add(entries.getFirst().bytes());
     trim();
   }
 
-  private static String truncated(String text) { return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)); }
+  private static String truncated(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH));
+  }
 
-private void trim() {
-    while (entries.size() > capacity || memory.shouldEvict(0)) { memory.add(-entries.removeLast().bytes());
+  private void trim() {
+    while (entries.size() > capacity || memory.shouldEvict(0)) {
+      memory.add(-entries.removeLast().bytes());
     }
   }
 
   void clear() {
-    entries.clear(); memory.set(0);
+    entries.clear();
+    memory.set(0);
   }
 
   void write(Reply reply, long limit, long nowMs) {

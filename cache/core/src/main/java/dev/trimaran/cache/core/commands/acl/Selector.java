@@ -43,10 +43,10 @@ final class Selector {
       new IllegalArgumentException("Unknown command or category name in ACL");
 
   private static final int SHALLOW_BYTES = 320;
-private static final int COMMAND_BYTES = 44;
-private static final int TEXT_BYTES = 96;
+  private static final int COMMAND_BYTES = 44;
+  private static final int TEXT_BYTES = 96;
 
-private final CommandTable table;
+  private final CommandTable table;
   private final Set<String> commands = new HashSet<>();
   private final Map<String, Set<String>> firstArguments = new HashMap<>();
   private final List<String> rules = new ArrayList<>();
@@ -324,13 +324,17 @@ private final CommandTable table;
     return String.join(" ", parts);
   }
 
-/** Returns the approximate memory of this selector. */
-long bytes() {
-  return SHALLOW_BYTES + (long) COMMAND_BYTES * commands.size()
-   + rules.stream().mapToLong(Selector::textBytes).sum() + channels.stream().mapToLong(Selector::textBytes).sum()
-   + keys.stream().mapToLong(key -> textBytes(key.pattern())).sum();
-}
+  /** Returns the approximate memory of this selector. */
+  long bytes() {
+    return SHALLOW_BYTES
+        + (long) COMMAND_BYTES * commands.size()
+        + rules.stream().mapToLong(Selector::textBytes).sum()
+        + channels.stream().mapToLong(Selector::textBytes).sum()
+        + keys.stream().mapToLong(key -> textBytes(key.pattern())).sum();
+  }
 
-/** Returns the memory of a name or rule, including its copies in the description of its user. */
-static long textBytes(String text) { return TEXT_BYTES + 6L * text.length(); }
+  /** Returns the memory of a name or rule, including its copies in the description of its user. */
+  static long textBytes(String text) {
+    return TEXT_BYTES + 6L * text.length();
+  }
 }

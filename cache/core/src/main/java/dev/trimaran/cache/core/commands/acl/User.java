@@ -202,6 +202,11 @@ public final class User implements Identity {
     return text.toString();
   }
 
-/** Returns the approximate memory of this user. */
-long bytes() { return Selector.textBytes(name) + hashes.stream().mapToLong(Selector::textBytes).sum() + root.bytes() + selectors.stream().mapToLong(Selector::bytes).sum(); }
+  /** Returns the approximate memory of this user. */
+  long bytes() {
+    return Selector.textBytes(name)
+        + hashes.stream().mapToLong(Selector::textBytes).sum()
+        + root.bytes()
+        + selectors.stream().mapToLong(Selector::bytes).sum();
+  }
 }

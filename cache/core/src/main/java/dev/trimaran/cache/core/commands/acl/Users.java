@@ -34,16 +34,20 @@ public final class Users {
 
   private final CommandTable table;
   private final AccessLog log;
-private final ValueLimits limits;
-private final TableMemory memory;
+  private final ValueLimits limits;
+  private final TableMemory memory;
   private final Map<String, User> byName = new TreeMap<>();
 
   /**
    * Creates a registry with only the default user, who needs no password and has all permissions.
    */
-  public Users(CommandTable table, ValueLimits limits) { this.limits = limits; memory = new TableMemory(limits); log = new AccessLog(new TableMemory(limits));
+  public Users(CommandTable table, ValueLimits limits) {
+    this.limits = limits;
+    memory = new TableMemory(limits);
+    log = new AccessLog(new TableMemory(limits));
     this.table = table;
-    byName.put(DEFAULT, unrestrictedUser()); recount();
+    byName.put(DEFAULT, unrestrictedUser());
+    recount();
   }
 
   private User unrestrictedUser() {
@@ -104,9 +108,12 @@ private final TableMemory memory;
         revocation.onUserRemoved(name);
       }
     }
-    loaded.forEach((name, user) -> replace(name, user, revocation)); recount(); }
+    loaded.forEach((name, user) -> replace(name, user, revocation));
+    recount();
+  }
 
-private void recount() { memory.set(byName.values().stream().mapToLong(User::bytes).sum());
+  private void recount() {
+    memory.set(byName.values().stream().mapToLong(User::bytes).sum());
   }
 
   /**
@@ -169,7 +176,8 @@ private void recount() { memory.set(byName.values().stream().mapToLong(User::byt
    */
   public void requirePassword(String password) {
     defaultUser().apply("resetpass");
-    defaultUser().apply(password.isEmpty() ? "nopass" : ">" + password); recount();
+    defaultUser().apply(password.isEmpty() ? "nopass" : ">" + password);
+    recount();
   }
 
   /** Returns whether there is any password, restriction or user other than the default user. */
@@ -214,16 +222,25 @@ private void recount() { memory.set(byName.values().stream().mapToLong(User::byt
    */
   boolean set(String name, List<String> rules) {
     User existing = byName.get(name);
-    long before = existing == null ? 0 : existing.bytes(); limits.checkRoom(before); long selectorBytes = 0; User changed = existing == null ? new User(name, table) : existing.copy();
+    long before = existing == null ? 0 : existing.bytes();
+    limits.checkRoom(before);
+    long selectorBytes = 0;
+    User changed = existing == null ? new User(name, table) : existing.copy();
     for (String rule : rules) {
       try {
         changed.apply(rule);
       } catch (IllegalArgumentException e) {
         throw new CommandException(
-            "ERR Error in ACL SETUSER modifier '%s': %s".formatted(rule, e.getMessage())); }
-if (rule.startsWith("(")) { // A selector of a few characters can list every command.
- selectorBytes += changed.selectors().getLast().bytes(); limits.checkRoom(before + 2 * selectorBytes); } }
-long growth = changed.bytes() - before; memory.checkRoom(growth); memory.add(growth);
+            "ERR Error in ACL SETUSER modifier '%s': %s".formatted(rule, e.getMessage()));
+      }
+      if (rule.startsWith("(")) { // A selector of a few characters can list every command.
+        selectorBytes += changed.selectors().getLast().bytes();
+        limits.checkRoom(before + 2 * selectorBytes);
+      }
+    }
+    long growth = changed.bytes() - before;
+    memory.checkRoom(growth);
+    memory.add(growth);
     if (existing == null) {
       byName.put(name, changed);
       return false;
@@ -234,7 +251,11 @@ long growth = changed.bytes() - before; memory.checkRoom(growth); memory.add(gro
   }
 
   boolean remove(String name) {
-    User removed = byName.remove(name); if (removed != null) { memory.add(-removed.bytes()); } return removed != null;
+    User removed = byName.remove(name);
+    if (removed != null) {
+      memory.add(-removed.bytes());
+    }
+    return removed != null;
   }
 
   /** Returns the user if the password is valid. Otherwise logs the failure and returns null. */
@@ -345,8 +366,7 @@ long growth = changed.bytes() - before; memory.checkRoom(growth); memory.add(gro
         };
     for (int i = 1; i <= last; i++) {
       if (!selector.allowsChannel(request.copy(i), spec.name().equals("psubscribe"))) {
-        return new Denial(
-            Denial.Reason.CHANNEL, request.shortText(i));
+        return new Denial(Denial.Reason.CHANNEL, request.shortText(i));
       }
     }
     return null;

@@ -43,8 +43,9 @@ final class BitOperation {
     if (kind == Kind.NOT && call.count() != 4) {
       throw NOT_SINGLE_SOURCE;
     }
-    int length = maxLength(call); call.memory().reserve(2 * Bytes.padded(length)); // The store copies the result.
-byte[] result = new byte[length];
+    int length = maxLength(call);
+    call.memory().reserve(2 * Bytes.padded(length)); // The store copies the result.
+    byte[] result = new byte[length];
     for (int i = 3; i < call.count(); i++) {
       combine(call, i, kind, result);
     }

@@ -32,25 +32,29 @@ final class Deserializer {
   private static final int SINGLE_ELEMENT_NODE = 1;
 
   /** A string is read, unpacked and then stored. Ranked members are stored up to three times. */
-private static final int STRING_COPIES = 5;
+  private static final int STRING_COPIES = 5;
 
-private final ValueLimits limits;
+  private final ValueLimits limits;
   private final long seed;
 
   private final LongConsumer beforeGrowth;
-private @Nullable CollectionValue result;
-private long maxStringBytes;
+  private @Nullable CollectionValue result;
+  private long maxStringBytes;
 
-Deserializer(ValueLimits limits, long seed) { this(limits, seed, unused -> {}); }
+  Deserializer(ValueLimits limits, long seed) {
+    this(limits, seed, unused -> {});
+  }
 
-/** Creates a deserializer that reports its total memory before each element. */
-Deserializer(ValueLimits limits, long seed, LongConsumer beforeGrowth) { this.beforeGrowth = beforeGrowth;
+  /** Creates a deserializer that reports its total memory before each element. */
+  Deserializer(ValueLimits limits, long seed, LongConsumer beforeGrowth) {
+    this.beforeGrowth = beforeGrowth;
     this.limits = limits;
     this.seed = seed;
   }
 
   CollectionValue collection(int type, RdbInput in) {
-    in.beforeString(this::beforeElement); return switch (type) {
+    in.beforeString(this::beforeElement);
+    return switch (type) {
       case RdbType.SET -> set(strings(in, in.length()));
       case RdbType.SET_INTEGERS -> set(pack(in, CompactEncodings::integers));
       case RdbType.SET_LISTPACK -> set(pack(in, CompactEncodings::listpack));
@@ -79,24 +83,52 @@ Deserializer(ValueLimits limits, long seed, LongConsumer beforeGrowth) { this.be
     };
   }
 
-  private <T extends CollectionValue> T watch(T created) { result = created; return created; }
+  private <T extends CollectionValue> T watch(T created) {
+    result = created;
+    return created;
+  }
 
-private void beforeElement(long bytes) {
- maxStringBytes = Math.max(maxStringBytes, bytes);
- beforeGrowth.accept((result == null ? 0 : result.bytes()) + STRING_COPIES * maxStringBytes);
-}
+  private void beforeElement(long bytes) {
+    maxStringBytes = Math.max(maxStringBytes, bytes);
+    beforeGrowth.accept((result == null ? 0 : result.bytes()) + STRING_COPIES * maxStringBytes);
+  }
 
-private static Elements strings(RdbInput in, int count) { return element -> { for (int i = 0; i < count; i++) { element.accept(in.string()); } }; }
+  private static Elements strings(RdbInput in, int count) {
+    return element -> {
+      for (int i = 0; i < count; i++) {
+        element.accept(in.string());
+      }
+    };
+  }
 
-  private Elements pack(RdbInput in, Unpacker unpacker) { return element -> unpacker.unpack(in.string(), bytes -> { beforeElement(bytes.length); element.accept(bytes); }); }
+  private Elements pack(RdbInput in, Unpacker unpacker) {
+    return element ->
+        unpacker.unpack(
+            in.string(),
+            bytes -> {
+              beforeElement(bytes.length);
+              element.accept(bytes);
+            });
+  }
 
   /**
    * Reads the elements of a list that is stored as a sequence of nodes. Each node uses one of
    * Redis's two compact encodings. If {@code listpacks} is false, each node is a ziplist.
    * Otherwise, each node is either a listpack or a single large element.
    */
-  private Elements readListNodes(RdbInput in, boolean listpacks) { return element -> { for (int nodes = in.length(); nodes > 0; nodes--) {
- if (!listpacks) { pack(in, CompactEncodings::ziplist).forEach(element); } else if (in.length() == SINGLE_ELEMENT_NODE) { element.accept(in.string()); } else { pack(in, CompactEncodings::listpack).forEach(element); } } }; }
+  private Elements readListNodes(RdbInput in, boolean listpacks) {
+    return element -> {
+      for (int nodes = in.length(); nodes > 0; nodes--) {
+        if (!listpacks) {
+          pack(in, CompactEncodings::ziplist).forEach(element);
+        } else if (in.length() == SINGLE_ELEMENT_NODE) {
+          element.accept(in.string());
+        } else {
+          pack(in, CompactEncodings::listpack).forEach(element);
+        }
+      }
+    };
+  }
 
   private ListValue list(Elements elements) {
     ListValue list = watch(new ListValue());
@@ -119,7 +151,10 @@ private static Elements strings(RdbInput in, int count) { return element -> { fo
   private SortedSetValue sortedSet(Elements pairs) {
     SortedSetValue set = watch(new SortedSetValue(seed));
     View member = new View();
-    pairs.forEachPair((name, score) -> { Double parsed = Numbers.parseDouble(score, 0, score.length); add(set, member.of(name), parsed == null ? Double.NaN : parsed); });
+    pairs.forEachPair((name, score) -> {
+      Double parsed = Numbers.parseDouble(score, 0, score.length);
+      add(set, member.of(name), parsed == null ? Double.NaN : parsed);
+    });
     return set;
   }
 
@@ -141,7 +176,8 @@ private static Elements strings(RdbInput in, int count) { return element -> { fo
     HashValue hash = watch(new HashValue(seed));
     View field = new View();
     View value = new View();
-    pairs.forEachPair((name, content) -> checkUnique(hash.put(field.of(name), value.of(content), limits)));
+    pairs.forEachPair(
+        (name, content) -> checkUnique(hash.put(field.of(name), value.of(content), limits)));
     return hash;
   }
 
@@ -169,7 +205,8 @@ private static Elements strings(RdbInput in, int count) { return element -> { fo
     View field = new View();
     View value = new View();
     for (ListpackReader pack = ListpackReader.of(in.string()); pack.hasNext(); ) {
-      beforeElement(0); checkUnique(hash.put(pack.string(field), pack.string(value), limits));
+      beforeElement(0);
+      checkUnique(hash.put(pack.string(field), pack.string(value), limits));
       expire(hash, field, pack.integer());
     }
     return hash;
@@ -208,14 +245,20 @@ private static Elements strings(RdbInput in, int count) { return element -> { fo
     void unpack(byte[] pack, Consumer<byte[]> element);
   }
 
-/** Elements that are decoded one at a time. They can be visited only once. */
-@FunctionalInterface
-private interface Elements {
- void forEach(Consumer<byte[]> element);
+  /** Elements that are decoded one at a time. They can be visited only once. */
+  @FunctionalInterface
+  private interface Elements {
+    void forEach(Consumer<byte[]> element);
 
- default void forEachPair(BiConsumer<byte[], byte[]> pair) {
-  List<byte[]> first = new ArrayList<>(1);
-  forEach(element -> { if (first.isEmpty()) { first.add(element); } else { pair.accept(first.removeFirst(), element); } });
- }
-}
+    default void forEachPair(BiConsumer<byte[], byte[]> pair) {
+      List<byte[]> first = new ArrayList<>(1);
+      forEach(element -> {
+        if (first.isEmpty()) {
+          first.add(element);
+        } else {
+          pair.accept(first.removeFirst(), element);
+        }
+      });
+    }
+  }
 }

@@ -44,7 +44,9 @@ public final class DumpCommands {
     if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      byte[] payload = new Serializer(call.memory()).serialize(call.keys(), handle); call.memory().resizeResult(payload.length); call.reply().bulk(payload);
+      byte[] payload = new Serializer(call.memory()).serialize(call.keys(), handle);
+      call.memory().resizeResult(payload.length);
+      call.reply().bulk(payload);
     }
   }
 }

@@ -61,12 +61,13 @@ final class Restore implements Handler {
       throw BAD_CHECKSUM;
     }
     Object value = value(call);
-CommandMemory memory = call.memory();
-memory.resizeResult(0);
-memory.reserve(value instanceof byte[] string ? 2L * string.length : ((CollectionValue) value).bytes());
-byte[] payload = journaledPayload(call, value);
-memory.resizeResult(2L * payload.length);
-memory.reserveJournal(payload.length);
+    CommandMemory memory = call.memory();
+    memory.resizeResult(0);
+    memory.reserve(
+        value instanceof byte[] string ? 2L * string.length : ((CollectionValue) value).bytes());
+    byte[] payload = journaledPayload(call, value);
+    memory.resizeResult(2L * payload.length);
+    memory.reserveJournal(payload.length);
     long existing = call.find(1, Access.PEEK);
     if (existing != Keyspace.ABSENT) {
       call.keys().remove(existing);
@@ -105,7 +106,8 @@ memory.reserveJournal(payload.length);
       Object value =
           type == RdbType.STRING
               ? in.beforeString(call.memory()::resizeResult).string()
-              : new Deserializer(limits, call.randomness().nextLong(), call.memory()::resizeResult).collection(type, in);
+              : new Deserializer(limits, call.randomness().nextLong(), call.memory()::resizeResult)
+                  .collection(type, in);
       if (!in.atEnd()
           || value instanceof CollectionValue collection && !collection.shouldKeepKey()) {
         throw BAD_DATA;
@@ -144,13 +146,15 @@ memory.reserveJournal(payload.length);
   }
 
   /** Returns a payload that release 0.2.0 can read too, because replicas may run that release. */
-  private static byte[] journaledPayload(Call call, Object value) { Arguments args = call.arguments();
+  private static byte[] journaledPayload(Call call, Object value) {
+    Arguments args = call.arguments();
     RdbInput in = new RdbInput(args.array(), args.offset(3), args.length(3));
     int type = in.type();
     if (in.version() <= RdbVersion.REDIS_7_0
         && type <= RdbType.HASH_WITH_TTLS
         && type != RdbType.HASH_ZIPMAP) {
-      call.memory().resizeResult(args.length(3)); return args.copy(3);
+      call.memory().resizeResult(args.length(3));
+      return args.copy(3);
     }
     return value instanceof byte[] string
         ? new Serializer(call.memory()).serialize(string, 0, string.length)

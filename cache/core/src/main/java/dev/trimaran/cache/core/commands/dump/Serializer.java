@@ -21,10 +21,14 @@ public final class Serializer {
 
   private final RdbOutput out;
 
-public Serializer() { out = new RdbOutput(); }
+  public Serializer() {
+    out = new RdbOutput();
+  }
 
-/** Creates a serializer whose buffers count as a command's result. */
-public Serializer(CommandMemory memory) { out = new RdbOutput(memory::resizeResult); }
+  /** Creates a serializer whose buffers count as a command's result. */
+  public Serializer(CommandMemory memory) {
+    out = new RdbOutput(memory::resizeResult);
+  }
 
   /** Returns the {@code DUMP} payload of a value. The serializer can be reused afterward. */
   public byte[] serialize(Keyspace keys, long handle) {

@@ -26,12 +26,12 @@ final class GeoSearch {
   private static final byte[] DEL = "DEL".getBytes(US_ASCII);
 
   /** The memory of a match, its view and its slots in the list. The member is not copied. */
-private static final int MATCH_BYTES = 76;
+  private static final int MATCH_BYTES = 76;
 
-/** How many matches beyond twice the {@code COUNT} are collected before some are discarded. */
-private static final int SPARE_MATCHES = 1024;
+  /** How many matches beyond twice the {@code COUNT} are collected before some are discarded. */
+  private static final int SPARE_MATCHES = 1024;
 
-private final ValueLimits limits;
+  private final ValueLimits limits;
 
   GeoSearch(ValueLimits limits) {
     this.limits = limits;
@@ -41,7 +41,8 @@ private final ValueLimits limits;
   Handler handler(SearchRequest.Form form, boolean mayStore) {
     return call -> {
       SearchRequest request = new SearchRequest(call, form, mayStore);
-      List<Match> matches = request.set == null ? List.of() : find(request.set.members(), request, call.memory());
+      List<Match> matches =
+          request.set == null ? List.of() : find(request.set.members(), request, call.memory());
       if (request.destination == 0) {
         reply(call.reply(), request, matches);
       } else {
@@ -50,7 +51,8 @@ private final ValueLimits limits;
     };
   }
 
-  private static List<Match> find(RankedMembers members, SearchRequest request, CommandMemory memory) {
+  private static List<Match> find(
+      RankedMembers members, SearchRequest request, CommandMemory memory) {
     Area area = request.area();
     long limit = request.any ? request.count : Long.MAX_VALUE;
     List<Match> matches = new ArrayList<>();
@@ -65,13 +67,22 @@ private final ValueLimits limits;
       for (int i = first; i < end && matches.size() < limit && cursor.next(member); i++) {
         double meters = area.distanceIfInside(Point.ofScore(cursor.score()));
         if (meters >= 0) {
-          memory.resizeResult((long) MATCH_BYTES * matches.size()); matches.add(new Match(new View().of(member), cursor.score(), meters / request.unit)); if ((matches.size() - SPARE_MATCHES) / 2 > request.count) { keepBest(matches, request); }
+          memory.resizeResult((long) MATCH_BYTES * matches.size());
+          matches.add(new Match(new View().of(member), cursor.score(), meters / request.unit));
+          if ((matches.size() - SPARE_MATCHES) / 2 > request.count) {
+            keepBest(matches, request);
+          }
         }
       }
     }
-    keepBest(matches, request); memory.resizeResult(0); memory.reserve((long) MATCH_BYTES * matches.size()); return matches; }
+    keepBest(matches, request);
+    memory.resizeResult(0);
+    memory.reserve((long) MATCH_BYTES * matches.size());
+    return matches;
+  }
 
-private static void keepBest(List<Match> matches, SearchRequest request) { if (request.order != 0) {
+  private static void keepBest(List<Match> matches, SearchRequest request) {
+    if (request.order != 0) {
       matches.sort(Comparator.comparingDouble(match -> request.order * match.distance()));
     }
     matches.subList((int) Math.min(matches.size(), request.count), matches.size()).clear();
@@ -102,11 +113,10 @@ private static void keepBest(List<Match> matches, SearchRequest request) { if (r
 
   private void store(Call call, SearchRequest request, List<Match> matches) {
     SortedSetValue result = SortedSets.empty(call);
-    for (Match match : matches) { call.memory().reserveJournal((long) JournaledMembers.SCORE_BYTES + match.member().length()); call.memory().resizeResult(result.bytesWith(match.member()));
-      result.put(
-          match.member(),
-          request.storesDistance ? match.distance() : match.score(),
-          limits);
+    for (Match match : matches) {
+      call.memory().reserveJournal((long) JournaledMembers.SCORE_BYTES + match.member().length());
+      call.memory().resizeResult(result.bytesWith(match.member()));
+      result.put(match.member(), request.storesDistance ? match.distance() : match.score(), limits);
     }
     long changesBefore = call.dirty();
     String event = request.isRadiusSearch() ? "georadiusstore" : "geosearchstore";

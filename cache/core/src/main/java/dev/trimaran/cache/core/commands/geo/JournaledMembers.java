@@ -13,13 +13,19 @@ import dev.trimaran.cache.core.store.packed.View;
 final class JournaledMembers {
 
   /** The maximum size of a score and of the framing of its member in a change record. */
-static final int SCORE_BYTES = 28;
+  static final int SCORE_BYTES = 28;
 
-private final JournalBatch batch;
+  private final JournalBatch batch;
 
-JournaledMembers(Call call, int key) { batch = new JournalBatch(call, "ZADD", key); }
+  JournaledMembers(Call call, int key) {
+    batch = new JournalBatch(call, "ZADD", key);
+  }
 
-void add(View member, double score) { batch.add(Double.toString(score).getBytes(US_ASCII), member.copy()); }
+  void add(View member, double score) {
+    batch.add(Double.toString(score).getBytes(US_ASCII), member.copy());
+  }
 
-void flush() { batch.flush(); }
+  void flush() {
+    batch.flush();
+  }
 }

@@ -24,7 +24,7 @@ final class CombinedFieldCommands {
 
   private static final long TTL_RECORD_BYTES = 48;
 
-private final Hashes hashes;
+  private final Hashes hashes;
   private final ValueLimits limits;
 
   CombinedFieldCommands(Hashes hashes, ValueLimits limits) {
@@ -43,7 +43,10 @@ private final Hashes hashes;
       return;
     }
     if (options.keepsTtl && hash.hasTtls()) { // Each kept TTL is journaled with the key.
-call.memory().reserveJournal((TTL_RECORD_BYTES + call.arguments().length(1)) * call.count() / 2); } List<byte[]> request = new ArrayList<>(List.of(HSET, call.arguments().copy(1)));
+      call.memory()
+          .reserveJournal((TTL_RECORD_BYTES + call.arguments().length(1)) * call.count() / 2);
+    }
+    List<byte[]> request = new ArrayList<>(List.of(HSET, call.arguments().copy(1)));
     List<byte[]> fields = new ArrayList<>();
     for (int i = options.first; i < options.end; i += 2) {
       hash.put(field.of(call.arguments(), i), value.of(call.arguments(), i + 1), limits);
@@ -148,7 +151,12 @@ call.memory().reserveJournal((TTL_RECORD_BYTES + call.arguments().length(1)) * c
   private List<byte[]> reply(Call call, HashValue hash, int first, int end, boolean removes) {
     View value = new View();
     View field = new View();
-    long bytes = 0; for (int i = first; i < end; i++) { bytes += Call.bulkBytes(hash.find(field.of(call.arguments(), i), value) ? value.length() : 0); } call.checkReply(bytes); List<byte[]> found = new ArrayList<>();
+    long bytes = 0;
+    for (int i = first; i < end; i++) {
+      bytes += Call.bulkBytes(hash.find(field.of(call.arguments(), i), value) ? value.length() : 0);
+    }
+    call.checkReply(bytes);
+    List<byte[]> found = new ArrayList<>();
     call.reply().array(end - first);
     for (int i = first; i < end; i++) {
       if (!hash.find(field.of(call.arguments(), i), value)) {

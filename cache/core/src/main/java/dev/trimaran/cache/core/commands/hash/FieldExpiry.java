@@ -52,8 +52,10 @@ final class FieldExpiry implements PeriodicTask {
     this.seed = seed;
   }
 
-/** Sets an action for each run of this task. The task does not run while the data is frozen. */
-void beforeRun(Runnable action) { beforeRun = action; }
+  /** Sets an action for each run of this task. The task does not run while the data is frozen. */
+  void beforeRun(Runnable action) {
+    beforeRun = action;
+  }
 
   /**
    * Records {@code atMs} as the time at which the first field of the hash stored at {@code key}
@@ -142,7 +144,9 @@ void beforeRun(Runnable action) { beforeRun = action; }
   }
 
   @Override
-  public int run(Databases databases, Effects effects, int limit) { beforeRun.run(); View view = new View();
+  public int run(Databases databases, Effects effects, int limit) {
+    beforeRun.run();
+    View view = new View();
     int removed = 0;
     for (int number : List.copyOf(indexes.keySet())) {
       Keyspace keys = databases.database(number);

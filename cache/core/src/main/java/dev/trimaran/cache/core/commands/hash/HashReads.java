@@ -22,7 +22,8 @@ final class HashReads {
     reply.bulk(view.array(), view.offset(), view.length());
   }
 
-  void get(Call call) { View value = new View();
+  void get(Call call) {
+    View value = new View();
     if (find(call, hashes.read(call), 2, value)) {
       bulk(call.reply(), value);
     } else {
@@ -30,7 +31,8 @@ final class HashReads {
     }
   }
 
-  void getMany(Call call) { View value = new View();
+  void getMany(Call call) {
+    View value = new View();
     HashValue hash = hashes.read(call);
     call.reply().array(call.count() - 2);
     for (int i = 2; i < call.count(); i++) {
@@ -76,7 +78,9 @@ final class HashReads {
     }
     reply.array(hash.size());
     HashValue.Cursor cursor = hash.cursor();
-    View field = new View(); View value = new View(); while (cursor.next(field, value)) {
+    View field = new View();
+    View value = new View();
+    while (cursor.next(field, value)) {
       bulk(reply, wantsValues ? value : field);
     }
   }
@@ -90,7 +94,8 @@ final class HashReads {
     call.reply().integer(find(call, hashes.read(call), 2, new View()) ? 1 : 0);
   }
 
-  void valueLength(Call call) { View value = new View();
+  void valueLength(Call call) {
+    View value = new View();
     call.reply().integer(find(call, hashes.read(call), 2, value) ? value.length() : 0);
   }
 }

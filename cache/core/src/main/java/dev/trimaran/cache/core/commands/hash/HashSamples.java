@@ -14,7 +14,6 @@ final class HashSamples {
   private static final Word WITHVALUES = Word.of("WITHVALUES");
 
   private final Hashes hashes;
-  
 
   HashSamples(Hashes hashes) {
     this.hashes = hashes;
@@ -90,8 +89,7 @@ final class HashSamples {
   private static void distinct(Call call, HashValue hash, long count, boolean withValues) {
     Reply reply = call.reply();
     writeHeader(reply, (int) Math.min(count, hash.size()), withValues);
-    Sample.distinct(
-        hash, count, call, (f, v) -> writeElement(reply, f, v, withValues));
+    Sample.distinct(hash, count, call, (f, v) -> writeElement(reply, f, v, withValues));
   }
 
   private static void writeHeader(Reply reply, int elements, boolean withValues) {

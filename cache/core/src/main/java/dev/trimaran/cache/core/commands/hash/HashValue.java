@@ -64,13 +64,17 @@ public final class HashValue implements CollectionValue, Sampleable {
         + (expiryTimes == null ? 0 : expiryTimes.bytes());
   }
 
-@Override
-public long reallocationBytes() { return (table == null ? 2 * list.bytes() + PackedTable.SHORT_RECORD_BYTES * size() : 0) + (expiryTimes == null ? 0 : expiryTimes.reallocationBytes()); }
+  @Override
+  public long reallocationBytes() {
+    return (table == null ? 2 * list.bytes() + PackedTable.SHORT_RECORD_BYTES * size() : 0)
+        + (expiryTimes == null ? 0 : expiryTimes.reallocationBytes());
+  }
 
-/** The index of {@link FieldExpiry} has a long key in a leaf, an inner node and a table. */
-@Override
-public int keyCopies() { return hasTtls() ? 3 : 0; }
-
+  /** The index of {@link FieldExpiry} has a long key in a leaf, an inner node and a table. */
+  @Override
+  public int keyCopies() {
+    return hasTtls() ? 3 : 0;
+  }
 
   @Override
   public String encoding() {

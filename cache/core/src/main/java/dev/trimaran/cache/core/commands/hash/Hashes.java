@@ -24,7 +24,8 @@ final class Hashes {
   private @Nullable HashValue filtered;
 
   Hashes(FieldExpiry expiry) {
-    this.expiry = expiry; expiry.beforeRun(this::discardCopy);
+    this.expiry = expiry;
+    expiry.beforeRun(this::discardCopy);
   }
 
   /**
@@ -44,11 +45,16 @@ final class Hashes {
    * Returns a hash without its expired fields, or null if no fields remain. The fields are removed
    * from a copy, because frozen data must not change.
    */
-  private @Nullable HashValue withoutExpired(HashValue hash, Call call) { long nowMs = call.now();
+  private @Nullable HashValue withoutExpired(HashValue hash, Call call) {
+    long nowMs = call.now();
     if (!hash.hasTtls() || hash.nextExpiryTime() > nowMs) {
       return hash;
     }
-    if (hash != original) { discardCopy(); } call.memory().reserve(hash.bytes()); HashValue copy = hash == original && filtered != null ? filtered : hash.copy();
+    if (hash != original) {
+      discardCopy();
+    }
+    call.memory().reserve(hash.bytes());
+    HashValue copy = hash == original && filtered != null ? filtered : hash.copy();
     original = hash;
     filtered = copy;
     while (copy.hasTtls() && copy.nextExpiryTime() <= nowMs) {
@@ -57,7 +63,10 @@ final class Hashes {
     return copy.size() == 0 ? null : copy;
   }
 
-private void discardCopy() { original = null; filtered = null; }
+  private void discardCopy() {
+    original = null;
+    filtered = null;
+  }
 
   /**
    * Looks up the key at argument 1. Returns the handle that identifies its entry in the {@link

@@ -44,7 +44,12 @@ final class CopyCommand implements Handler {
     }
     Arguments args = call.arguments();
     long existing = target.find(args.array(), args.offset(2), args.length(2), Access.WRITE);
-    if (existing != Keyspace.ABSENT && !replace) { return false; } call.memory().reserve(call.keys().bytes(call.find(1, Access.PEEK))); if (existing != Keyspace.ABSENT) { target.remove(existing);
+    if (existing != Keyspace.ABSENT && !replace) {
+      return false;
+    }
+    call.memory().reserve(call.keys().bytes(call.find(1, Access.PEEK)));
+    if (existing != Keyspace.ABSENT) {
+      target.remove(existing);
     }
     copy(call.keys(), call.find(1, Access.PEEK), target, args, 2);
     call.changed(target, KeyEvent.GENERIC, "copy_to", 2);
@@ -64,10 +69,13 @@ final class CopyCommand implements Handler {
       return;
     }
     // Copy the bytes first, because storing a new entry may move existing entries. A string at
-// offset 0 has an array of its own, which never moves.
+    // offset 0 has an array of its own, which never moves.
     int offset = source.offset(handle);
     int length = source.length(handle);
-    byte[] bytes = offset == 0 ? source.array(handle) : Arrays.copyOfRange(source.array(handle), offset, offset + length);
+    byte[] bytes =
+        offset == 0
+            ? source.array(handle)
+            : Arrays.copyOfRange(source.array(handle), offset, offset + length);
     StringValue value =
         source.isEdited(handle)
             ? new StringValue().ofEdited(bytes, 0, length)

@@ -13,13 +13,14 @@ final class Iteration {
   /** The number of entries that one step of {@code KEYS} visits. */
   private static final int SCAN_BATCH_SIZE = 1024;
 
-  
-
   void keys(Call call) {
     Keyspace keys = call.keys();
-    View key = new View(); View pattern = new View().of(call.arguments(), 1);
+    View key = new View();
+    View pattern = new View().of(call.arguments(), 1);
     boolean matchesAll = pattern.length() == 1 && pattern.array()[pattern.offset()] == '*';
-    Reply reply = call.reply(); int mark = reply.length(); int[] count = {0};
+    Reply reply = call.reply();
+    int mark = reply.length();
+    int[] count = {0};
     long cursor = 0;
     do {
       cursor =
@@ -33,12 +34,14 @@ final class Iteration {
                   count[0]++;
                 }
               });
-    } while (cursor != 0 && !reply.hasOverflowed()); reply.arrayFrom(mark, count[0]);
+    } while (cursor != 0 && !reply.hasOverflowed());
+    reply.arrayFrom(mark, count[0]);
   }
 
   void scan(Call call) {
     long cursor = ScanRequest.cursor(call, 1);
-    ScanRequest request = new ScanRequest(call).readTyped(2); View key = new View();
+    ScanRequest request = new ScanRequest(call).readTyped(2);
+    View key = new View();
     Keyspace keys = call.keys();
     int steps = (int) Math.min(request.count(), Integer.MAX_VALUE);
     long next =

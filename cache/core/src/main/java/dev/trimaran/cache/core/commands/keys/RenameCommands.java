@@ -71,7 +71,8 @@ final class RenameCommands {
       return;
     }
     if (source.type(handle) == ValueType.STRING) {
-      call.memory().reserve(source.length(handle)); CopyCommand.copy(source, handle, target, args, 1);
+      call.memory().reserve(source.length(handle));
+      CopyCommand.copy(source, handle, target, args, 1);
       source.remove(call.find(1, Access.PEEK));
     } else { // Move the collection without copying it, because it may be large.
       CollectionValue collection = source.collection(handle);

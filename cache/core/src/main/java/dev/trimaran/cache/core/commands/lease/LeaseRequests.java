@@ -75,7 +75,9 @@ final class LeaseRequests {
     long end = soft == Keyspace.NO_EXPIRY ? call.keys().expiryTime(handle) : soft;
     boolean refresh = stale || end != Keyspace.NO_EXPIRY && options.shouldRefreshEarly(call, end);
     Lease granted =
-        refresh && lease(call) == null && leases.hasRoom(call.arguments().length(1)) ? grant(call, durationMs) : null;
+        refresh && lease(call) == null && leases.hasRoom(call.arguments().length(1))
+            ? grant(call, durationMs)
+            : null;
     reply(call, stale ? "stale" : "hit", handle, granted);
   }
 

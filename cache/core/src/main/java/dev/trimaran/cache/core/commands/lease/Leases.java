@@ -28,18 +28,20 @@ public final class Leases implements PeriodicTask {
   public static final int DEFAULT_LIMIT = 100_000;
 
   /** The memory of a lease and of its nodes in both indexes, without the bytes of its key. */
-private static final int LEASE_BYTES = 160;
+  private static final int LEASE_BYTES = 160;
 
-private static final Comparator<Lease> BY_END =
+  private static final Comparator<Lease> BY_END =
       Comparator.comparingLong(Lease::endMs).thenComparingLong(Lease::token);
 
   private final Map<DatabaseKey, Lease> byKey = new HashMap<>();
   private final TreeSet<Lease> byEnd = new TreeSet<>(BY_END);
   private final LeaseCounts counts = new LeaseCounts();
   private final TableMemory memory;
-private int limit = DEFAULT_LIMIT;
+  private int limit = DEFAULT_LIMIT;
 
-public Leases(TableMemory memory) { this.memory = memory; }
+  public Leases(TableMemory memory) {
+    this.memory = memory;
+  }
 
   /** Returns the maximum number of leases. */
   public int limit() {
@@ -56,9 +58,13 @@ public Leases(TableMemory memory) { this.memory = memory; }
     return byKey.size();
   }
 
-  boolean hasRoom(int keyLength) { return byKey.size() < limit && memory.hasRoom(bytes(keyLength)); }
+  boolean hasRoom(int keyLength) {
+    return byKey.size() < limit && memory.hasRoom(bytes(keyLength));
+  }
 
-private static long bytes(int keyLength) { return LEASE_BYTES + Bytes.padded(keyLength); }
+  private static long bytes(int keyLength) {
+    return LEASE_BYTES + Bytes.padded(keyLength);
+  }
 
   /** Returns the lease counters. */
   public LeaseCounts counts() {
@@ -91,7 +97,10 @@ private static long bytes(int keyLength) { return LEASE_BYTES + Bytes.padded(key
               "ERR too many keys are being loaded (%d); try again, or raise lease-max-keys",
               byKey.size()));
     }
-    long bytes = bytes(key.bytes().length); memory.checkRoom(bytes); memory.add(bytes); Lease lease = new Lease(key, randomness.nextLong() >>> 1, endMs);
+    long bytes = bytes(key.bytes().length);
+    memory.checkRoom(bytes);
+    memory.add(bytes);
+    Lease lease = new Lease(key, randomness.nextLong() >>> 1, endMs);
     byKey.put(key, lease);
     byEnd.add(lease);
     counts.granted++;
@@ -116,7 +125,8 @@ private static long bytes(int keyLength) { return LEASE_BYTES + Bytes.padded(key
   }
 
   private void remove(Lease lease) {
-    byKey.remove(lease.key()); memory.add(-bytes(lease.key().bytes().length));
+    byKey.remove(lease.key());
+    memory.add(-bytes(lease.key().bytes().length));
     byEnd.remove(lease);
   }
 

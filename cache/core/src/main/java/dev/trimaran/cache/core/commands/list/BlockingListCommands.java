@@ -29,7 +29,8 @@ final class BlockingListCommands {
     for (int key = 1; key < call.count() - 1; key++) {
       ListValue list = Lists.find(call, key, Access.WRITE);
       if (list != null) {
-        Lists.checkPop(call, list, left, 1); byte[] name = call.arguments().copy(key);
+        Lists.checkPop(call, list, left, 1);
+        byte[] name = call.arguments().copy(key);
         call.reply().array(2);
         call.reply().bulk(name);
         Lists.reply(call, list.pop(left, new View()));

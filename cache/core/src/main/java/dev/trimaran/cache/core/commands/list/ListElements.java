@@ -24,8 +24,6 @@ final class ListElements {
   private static final CommandException MAXLEN_NEGATIVE =
       new CommandException("ERR MAXLEN can't be negative");
 
-  
-
   void length(Call call) {
     ListValue list = Lists.find(call, 1, Access.READ);
     call.reply().integer(list == null ? 0 : list.size());
@@ -45,7 +43,9 @@ final class ListElements {
     int count = (int) (last - first + 1);
     call.reply().array(count);
     ListValue.Cursor cursor = list.cursor((int) first, true);
-    View element = new View(); for (int i = 0; i < count; i++) { Lists.reply(call, cursor.view(element));
+    View element = new View();
+    for (int i = 0; i < count; i++) {
+      Lists.reply(call, cursor.view(element));
       cursor.advance();
     }
   }
@@ -78,7 +78,8 @@ final class ListElements {
     if (!cursor.isValid()) {
       throw CommandErrors.INDEX_OUT_OF_RANGE;
     }
-    call.memory().reserve(cursor.chunkBytes()); cursor.replace(new View().of(call.arguments(), 3));
+    call.memory().reserve(cursor.chunkBytes());
+    cursor.replace(new View().of(call.arguments(), 3));
     Lists.reportChange(call, 1, "lset", list);
     call.reply().ok();
   }
@@ -150,7 +151,7 @@ final class ListElements {
       return;
     }
     call.memory().reserve(2 * cursor.chunkBytes()); // The chunk may grow and then split.
-cursor.insert(before, wanted.of(call.arguments(), 4));
+    cursor.insert(before, wanted.of(call.arguments(), 4));
     Lists.reportChange(call, 1, "linsert", list);
     call.reply().integer(list.size());
   }
@@ -176,14 +177,18 @@ cursor.insert(before, wanted.of(call.arguments(), 4));
       }
     }
     ListValue list = Lists.find(call, 1, Access.READ);
-    int mark = call.reply().length(); int matches = list == null ? 0 : search(call, list, rank, count, maxCompared);
+    int mark = call.reply().length();
+    int matches = list == null ? 0 : search(call, list, rank, count, maxCompared);
     if (count >= 0) {
-      call.reply().arrayFrom(mark, matches); } else if (matches == 0) { call.reply().nil(); }
+      call.reply().arrayFrom(mark, matches);
+    } else if (matches == 0) {
+      call.reply().nil();
+    }
   }
 
   /**
-   * Searches the list for {@code LPOS}. Writes the index of each reported match to the reply,
-   * and returns the number of indexes written.
+   * Searches the list for {@code LPOS}. Writes the index of each reported match to the reply, and
+   * returns the number of indexes written.
    */
   private int search(Call call, ListValue list, long rank, long count, long maxCompared) {
     View wanted = new View();

@@ -11,7 +11,6 @@ import dev.trimaran.cache.core.store.packed.View;
 /** The commands that push and pop elements at the ends of a list. */
 final class ListEnds {
 
-
   void push(Call call, boolean left) {
     long handle = call.find(1, Access.WRITE, ValueType.LIST);
     if (handle == Keyspace.ABSENT) {
@@ -57,7 +56,9 @@ final class ListEnds {
     }
     if (counted) {
       popInto(call, 1, list, left, count);
-    } else { Lists.checkPop(call, list, left, 1); Lists.reply(call, list.pop(left, new View()));
+    } else {
+      Lists.checkPop(call, list, left, 1);
+      Lists.reply(call, list.pop(left, new View()));
       Lists.reportChange(call, 1, Lists.popEvent(left), list);
     }
   }
@@ -65,7 +66,8 @@ final class ListEnds {
   /** Pops up to {@code count} elements and replies with them as an array. */
   void popInto(Call call, int key, ListValue list, boolean left, long count) {
     int taken = (int) Math.min(count, list.size());
-    Lists.checkPop(call, list, left, taken); call.reply().array(taken);
+    Lists.checkPop(call, list, left, taken);
+    call.reply().array(taken);
     for (int i = 0; i < taken; i++) {
       Lists.reply(call, list.pop(left, new View()));
     }
@@ -86,7 +88,9 @@ final class ListEnds {
       return;
     }
     ListValue target = Lists.target(call, 2);
-    call.memory().reserve(2L * source.maxEndBytes(fromLeft)); Lists.checkPop(call, source, fromLeft, 1); View moved = new View().of(source.pop(fromLeft, new View()).copy());
+    call.memory().reserve(2L * source.maxEndBytes(fromLeft));
+    Lists.checkPop(call, source, fromLeft, 1);
+    View moved = new View().of(source.pop(fromLeft, new View()).copy());
     if (target == null) {
       target = Lists.findOrCreate(call, 2);
     }

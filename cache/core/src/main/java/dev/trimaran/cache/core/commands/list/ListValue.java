@@ -85,8 +85,10 @@ public final class ListValue implements CollectionValue {
     return into;
   }
 
-/** Returns an upper bound for the length of the element at one end of a non-empty list. */
-int maxEndBytes(boolean left) { return chunk(left ? 0 : chunks - 1).used(); }
+  /** Returns an upper bound for the length of the element at one end of a non-empty list. */
+  int maxEndBytes(boolean left) {
+    return chunk(left ? 0 : chunks - 1).used();
+  }
 
   /** Keeps only the elements from index {@code from} to {@code to}, inclusive. */
   public void trim(int from, int to) {
@@ -186,9 +188,11 @@ int maxEndBytes(boolean left) { return chunk(left ? 0 : chunks - 1).used(); }
     }
 
     /** Returns the size of the chunk that holds the current element. */
-long chunkBytes() { return chunk(chunk).bytes(); }
+    long chunkBytes() {
+      return chunk(chunk).bytes();
+    }
 
-public View view(View into) {
+    public View view(View into) {
       return chunk(chunk).view(at, into);
     }
 

@@ -91,13 +91,18 @@ final class Lists {
     return value;
   }
 
-/** Checks that the reply has room for the elements that are about to be popped. */
-static void checkPop(Call call, ListValue list, boolean left, int count) {
- if (count == 1 && !Call.isLarge(list.maxEndBytes(left))) { return; }
- ListValue.Cursor cursor = list.cursor(left ? 0 : list.size() - 1, left);
- View element = new View();
- long bytes = 0;
- for (int i = 0; i < count; i++) { bytes += Call.bulkBytes(cursor.view(element).length()); cursor.advance(); }
- call.checkReply(bytes);
-}
+  /** Checks that the reply has room for the elements that are about to be popped. */
+  static void checkPop(Call call, ListValue list, boolean left, int count) {
+    if (count == 1 && !Call.isLarge(list.maxEndBytes(left))) {
+      return;
+    }
+    ListValue.Cursor cursor = list.cursor(left ? 0 : list.size() - 1, left);
+    View element = new View();
+    long bytes = 0;
+    for (int i = 0; i < count; i++) {
+      bytes += Call.bulkBytes(cursor.view(element).length());
+      cursor.advance();
+    }
+    call.checkReply(bytes);
+  }
 }

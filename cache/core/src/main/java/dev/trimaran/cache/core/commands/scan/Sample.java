@@ -68,7 +68,9 @@ public final class Sample {
    * or fewer, visits all of them.
    */
   public static void distinct(
-      Sampleable from, long wanted, Call call, PackedTable.Visitor visitor) { Randomness randomness = call.randomness(); int size = from.size();
+      Sampleable from, long wanted, Call call, PackedTable.Visitor visitor) {
+    Randomness randomness = call.randomness();
+    int size = from.size();
     if (wanted > size / 3) {
       selectInOnePass(from, wanted, randomness, visitor);
       return;
@@ -78,7 +80,8 @@ public final class Sample {
     View value = new View();
     while (seen.size() < wanted) {
       from.random(randomness, element, value);
-      call.memory().resizeResult(seen.bytes() + element.length()); if (seen.put(element, EMPTY)) {
+      call.memory().resizeResult(seen.bytes() + element.length());
+      if (seen.put(element, EMPTY)) {
         visitor.visit(element, value);
       }
     }

@@ -10,9 +10,7 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.store.packed.View;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses the options of a command such as {@code HSCAN} and writes its reply.
- */
+/** Parses the options of a command such as {@code HSCAN} and writes its reply. */
 public final class ScanRequest {
 
   private static final CommandException INVALID_CURSOR = new CommandException("ERR invalid cursor");
@@ -23,8 +21,8 @@ public final class ScanRequest {
   private static final long DEFAULT_COUNT = 10;
 
   private final Call call;
-private final Reply reply;
-private final int mark;
+  private final Reply reply;
+  private final int mark;
   private final View pattern = new View();
   private boolean hasPattern;
   private boolean wantsValues = true;
@@ -32,8 +30,12 @@ private final int mark;
   private long count = DEFAULT_COUNT;
   private int elements;
 
-/** Starts a scan. Nothing else may write to the reply until {@link #writeReply}. */
-public ScanRequest(Call call) { this.call = call; reply = call.reply(); mark = reply.length(); }
+  /** Starts a scan. Nothing else may write to the reply until {@link #writeReply}. */
+  public ScanRequest(Call call) {
+    this.call = call;
+    reply = call.reply();
+    mark = reply.length();
+  }
 
   /** Parses a cursor argument as an unsigned 64-bit number, like {@code strtoul}. */
   public static long cursor(Call call, int index) {
@@ -75,7 +77,7 @@ public ScanRequest(Call call) { this.call = call; reply = call.reply(); mark = r
 
   private ScanRequest read(int first, @Nullable Word extraOption) {
     Arguments arguments = call.arguments();
-    
+
     for (int i = first; i < call.count(); i++) {
       boolean hasValue = i + 1 < call.count();
       if (hasValue && arguments.is(i, COUNT)) {
@@ -94,7 +96,7 @@ public ScanRequest(Call call) { this.call = call; reply = call.reply(); mark = r
         throw CommandErrors.SYNTAX;
       }
     }
-    
+
     return this;
   }
 
@@ -125,7 +127,8 @@ public ScanRequest(Call call) { this.call = call; reply = call.reply(); mark = r
   }
 
   /** Completes the reply by inserting the next cursor before the elements. */
-  public void writeReply(long cursor) { int end = reply.length();
+  public void writeReply(long cursor) {
+    int end = reply.length();
     reply.array(2);
     reply.bulk(Long.toUnsignedString(cursor));
     reply.array(elements);

@@ -33,8 +33,8 @@ final class FunctionCommands {
   private static final Word LIBRARY_NAME = Word.of("LIBRARYNAME");
   private static final String ENGINE = "LUA";
 
-/** Restored code is decompressed, compiled, serialized again and journaled. */
-private static final int RESTORE_COPIES = 6;
+  /** Restored code is decompressed, compiled, serialized again and journaled. */
+  private static final int RESTORE_COPIES = 6;
 
   private final Libraries libraries;
   private final ScriptRunner runner;
@@ -215,7 +215,9 @@ private static final int RESTORE_COPIES = 6;
   private void restore(Call call) {
     checkCount(call, 4);
     Libraries.Policy policy =
-        switch (call.count() == 3 ? "append" : call.arguments().shortText(3).toLowerCase(Locale.ROOT)) {
+        switch (call.count() == 3
+            ? "append"
+            : call.arguments().shortText(3).toLowerCase(Locale.ROOT)) {
           case "append" -> Libraries.Policy.APPEND;
           case "replace" -> Libraries.Policy.REPLACE;
           case "flush" -> Libraries.Policy.FLUSH;
@@ -224,7 +226,10 @@ private static final int RESTORE_COPIES = 6;
                   "ERR Wrong restore policy given, value should be either FLUSH, APPEND or"
                       + " REPLACE.");
         };
-    List<byte[]> codes = LibraryPayload.codes(call.arguments().copy(2), bytes -> call.memory().reserve(RESTORE_COPIES * (Bytes.ARRAY_HEADER + bytes)));
+    List<byte[]> codes =
+        LibraryPayload.codes(
+            call.arguments().copy(2),
+            bytes -> call.memory().reserve(RESTORE_COPIES * (Bytes.ARRAY_HEADER + bytes)));
     if (policy == Libraries.Policy.APPEND
         && codes.stream().allMatch(code -> isRepeated(call, code))) {
       policy = Libraries.Policy.REPLACE;
@@ -258,7 +263,8 @@ private static final int RESTORE_COPIES = 6;
       reply.bulk("command");
       reply.array(running.request().count());
       for (int i = 0; i < running.request().count(); i++) {
-        Arguments request = running.request(); reply.bulk(request.array(), request.offset(i), request.length(i));
+        Arguments request = running.request();
+        reply.bulk(request.array(), request.offset(i), request.length(i));
       }
       reply.bulk("duration_ms");
       reply.integer(running.milliseconds());

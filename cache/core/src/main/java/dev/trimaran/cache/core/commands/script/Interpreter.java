@@ -73,6 +73,8 @@ public interface Interpreter {
   /** Frees the memory of the routines that were closed. */
   default void collect() {}
 
-/** Loads libraries that another node has accepted, regardless of this node's free memory. */
-default void withoutLimits(Runnable loading) { loading.run(); }
+  /** Loads libraries that another node has accepted, regardless of this node's free memory. */
+  default void withoutLimits(Runnable loading) {
+    loading.run();
+  }
 }

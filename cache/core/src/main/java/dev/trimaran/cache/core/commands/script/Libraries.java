@@ -37,7 +37,7 @@ public final class Libraries {
   private static final int MAX_REMOVED_NAMES = 1024;
 
   private final Interpreter interpreter;
-private final TableMemory memory;
+  private final TableMemory memory;
   private Map<String, Library> byName = new TreeMap<>();
   private Map<String, Script> functions = new HashMap<>();
 
@@ -47,9 +47,12 @@ private final TableMemory memory;
   private final LinkedHashSet<String> removedElsewhere = new LinkedHashSet<>();
 
   /** Creates libraries without a memory limit. */
-public Libraries(Interpreter interpreter) { this(interpreter, new TableMemory(new ValueLimits())); }
+  public Libraries(Interpreter interpreter) {
+    this(interpreter, new TableMemory(new ValueLimits()));
+  }
 
-public Libraries(Interpreter interpreter, TableMemory memory) { this.memory = memory;
+  public Libraries(Interpreter interpreter, TableMemory memory) {
+    this.memory = memory;
     this.interpreter = interpreter;
   }
 
@@ -67,9 +70,16 @@ public Libraries(Interpreter interpreter, TableMemory memory) { this.memory = me
   }
 
   /** Loads libraries from their code atomically: if one fails, none is added. */
-  void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer) { add(codes, policy, timer, memory::checkRoom); }
+  void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer) {
+    add(codes, policy, timer, memory::checkRoom);
+  }
 
-private void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> timer, LongConsumer checkGrowth) { long growth = policy == Policy.FLUSH ? -memory.bytes() : 0;
+  private void add(
+      List<byte[]> codes,
+      Policy policy,
+      Supplier<BooleanSupplier> timer,
+      LongConsumer checkGrowth) {
+    long growth = policy == Policy.FLUSH ? -memory.bytes() : 0;
     Map<String, Library> next = new TreeMap<>(policy == Policy.FLUSH ? Map.of() : byName);
     List<Library> loaded = new ArrayList<>();
     try {
@@ -79,7 +89,12 @@ private void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> ti
           throw new CommandException("ERR Library '" + name + "' already exists");
         }
         loaded.add(Library.load(code, interpreter, timer.get()));
-        Library replaced = next.put(name, loaded.getLast()); growth += loaded.getLast().bytes(); if (replaced != null && replaced == byName.get(name)) { growth -= replaced.bytes(); } checkGrowth.accept(growth);
+        Library replaced = next.put(name, loaded.getLast());
+        growth += loaded.getLast().bytes();
+        if (replaced != null && replaced == byName.get(name)) {
+          growth -= replaced.bytes();
+        }
+        checkGrowth.accept(growth);
       }
       functions = functionsOf(next.values(), loaded);
     } catch (CommandException error) {
@@ -88,7 +103,8 @@ private void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> ti
     }
     loaded.addAll(byName.values());
     loaded.stream().filter(library -> next.get(library.name()) != library).forEach(Library::close);
-    byName = next; memory.set(next.values().stream().mapToLong(Library::bytes).sum());
+    byName = next;
+    memory.set(next.values().stream().mapToLong(Library::bytes).sum());
     removedElsewhere.removeIf(next::containsKey);
   }
 
@@ -133,12 +149,14 @@ private void add(List<byte[]> codes, Policy policy, Supplier<BooleanSupplier> ti
       throw new CommandException("ERR Library not found");
     }
     functions = functionsOf(byName.values(), List.of());
-    library.close(); memory.add(-library.bytes());
+    library.close();
+    memory.add(-library.bytes());
   }
 
   void flush() {
     byName.values().forEach(Library::close);
-    byName.clear(); memory.set(0);
+    byName.clear();
+    memory.set(0);
     functions.clear();
     removedElsewhere.clear();
     interpreter.collect();

@@ -61,6 +61,9 @@ public record Library(String name, byte[] code, List<Script> functions) {
     functions.forEach(function -> function.routine().close());
   }
 
-/** Returns the approximate heap usage. Snapshots and a cluster's table also hold the code. */
-long bytes() { return 3L * code.length + functions.stream().mapToLong(each -> Script.bytes(each.name(), each.description())).sum(); }
+  /** Returns the approximate heap usage. Snapshots and a cluster's table also hold the code. */
+  long bytes() {
+    return 3L * code.length
+        + functions.stream().mapToLong(each -> Script.bytes(each.name(), each.description())).sum();
+  }
 }

@@ -18,15 +18,18 @@ public final class LibraryPayload {
    *
    * @throws CommandException if the payload is corrupt or contains anything but libraries
    */
-  public static List<byte[]> codes(byte[] payload) { return codes(payload, unused -> {}); }
+  public static List<byte[]> codes(byte[] payload) {
+    return codes(payload, unused -> {});
+  }
 
-static List<byte[]> codes(byte[] payload, LongConsumer beforeCode) {
+  static List<byte[]> codes(byte[] payload, LongConsumer beforeCode) {
     if (!RdbInput.hasValidFooter(payload, 0, payload.length)) {
       throw new CommandException("ERR DUMP payload version or checksum are wrong");
     }
     List<byte[]> codes = new ArrayList<>();
     try {
-      for (RdbInput in = new RdbInput(payload, 0, payload.length).beforeString(beforeCode); !in.atEnd(); ) {
+      for (RdbInput in = new RdbInput(payload, 0, payload.length).beforeString(beforeCode);
+          !in.atEnd(); ) {
         if (in.type() != RdbOutput.LIBRARY) {
           throw new CommandException("ERR given type is not a function");
         }

@@ -17,8 +17,7 @@ public record Script(
     @Nullable String description,
     Interpreter.Routine routine) {
 
-private static final int FUNCTION_BYTES = 320;
-
+  private static final int FUNCTION_BYTES = 320;
 
   /** How the code was declared. */
   public enum Kind {
@@ -48,6 +47,10 @@ private static final int FUNCTION_BYTES = 320;
     return text.matches("[A-Za-z0-9_]+");
   }
 
-/** Returns the approximate heap that a function with this name and description needs. */
-public static long bytes(String name, @Nullable String description) { return FUNCTION_BYTES + 2L * name.length() + (description == null ? 0 : 4L * description.length()); }
+  /** Returns the approximate heap that a function with this name and description needs. */
+  public static long bytes(String name, @Nullable String description) {
+    return FUNCTION_BYTES
+        + 2L * name.length()
+        + (description == null ? 0 : 4L * description.length());
+  }
 }

@@ -38,8 +38,8 @@ public final class ScriptCache {
 
   private static final String FLAGS_PREFIX = "flags=";
 
-/** The heap that a cached script needs besides its source. */
-private static final int ENTRY_BYTES = 288;
+  /** The heap that a cached script needs besides its source. */
+  private static final int ENTRY_BYTES = 288;
 
   /**
    * The text of a cached script, which a cluster node passes on to other nodes.
@@ -56,12 +56,15 @@ private static final int ENTRY_BYTES = 288;
   private final LinkedHashMap<String, Entry> evaluated = new LinkedHashMap<>(16, 0.75f, true);
 
   private final ValueLimits limits;
-private final TableMemory loadedMemory;
-private final TableMemory evaluatedMemory;
+  private final TableMemory loadedMemory;
+  private final TableMemory evaluatedMemory;
 
   private long generation = 1;
 
-  public ScriptCache(Interpreter interpreter, ValueLimits limits) { this.limits = limits; loadedMemory = new TableMemory(limits); evaluatedMemory = new TableMemory(limits);
+  public ScriptCache(Interpreter interpreter, ValueLimits limits) {
+    this.limits = limits;
+    loadedMemory = new TableMemory(limits);
+    evaluatedMemory = new TableMemory(limits);
     this.interpreter = interpreter;
   }
 
@@ -114,7 +117,10 @@ private final TableMemory evaluatedMemory;
     String name = digest(request, index);
     Script script = find(name);
     if (script == null) {
-      long bytes = bytes(request.length(index)); limits.checkRoom(2 * bytes); makeRoom(bytes); byte[] code = request.copy(index);
+      long bytes = bytes(request.length(index));
+      limits.checkRoom(2 * bytes);
+      makeRoom(bytes);
+      byte[] code = request.copy(index);
       script = compile(name, code);
       evaluated.put(name, new Entry(script, new Source(code, false)));
       evaluatedMemory.add(bytes);
@@ -122,25 +128,36 @@ private final TableMemory evaluatedMemory;
     return script;
   }
 
-  private static String digest(Arguments request, int index) { return Digests.sha1Hex(request.array(), request.offset(index), request.length(index)); }
+  private static String digest(Arguments request, int index) {
+    return Digests.sha1Hex(request.array(), request.offset(index), request.length(index));
+  }
 
-private static long bytes(int sourceLength) { return ENTRY_BYTES + Bytes.padded(sourceLength); }
+  private static long bytes(int sourceLength) {
+    return ENTRY_BYTES + Bytes.padded(sourceLength);
+  }
 
-private void makeRoom(long bytes) {
- evaluatedMemory.checkRoom(bytes - evaluatedMemory.bytes());
- while (evaluated.size() >= MAX_EVALUATED || evaluatedMemory.shouldEvict(bytes) || (!evaluated.isEmpty() && evaluatedMemory.bytes() + bytes > MAX_EVALUATED_BYTES)) {
-  Entry evicted = requireNonNull(evaluated.pollFirstEntry()).getValue();
-  evaluatedMemory.add(-bytes(evicted.source().code().length));
-  evicted.script().routine().close();
- }
-}
+  private void makeRoom(long bytes) {
+    evaluatedMemory.checkRoom(bytes - evaluatedMemory.bytes());
+    while (evaluated.size() >= MAX_EVALUATED
+        || evaluatedMemory.shouldEvict(bytes)
+        || (!evaluated.isEmpty() && evaluatedMemory.bytes() + bytes > MAX_EVALUATED_BYTES)) {
+      Entry evicted = requireNonNull(evaluated.pollFirstEntry()).getValue();
+      evaluatedMemory.add(-bytes(evicted.source().code().length));
+      evicted.script().routine().close();
+    }
+  }
 
   /** Compiles a script if necessary, and keeps it until {@link #flush}. */
   Script load(Arguments request, int index) {
-    long bytes = bytes(request.length(index)); if (!loaded.containsKey(digest(request, index))) { loadedMemory.checkRoom(bytes); } Script script = getOrCompile(request, index);
+    long bytes = bytes(request.length(index));
+    if (!loaded.containsKey(digest(request, index))) {
+      loadedMemory.checkRoom(bytes);
+    }
+    Script script = getOrCompile(request, index);
     Entry entry = evaluated.remove(script.name());
     if (entry != null) {
-      evaluatedMemory.add(-bytes); loadedMemory.add(bytes);
+      evaluatedMemory.add(-bytes);
+      loadedMemory.add(bytes);
       loaded.put(script.name(), new Entry(script, new Source(entry.source().code(), true)));
     }
     return script;
@@ -151,7 +168,8 @@ private void makeRoom(long bytes) {
       entries.values().forEach(entry -> entry.script().routine().close());
       entries.clear();
     }
-    evaluatedMemory.set(0); loadedMemory.set(0);
+    evaluatedMemory.set(0);
+    loadedMemory.set(0);
     generation++;
     interpreter.collect();
   }

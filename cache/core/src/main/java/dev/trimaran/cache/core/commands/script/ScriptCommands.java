@@ -19,6 +19,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Word;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,9 @@ public final class ScriptCommands {
     } else if (spec.name().startsWith("evalsha")) {
       script = cache.find(request.shortText(1).toLowerCase(Locale.ROOT));
     } else {
-      return ScriptCache.declares(request.copy(1), ScriptFlag.NO_WRITES);
+      int length = Math.min(request.length(1), Shebang.MAX_LINE_BYTES + 1);
+      byte[] start = new View().of(request.array(), request.offset(1), length).copy();
+      return ScriptCache.declares(start, ScriptFlag.NO_WRITES);
     }
     return script != null && script.is(ScriptFlag.NO_WRITES);
   }

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
  */
 record Shebang(List<String> words, byte[] rest) {
 
-  private static final int MAX_LINE_BYTES = 64 << 10;
+  static final int MAX_LINE_BYTES = 64 << 10;
 
-static boolean isPresent(byte[] code) {
+  static boolean isPresent(byte[] code) {
     return code.length >= 2 && code[0] == '#' && code[1] == '!';
   }
 
@@ -36,7 +36,11 @@ static boolean isPresent(byte[] code) {
     if (end == code.length) {
       throw new CommandException(singleLineError);
     }
-    if (end > MAX_LINE_BYTES) { throw new CommandException(singleLineError + ": the first line must have at most " + MAX_LINE_BYTES + " bytes"); } Arguments line = new Arguments();
+    if (end > MAX_LINE_BYTES) {
+      throw new CommandException(
+          singleLineError + ": the first line must have at most " + MAX_LINE_BYTES + " bytes");
+    }
+    Arguments line = new Arguments();
     line.begin(Arrays.copyOf(code, end));
     if (!InlineCommand.split(line.array(), 0, end, line)) {
       throw new CommandException(quoteError);

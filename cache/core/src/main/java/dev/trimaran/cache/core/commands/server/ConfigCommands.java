@@ -28,10 +28,10 @@ final class ConfigCommands {
 
   private static final int MAX_VALUE_BYTES = 64 << 10;
 
-/** {@code INFO} repeats the list of percentiles for each command. */
-private static final int MAX_PERCENTILES_BYTES = 512;
+  /** {@code INFO} repeats the list of percentiles for each command. */
+  private static final int MAX_PERCENTILES_BYTES = 512;
 
-private final ServerContext server;
+  private final ServerContext server;
 
   private ConfigCommands(ServerContext server) {
     this.server = server;
@@ -94,7 +94,8 @@ private final ServerContext server;
     }
     Map<String, String> values = new LinkedHashMap<>();
     for (int i = 2; i < call.count(); i += 2) {
-      checkLength(call.arguments().shortText(i), call.arguments().length(i + 1)); if (values.put(call.arguments().text(i), call.arguments().text(i + 1)) != null) {
+      checkLength(call.arguments().shortText(i), call.arguments().length(i + 1));
+      if (values.put(call.arguments().text(i), call.arguments().text(i + 1)) != null) {
         throw new CommandException(
             "ERR CONFIG SET failed (possibly related to argument '%s') - duplicate parameter"
                 .formatted(call.arguments().text(i)));
@@ -104,10 +105,20 @@ private final ServerContext server;
     call.reply().ok();
   }
 
-private static void checkLength(String name, int bytes) {
- int max = name.equalsIgnoreCase("latency-tracking-info-percentiles") ? MAX_PERCENTILES_BYTES : MAX_VALUE_BYTES;
- if (bytes > max) { throw new CommandException("ERR CONFIG SET failed (possibly related to argument '" + name + "') - the value must have at most " + max + " bytes"); }
-}
+  private static void checkLength(String name, int bytes) {
+    int max =
+        name.equalsIgnoreCase("latency-tracking-info-percentiles")
+            ? MAX_PERCENTILES_BYTES
+            : MAX_VALUE_BYTES;
+    if (bytes > max) {
+      throw new CommandException(
+          "ERR CONFIG SET failed (possibly related to argument '"
+              + name
+              + "') - the value must have at most "
+              + max
+              + " bytes");
+    }
+  }
 
   private void resetStat(Call call) {
     server.counters().reset();

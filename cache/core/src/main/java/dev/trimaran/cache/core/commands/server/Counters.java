@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 public final class Counters {
 
   private static final int MAX_ERROR_CODES = 128;
-private static final int MAX_ERROR_CODE_LENGTH = 128;
+  private static final int MAX_ERROR_CODE_LENGTH = 128;
 
   private final Map<String, Long> errors = new TreeMap<>();
   private final ExpiryLagHistogram lags = new ExpiryLagHistogram();
@@ -31,7 +31,8 @@ private static final int MAX_ERROR_CODE_LENGTH = 128;
   public void countError(String text) {
     errorCount++;
     int end = text.indexOf(' ');
-    String prefix = text.substring(0, Math.min(end < 0 ? text.length() : end, MAX_ERROR_CODE_LENGTH));
+    String prefix =
+        text.substring(0, Math.min(end < 0 ? text.length() : end, MAX_ERROR_CODE_LENGTH));
     if (errors.size() < MAX_ERROR_CODES || errors.containsKey(prefix)) {
       errors.merge(prefix, 1L, Long::sum);
     }

@@ -55,14 +55,16 @@ final class Export {
   private static final int MEMORY_DIVISOR = 6;
 
   private final Serializer serializer;
-private final CommandMemory memory;
+  private final CommandMemory memory;
   private final RdbOutput out = new RdbOutput();
   private final Reply file;
 
   /** The lowest RDB version that has all value types written so far. */
   private int version = RdbVersion.REDIS_7_0;
 
-  private Export(Reply file, CommandMemory memory) { this.memory = memory; serializer = new Serializer(memory);
+  private Export(Reply file, CommandMemory memory) {
+    this.memory = memory;
+    serializer = new Serializer(memory);
     this.file = file;
   }
 
@@ -122,13 +124,16 @@ private final CommandMemory memory;
     }
   }
 
-  private void entry(Keyspace keys, long handle) { if (file.hasOverflowed()) { return; }
+  private void entry(Keyspace keys, long handle) {
+    if (file.hasOverflowed()) {
+      return;
+    }
     if (keys.expiryTime(handle) != Keyspace.NO_EXPIRY) {
       put(out.type(EXPIRY_OPCODE).time(keys.expiryTime(handle)));
     }
     byte[] value = serializer.serialize(keys, handle);
     memory.reserve(2L * (value.length + keys.keyLength(handle))); // The file's buffer doubles.
-version = Math.max(version, RdbVersion.requiredBy(value[0]));
+    version = Math.max(version, RdbVersion.requiredBy(value[0]));
     put(
         out.type(value[0])
             .string(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle)));

@@ -34,8 +34,8 @@ final class Reload {
 
   private static final int SCAN_BATCH = 1024;
 
-/** A value is serialized, copied into a request, decoded, and copied into a change record. */
-private static final int VALUE_COPIES = 7;
+  /** A value is serialized, copied into a request, decoded, and copied into a change record. */
+  private static final int VALUE_COPIES = 7;
 
   private static final byte[] RESTORE = "RESTORE".getBytes(US_ASCII);
   private static final byte[] REPLACE = "REPLACE".getBytes(US_ASCII);
@@ -75,7 +75,8 @@ private static final int VALUE_COPIES = 7;
    * {@code DEBUG RELOAD} passes the live databases themselves as {@code sources}.
    */
   static void from(Databases sources, Call call, CommandTable table) {
-    reserve(sources, call); Reload reload = new Reload(call, table);
+    reserve(sources, call);
+    Reload reload = new Reload(call, table);
     for (int number = 0; number < call.databases().count(); number++) {
       Keyspace keys = call.databases().database(number);
       Keyspace source = sources.database(number);
@@ -89,24 +90,33 @@ private static final int VALUE_COPIES = 7;
     call.reply().ok();
   }
 
-  /** Reserves the memory for the largest step in advance, because a reload must not stop halfway. */
-private static void reserve(Databases sources, Call call) {
- long[] maxValueBytes = {0};
- long maxBatchBytes = 0;
- for (int number = 0; number < sources.count(); number++) {
-  Keyspace source = sources.database(number);
-  long cursor = 0;
-  do {
-   long[] batchBytes = {0};
-   cursor = source.scan(cursor, SCAN_BATCH, handle -> { maxValueBytes[0] = Math.max(maxValueBytes[0], source.bytes(handle)); batchBytes[0] += source.keyLength(handle); });
-   maxBatchBytes = Math.max(maxBatchBytes, batchBytes[0]);
-  } while (cursor != 0);
- }
- long loadedBytes = sources == call.databases() ? 0 : sources.usedBytes();
- call.memory().reserve(loadedBytes + VALUE_COPIES * maxValueBytes[0] + maxBatchBytes);
-}
+  /**
+   * Reserves the memory for the largest step in advance, because a reload must not stop halfway.
+   */
+  private static void reserve(Databases sources, Call call) {
+    long[] maxValueBytes = {0};
+    long maxBatchBytes = 0;
+    for (int number = 0; number < sources.count(); number++) {
+      Keyspace source = sources.database(number);
+      long cursor = 0;
+      do {
+        long[] batchBytes = {0};
+        cursor =
+            source.scan(
+                cursor,
+                SCAN_BATCH,
+                handle -> {
+                  maxValueBytes[0] = Math.max(maxValueBytes[0], source.bytes(handle));
+                  batchBytes[0] += source.keyLength(handle);
+                });
+        maxBatchBytes = Math.max(maxBatchBytes, batchBytes[0]);
+      } while (cursor != 0);
+    }
+    long loadedBytes = sources == call.databases() ? 0 : sources.usedBytes();
+    call.memory().reserve(loadedBytes + VALUE_COPIES * maxValueBytes[0] + maxBatchBytes);
+  }
 
-private void database(Keyspace source, Keyspace keys) {
+  private void database(Keyspace source, Keyspace keys) {
     session.database(keys.number());
     List<byte[]> batch = new ArrayList<>();
     long cursor = 0;

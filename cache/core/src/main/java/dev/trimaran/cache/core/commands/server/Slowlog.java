@@ -15,19 +15,28 @@ public final class Slowlog {
 
   private static final int MAX_ARGUMENTS = 32;
   private static final int MAX_ARGUMENT_BYTES = 128;
-private static final int ENTRY_BYTES = 160;
+  private static final int ENTRY_BYTES = 160;
 
   private record Entry(
       long id, long atSeconds, long micros, byte[][] arguments, String address, String name) {
-long bytes() { long bytes = ENTRY_BYTES + Bytes.padded(name.length()); for (byte[] argument : arguments) { bytes += 2 * Bytes.ARRAY_HEADER + argument.length; } return bytes; } }
+    long bytes() {
+      long bytes = ENTRY_BYTES + Bytes.padded(name.length());
+      for (byte[] argument : arguments) {
+        bytes += 2 * Bytes.ARRAY_HEADER + argument.length;
+      }
+      return bytes;
+    }
+  }
 
   private final Deque<Entry> entries = new ArrayDeque<>();
   private final TableMemory memory;
-private long nextId;
+  private long nextId;
   private long thresholdMicros = 10_000;
   private int max = 128;
 
-public Slowlog(TableMemory memory) { this.memory = memory; }
+  public Slowlog(TableMemory memory) {
+    this.memory = memory;
+  }
 
   /**
    * Sets the minimum duration of a logged request, in microseconds. A negative value disables the
@@ -65,7 +74,8 @@ public Slowlog(TableMemory memory) { this.memory = memory; }
       } else if (length > MAX_ARGUMENT_BYTES) {
         byte[] suffix =
             utf8(String.format(Locale.ROOT, "... (%d more bytes)", length - MAX_ARGUMENT_BYTES));
-        byte[] truncated = new byte[MAX_ARGUMENT_BYTES + suffix.length]; System.arraycopy(request.array(), request.offset(i), truncated, 0, MAX_ARGUMENT_BYTES);
+        byte[] truncated = new byte[MAX_ARGUMENT_BYTES + suffix.length];
+        System.arraycopy(request.array(), request.offset(i), truncated, 0, MAX_ARGUMENT_BYTES);
         System.arraycopy(suffix, 0, truncated, MAX_ARGUMENT_BYTES, suffix.length);
         arguments[i] = truncated;
       } else {
@@ -75,7 +85,8 @@ public Slowlog(TableMemory memory) { this.memory = memory; }
     String address = session.outbox().remoteAddress();
     entries.addFirst(
         new Entry(
-            nextId++, session.lastRequestMs() / 1000, micros, arguments, address, session.name())); memory.add(entries.getFirst().bytes());
+            nextId++, session.lastRequestMs() / 1000, micros, arguments, address, session.name()));
+    memory.add(entries.getFirst().bytes());
     trim();
   }
 
@@ -84,7 +95,8 @@ public Slowlog(TableMemory memory) { this.memory = memory; }
   }
 
   private void trim() {
-    while (entries.size() > max || memory.shouldEvict(0)) { memory.add(-entries.removeLast().bytes());
+    while (entries.size() > max || memory.shouldEvict(0)) {
+      memory.add(-entries.removeLast().bytes());
     }
   }
 
@@ -93,7 +105,8 @@ public Slowlog(TableMemory memory) { this.memory = memory; }
   }
 
   void clear() {
-    entries.clear(); memory.set(0);
+    entries.clear();
+    memory.set(0);
   }
 
   void write(Reply reply, long limit) {

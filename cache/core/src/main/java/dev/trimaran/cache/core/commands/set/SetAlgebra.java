@@ -24,15 +24,17 @@ final class SetAlgebra {
   private static final Word LIMIT = Word.of("LIMIT");
 
   /** The result of smaller inputs is built as a set, which orders integers as Redis does. */
-private static final long MIN_STREAMED_BYTES = 256 << 10;
+  private static final long MIN_STREAMED_BYTES = 256 << 10;
 
-/** A streamed union looks up each member in all earlier sets, so it suits only a few sets. */
-private static final int MAX_STREAMED_UNION_SETS = 8;
+  /** A streamed union looks up each member in all earlier sets, so it suits only a few sets. */
+  private static final int MAX_STREAMED_UNION_SETS = 8;
 
-/** Visits the members of the result of a set operation. */
-private interface Operation { void forEach(List<@Nullable SetValue> sets, Consumer<View> visitor); }
+  /** Visits the members of the result of a set operation. */
+  private interface Operation {
+    void forEach(List<@Nullable SetValue> sets, Consumer<View> visitor);
+  }
 
-private final ValueLimits limits;
+  private final ValueLimits limits;
 
   SetAlgebra(ValueLimits limits) {
     this.limits = limits;
@@ -43,7 +45,12 @@ private final ValueLimits limits;
   }
 
   void unite(Call call) {
-    if (call.count() - 1 <= MAX_STREAMED_UNION_SETS) { reply(call, SetAlgebra::distinctUnion); } else { SetMembers.writeReply(call.reply(), build(call, sets(call, 1, call.count()), SetAlgebra::union)); }
+    if (call.count() - 1 <= MAX_STREAMED_UNION_SETS) {
+      reply(call, SetAlgebra::distinctUnion);
+    } else {
+      SetMembers.writeReply(
+          call.reply(), build(call, sets(call, 1, call.count()), SetAlgebra::union));
+    }
   }
 
   void subtract(Call call) {
@@ -97,26 +104,48 @@ private final ValueLimits limits;
   }
 
   private void reply(Call call, Operation operation) {
- List<@Nullable SetValue> sets = sets(call, 1, call.count());
- Reply reply = call.reply();
- long inputBytes = 0;
- for (SetValue set : sets) { inputBytes += set == null ? 0 : set.bytes(); }
- if (inputBytes < MIN_STREAMED_BYTES) { SetMembers.writeReply(reply, build(call, sets, operation)); return; }
- int mark = reply.length();
- int[] count = {0};
- operation.forEach(sets, member -> { reply.bulk(member.array(), member.offset(), member.length()); count[0]++; });
- int end = reply.length();
- reply.set(count[0]);
- reply.moveHead(mark, end);
-}
+    List<@Nullable SetValue> sets = sets(call, 1, call.count());
+    Reply reply = call.reply();
+    long inputBytes = 0;
+    for (SetValue set : sets) {
+      inputBytes += set == null ? 0 : set.bytes();
+    }
+    if (inputBytes < MIN_STREAMED_BYTES) {
+      SetMembers.writeReply(reply, build(call, sets, operation));
+      return;
+    }
+    int mark = reply.length();
+    int[] count = {0};
+    operation.forEach(
+        sets,
+        member -> {
+          reply.bulk(member.array(), member.offset(), member.length());
+          count[0]++;
+        });
+    int end = reply.length();
+    reply.set(count[0]);
+    reply.moveHead(mark, end);
+  }
 
-private SetValue build(Call call, List<@Nullable SetValue> sets, Operation operation) {
- SetValue result = new SetValue(call.randomness().nextLong());
- operation.forEach(sets, member -> { call.memory().resizeResult(result.bytes() + result.reallocationBytes() + member.length()); result.add(member, limits); });
- return result;
-}
+  private SetValue build(Call call, List<@Nullable SetValue> sets, Operation operation) {
+    SetValue result = new SetValue(call.randomness().nextLong());
+    operation.forEach(
+        sets,
+        member -> {
+          call.memory().resizeResult(result.bytes() + result.reallocationBytes() + member.length());
+          result.add(member, limits);
+        });
+    return result;
+  }
 
-  private static void intersection(List<@Nullable SetValue> sets, Consumer<View> visitor) { forEachCommon(sets, member -> { visitor.accept(member); return true; }); }
+  private static void intersection(List<@Nullable SetValue> sets, Consumer<View> visitor) {
+    forEachCommon(
+        sets,
+        member -> {
+          visitor.accept(member);
+          return true;
+        });
+  }
 
   private static long count(List<@Nullable SetValue> sets, long limit) {
     long[] count = new long[1];
@@ -156,16 +185,34 @@ private SetValue build(Call call, List<@Nullable SetValue> sets, Operation opera
   }
 
   /** Visits a member once for each set that contains it. */
-private static void union(List<@Nullable SetValue> sets, Consumer<View> visitor) { sets.forEach(set -> forEachExcept(set, List.of(), visitor)); }
+  private static void union(List<@Nullable SetValue> sets, Consumer<View> visitor) {
+    sets.forEach(set -> forEachExcept(set, List.of(), visitor));
+  }
 
-private static void distinctUnion(List<@Nullable SetValue> sets, Consumer<View> visitor) { for (int i = 0; i < sets.size(); i++) { forEachExcept(sets.get(i), sets.subList(0, i), visitor); } }
+  private static void distinctUnion(List<@Nullable SetValue> sets, Consumer<View> visitor) {
+    for (int i = 0; i < sets.size(); i++) {
+      forEachExcept(sets.get(i), sets.subList(0, i), visitor);
+    }
+  }
 
-  private static void difference(List<@Nullable SetValue> sets, Consumer<View> visitor) { forEachExcept(sets.getFirst(), sets.subList(1, sets.size()), visitor); }
+  private static void difference(List<@Nullable SetValue> sets, Consumer<View> visitor) {
+    forEachExcept(sets.getFirst(), sets.subList(1, sets.size()), visitor);
+  }
 
-private static void forEachExcept(@Nullable SetValue set, List<? extends @Nullable SetValue> excluded, Consumer<View> visitor) {
- if (set == null) { return; }
- set.forEach((member, unused) -> { for (SetValue other : excluded) { if (other != null && other.has(member)) { return; } } visitor.accept(member); });
-}
+  private static void forEachExcept(
+      @Nullable SetValue set, List<? extends @Nullable SetValue> excluded, Consumer<View> visitor) {
+    if (set == null) {
+      return;
+    }
+    set.forEach((member, unused) -> {
+      for (SetValue other : excluded) {
+        if (other != null && other.has(member)) {
+          return;
+        }
+      }
+      visitor.accept(member);
+    });
+  }
 
   private static void store(Call call, SetValue result, String event) {
     Reply reply = call.reply();

@@ -21,9 +21,6 @@ final class SetSamples {
 
   private static final byte[] SREM = "SREM".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
-  
-
-  
 
   void scan(Call call) {
     long cursor = ScanRequest.cursor(call, 2);
@@ -95,7 +92,9 @@ final class SetSamples {
     }
     SetValue set = (SetValue) call.keys().collection(handle);
     set.random(call.randomness(), member);
-    byte[] popped = call.memory().copy(member); JournalBatch.reserve(call, List.of(popped)); call.checkReply(Call.bulkBytes(popped.length));
+    byte[] popped = call.memory().copy(member);
+    JournalBatch.reserve(call, List.of(popped));
+    call.checkReply(Call.bulkBytes(popped.length));
     set.remove(member.of(popped));
     call.journal(Arguments.of(SREM, call.arguments().copy(1), popped));
     call.changed(KeyEvent.SET, "spop", 1);
@@ -120,7 +119,10 @@ final class SetSamples {
     }
     Reply reply = call.reply();
     List<byte[]> popped = new ArrayList<>();
-    Sample.distinct(set, count, call, (found, unused) -> popped.add(call.memory().copy(found))); call.memory().resizeResult(0); JournalBatch.reserve(call, popped); call.checkReply(popped.stream().mapToLong(each -> Call.bulkBytes(each.length)).sum());
+    Sample.distinct(set, count, call, (found, unused) -> popped.add(call.memory().copy(found)));
+    call.memory().resizeResult(0);
+    JournalBatch.reserve(call, popped);
+    call.checkReply(popped.stream().mapToLong(each -> Call.bulkBytes(each.length)).sum());
     reply.set(popped.size());
     for (byte[] each : popped) {
       set.remove(new View().of(each));
@@ -133,7 +135,10 @@ final class SetSamples {
   }
 
   private static void popAll(Call call, long handle, SetValue set) {
-    long[] bytes = {0}; set.forEach((each, unused) -> bytes[0] += Call.bulkBytes(each.length())); call.checkReply(bytes[0]); SetMembers.writeReply(call.reply(), set);
+    long[] bytes = {0};
+    set.forEach((each, unused) -> bytes[0] += Call.bulkBytes(each.length()));
+    call.checkReply(bytes[0]);
+    SetMembers.writeReply(call.reply(), set);
     call.dirty(set.size() - 1);
     call.journal(Arguments.of(DEL, call.arguments().copy(1)));
     call.changed(KeyEvent.SET, "spop", 1);
@@ -141,5 +146,9 @@ final class SetSamples {
     call.event(call.keys(), KeyEvent.GENERIC, "del", 1);
   }
 
-  private static void journalRemoval(Call call, List<byte[]> popped) { JournalBatch batch = new JournalBatch(call, "SREM", 1); popped.forEach(batch::add); batch.flush(); }
+  private static void journalRemoval(Call call, List<byte[]> popped) {
+    JournalBatch batch = new JournalBatch(call, "SREM", 1);
+    popped.forEach(batch::add);
+    batch.flush();
+  }
 }

@@ -56,9 +56,10 @@ public final class SetValue implements CollectionValue, Sampleable {
         + (table == null ? 0 : table.bytes());
   }
 
-@Override
-public long reallocationBytes() { return integers == null ? 0 : PackedTable.SHORT_RECORD_BYTES * integers.size(); }
-
+  @Override
+  public long reallocationBytes() {
+    return integers == null ? 0 : PackedTable.SHORT_RECORD_BYTES * integers.size();
+  }
 
   @Override
   public String encoding() {

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class Lookup {
 
   private final Keyspace keys;
-private final CommandMemory memory;
+  private final CommandMemory memory;
 
-  Lookup(Keyspace keys, CommandMemory memory) { this.memory = memory;
+  Lookup(Keyspace keys, CommandMemory memory) {
+    this.memory = memory;
     this.keys = keys;
   }
 
@@ -33,7 +34,8 @@ private final CommandMemory memory;
     }
     int arrow = arrowAfter(pattern, star);
     int end = arrow < 0 ? pattern.length : arrow;
-    memory.resizeResult((long) end + element.length); byte[] key = new byte[end - 1 + element.length];
+    memory.resizeResult((long) end + element.length);
+    byte[] key = new byte[end - 1 + element.length];
     System.arraycopy(pattern, 0, key, 0, star);
     System.arraycopy(element, 0, key, star, element.length);
     System.arraycopy(pattern, star + 1, key, star + element.length, end - star - 1);

@@ -29,12 +29,12 @@ final class Sort {
 
   private static final byte[] EMPTY = new byte[0];
   private static final byte[] DEL = "DEL".getBytes(US_ASCII);
-  
-/** The memory of a reference in a growing list. */
-private static final long SLOT_BYTES = 10;
 
-/** The memory of a {@link WeightedElement} and of its references during the sort. */
-private static final long WEIGHT_BYTES = 44;
+  /** The memory of a reference in a growing list. */
+  private static final long SLOT_BYTES = 10;
+
+  /** The memory of a {@link WeightedElement} and of its references during the sort. */
+  private static final long WEIGHT_BYTES = 44;
 
   private final Call call;
   private final SortRequest request;
@@ -77,7 +77,8 @@ private static final long WEIGHT_BYTES = 44;
     List<byte[]> elements = new ArrayList<>();
     switch (type) {
       case LIST ->
-          ((ListValue) call.keys().collection(handle)).forEach(each -> elements.add(call.memory().copy(each)));
+          ((ListValue) call.keys().collection(handle))
+              .forEach(each -> elements.add(call.memory().copy(each)));
       case SET ->
           ((SetValue) call.keys().collection(handle))
               .forEach((each, value) -> elements.add(call.memory().copy(each)));
@@ -91,7 +92,8 @@ private static final long WEIGHT_BYTES = 44;
   }
 
   private List<byte[]> sorted(List<byte[]> elements, boolean alpha, byte @Nullable [] by) {
-    call.memory().reserve(WEIGHT_BYTES * elements.size()); List<WeightedElement> weighted = new ArrayList<>();
+    call.memory().reserve(WEIGHT_BYTES * elements.size());
+    List<WeightedElement> weighted = new ArrayList<>();
     for (byte[] element : elements) {
       byte[] weight = by == null ? element : lookup.find(by, element);
       weighted.add(WeightedElement.of(element, weight, alpha));
@@ -112,7 +114,8 @@ private static final long WEIGHT_BYTES = 44;
 
   /** Returns the elements themselves, or the value of each {@code GET} pattern for each element. */
   private List<byte @Nullable []> results(List<byte[]> elements) {
-    call.memory().reserve(SLOT_BYTES * elements.size() * Math.max(1, request.get().size())); List<byte @Nullable []> results = new ArrayList<>();
+    call.memory().reserve(SLOT_BYTES * elements.size() * Math.max(1, request.get().size()));
+    List<byte @Nullable []> results = new ArrayList<>();
     for (byte[] element : elements) {
       if (request.get().isEmpty()) {
         results.add(element);
@@ -146,14 +149,20 @@ private static final long WEIGHT_BYTES = 44;
       ListValue list = new ListValue();
       View element = new View();
       call.memory().reserve(SLOT_BYTES * results.size());
-List<byte[]> stored = new ArrayList<>(results.size());
-results.forEach(each -> stored.add(each == null ? EMPTY : each));
-for (byte[] each : stored) { call.memory().resizeResult(list.bytes() + each.length); list.push(false, element.of(each)); }
-boolean readsOtherKeys = request.by() != null || !request.get().isEmpty();
-if (readsOtherKeys) { JournalBatch.reserve(call, stored); }
+      List<byte[]> stored = new ArrayList<>(results.size());
+      results.forEach(each -> stored.add(each == null ? EMPTY : each));
+      for (byte[] each : stored) {
+        call.memory().resizeResult(list.bytes() + each.length);
+        list.push(false, element.of(each));
+      }
+      boolean readsOtherKeys = request.by() != null || !request.get().isEmpty();
+      if (readsOtherKeys) {
+        JournalBatch.reserve(call, stored);
+      }
       call.put(key, list, Keyspace.NO_EXPIRY);
       call.changed(KeyEvent.LIST, "sortstore", key);
-      if (readsOtherKeys) { journal(stored, key);
+      if (readsOtherKeys) {
+        journal(stored, key);
       }
     }
     call.reply().integer(results.size());
@@ -164,5 +173,10 @@ if (readsOtherKeys) { JournalBatch.reserve(call, stored); }
    * request may read only the keys that appear in its arguments, whereas {@code BY} and {@code GET}
    * patterns read other keys.
    */
-  private void journal(List<byte[]> elements, int key) { call.journal(Arguments.of(DEL, call.arguments().copy(key))); JournalBatch batch = new JournalBatch(call, "RPUSH", key); elements.forEach(batch::add); batch.flush(); }
+  private void journal(List<byte[]> elements, int key) {
+    call.journal(Arguments.of(DEL, call.arguments().copy(key)));
+    JournalBatch batch = new JournalBatch(call, "RPUSH", key);
+    elements.forEach(batch::add);
+    batch.flush();
+  }
 }

@@ -8,7 +8,8 @@ import dev.trimaran.cache.core.store.packed.ValueLimits;
  * sources are processed from smallest to largest. The order must match Redis's, because the order
  * of floating-point additions affects the result.
  */
-record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limits, CommandMemory memory) {
+record Combination(
+    SortedSetValue result, Aggregate aggregate, ValueLimits limits, CommandMemory memory) {
 
   void union(Source[] sources) {
     for (Source source : Source.bySize(sources)) {
@@ -16,7 +17,8 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
         double weighted = nanToZero(source.weight() * score);
         double before = result.score(member);
         double after = Double.isNaN(before) ? weighted : aggregate.of(before, weighted);
-        memory.resizeResult(result.bytesWith(member)); result.put(member, before, after, limits);
+        memory.resizeResult(result.bytesWith(member));
+        result.put(member, before, after, limits);
       });
     }
   }
@@ -33,7 +35,8 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
         }
         combined = aggregate.of(combined, other * sorted[i].weight());
       }
-      memory.resizeResult(result.bytesWith(member)); result.put(member, combined, limits);
+      memory.resizeResult(result.bytesWith(member));
+      result.put(member, combined, limits);
     });
   }
 
@@ -44,7 +47,8 @@ record Combination(SortedSetValue result, Aggregate aggregate, ValueLimits limit
           return;
         }
       }
-      memory.resizeResult(result.bytesWith(member)); result.put(member, score, limits);
+      memory.resizeResult(result.bytesWith(member));
+      result.put(member, score, limits);
     });
   }
 

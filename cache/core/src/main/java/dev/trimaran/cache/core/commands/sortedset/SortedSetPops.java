@@ -20,14 +20,13 @@ import java.nio.charset.StandardCharsets;
 final class SortedSetPops {
 
   /** The maximum size of a score and of the header of its pair in a reply. */
-private static final int SCORE_BYTES = 36;
+  private static final int SCORE_BYTES = 36;
 
-private static final Word MIN = Word.of("MIN");
+  private static final Word MIN = Word.of("MIN");
   private static final Word MAX = Word.of("MAX");
   private static final Word COUNT = Word.of("COUNT");
   private static final byte[] ZPOPMIN = "ZPOPMIN".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] ZPOPMAX = "ZPOPMAX".getBytes(StandardCharsets.US_ASCII);
-
 
   void popMin(Call call) {
     pop(call, false);
@@ -52,7 +51,8 @@ private static final Word MIN = Word.of("MIN");
       return;
     }
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
-    int taken = (int) Math.min(count, set.size()); checkReply(call, set, highest, taken);
+    int taken = (int) Math.min(count, set.size());
+    checkReply(call, set, highest, taken);
     boolean nested = counted && call.reply().resp3();
     call.reply().array(nested ? taken : 2 * taken);
     take(call, new Pop(1, highest, taken, nested), handle, set);
@@ -69,18 +69,23 @@ private static final Word MIN = Word.of("MIN");
   private record Pop(int key, boolean highest, int members, boolean nested) {}
 
   private static void checkReply(Call call, SortedSetValue set, boolean highest, int count) {
- RankedMembers members = set.members();
- if (!Call.isLarge(count * (Call.bulkBytes(members.maxMemberBytes()) + SCORE_BYTES))) { return; }
- RankedMembers.Cursor cursor = members.ascending(highest ? set.size() - count : 0);
- View member = new View();
- long bytes = 0;
- for (int i = 0; i < count && cursor.next(member); i++) { bytes += Call.bulkBytes(member.length()) + SCORE_BYTES; }
- call.checkReply(bytes);
-}
+    RankedMembers members = set.members();
+    if (!Call.isLarge(count * (Call.bulkBytes(members.maxMemberBytes()) + SCORE_BYTES))) {
+      return;
+    }
+    RankedMembers.Cursor cursor = members.ascending(highest ? set.size() - count : 0);
+    View member = new View();
+    long bytes = 0;
+    for (int i = 0; i < count && cursor.next(member); i++) {
+      bytes += Call.bulkBytes(member.length()) + SCORE_BYTES;
+    }
+    call.checkReply(bytes);
+  }
 
-private void take(Call call, Pop spec, long handle, SortedSetValue set) {
+  private void take(Call call, Pop spec, long handle, SortedSetValue set) {
     Reply reply = call.reply();
     call.changed(KeyEvent.SORTED_SET, spec.highest ? "zpopmax" : "zpopmin", spec.key);
+    View member = new View();
     for (int i = 0; i < spec.members; i++) {
       RankedMembers members = set.members();
       RankedMembers.Cursor cursor =
@@ -149,7 +154,8 @@ private void take(Call call, Pop spec, long handle, SortedSetValue set) {
   private void popFrom(Call call, int key, boolean highest, long count) {
     long handle = call.find(key, Access.PEEK);
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
-    int taken = (int) Math.min(count, set.size()); checkReply(call, set, highest, taken);
+    int taken = (int) Math.min(count, set.size());
+    checkReply(call, set, highest, taken);
     Reply reply = call.reply();
     reply.array(2);
     bulk(reply, call.arguments(), key);
@@ -176,7 +182,8 @@ private void take(Call call, Pop spec, long handle, SortedSetValue set) {
     }
     long handle = call.find(key, Access.PEEK);
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
-    checkReply(call, set, highest, 1); call.reply().array(3);
+    checkReply(call, set, highest, 1);
+    call.reply().array(3);
     bulk(call.reply(), call.arguments(), key);
     call.journal(Arguments.of(highest ? ZPOPMAX : ZPOPMIN, call.arguments().copy(key)));
     take(call, new Pop(key, highest, 1, false), handle, set);

@@ -130,7 +130,8 @@ final class SortedSetRanges {
       Span span = range.ranksIn(set.members(), reverse).limited(offset, limit, reverse);
       RankedMembers.Cursor cursor = cursor(set, span);
       for (int i = 0; i < span.size() && cursor.next(member); i++) {
-        call.memory().resizeResult(result.bytesWith(member)); result.put(member, cursor.score(), limits);
+        call.memory().resizeResult(result.bytesWith(member));
+        result.put(member, cursor.score(), limits);
       }
     }
     SortedSets.replace(call, 1, result, "zrangestore");
@@ -205,7 +206,9 @@ final class SortedSetRanges {
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     Span span = range.ranksIn(set.members(), false);
     if (span.size() > 0) {
-      for (int rank = span.end() - 1; rank >= span.first(); rank--) { set.removeAt(rank); }
+      for (int rank = span.end() - 1; rank >= span.first(); rank--) {
+        set.removeAt(rank);
+      }
       call.changed(KeyEvent.SORTED_SET, event, 1);
       call.dirty(span.size() - 1);
       call.finishUpdate(1, handle, set);

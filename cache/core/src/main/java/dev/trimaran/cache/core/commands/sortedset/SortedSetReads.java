@@ -18,7 +18,6 @@ final class SortedSetReads {
 
   private static final Word WITHSCORE = Word.of("WITHSCORE");
 
-  
   private final View text = new View();
 
   void score(Call call) {
@@ -153,7 +152,8 @@ final class SortedSetReads {
       SortedSets.writeHeader(reply, (int) Math.min(count, set.size()), scores);
       Sample.distinct(
           set,
-          count, call,
+          count,
+          call,
           (found, unused) ->
               SortedSets.writeElement(reply, found, scores ? set.score(found) : 0, scores));
     }

@@ -47,12 +47,18 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
     return SHALLOW_BYTES + members.bytes();
   }
 
-@Override
-public long reallocationBytes() { return members.reallocationBytes(); }
+  @Override
+  public long reallocationBytes() {
+    return members.reallocationBytes();
+  }
 
-/** Returns the peak memory of this set while a member is added. */
-public long bytesWith(View member) { return bytes() + Math.max(reallocationBytes(), RankedMembers.COPIES_PER_INSERTION * Bytes.padded(member.length())); }
-
+  /** Returns the peak memory of this set while a member is added. */
+  public long bytesWith(View member) {
+    return bytes()
+        + Math.max(
+            reallocationBytes(),
+            RankedMembers.COPIES_PER_INSERTION * Bytes.padded(member.length()));
+  }
 
   @Override
   public String encoding() {
@@ -115,8 +121,9 @@ public long bytesWith(View member) { return bytes() + Math.max(reallocationBytes
     return members.remove(member);
   }
 
-void removeAt(int rank) { members.removeAt(rank); }
-
+  void removeAt(int rank) {
+    members.removeAt(rank);
+  }
 
   boolean isListpack() {
     return reportsListpack;

@@ -31,7 +31,7 @@ final class SortedSetWrites {
   private static final Word INCR = Word.of("INCR");
 
   private final ValueLimits limits;
-  
+
   private boolean nx;
   private boolean xx;
   private boolean gt;
@@ -112,7 +112,6 @@ final class SortedSetWrites {
       store(call, handle, set);
     }
     writeReply(call, last);
-    
   }
 
   private void check(int pairs) {
@@ -129,7 +128,13 @@ final class SortedSetWrites {
     updated = 0;
   }
 
-  private static double[] readScores(Call call, int first, int pairs) { double[] scores = new double[pairs]; for (int i = 0; i < pairs; i++) { scores[i] = call.number(first + 2 * i); } return scores; }
+  private static double[] readScores(Call call, int first, int pairs) {
+    double[] scores = new double[pairs];
+    for (int i = 0; i < pairs; i++) {
+      scores[i] = call.number(first + 2 * i);
+    }
+    return scores;
+  }
 
   /**
    * Adds or updates one member. Returns its new score, or NaN if the options prevented the change.

@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
 public final class Call {
 
   /** The size up to which a reply is written without a check, and a request may stay referenced. */
-private static final int SMALL_BYTES = 64 << 10;
+  private static final int SMALL_BYTES = 64 << 10;
 
-private final ValueLimits limits;
-private final CommandMemory memory;
-private final Databases databases;
+  private final ValueLimits limits;
+  private final CommandMemory memory;
+  private final Databases databases;
   private final Randomness randomness;
   private final Effects effects;
   private final StringValue value = new StringValue();
@@ -54,17 +54,20 @@ private final Databases databases;
   private long dirty;
   private boolean isJournaled;
   private boolean mayBlock;
-private boolean mayInsert;
+  private boolean mayInsert;
   private long blockedUntil;
   private boolean isBlocked;
   private Handler onTimeout = call -> {};
   private @Nullable Handler onChange;
 
   /** Creates a call without memory limits. */
-public Call(Databases databases, Randomness randomness, Effects effects) { this(databases, randomness, effects, new ValueLimits()); }
+  public Call(Databases databases, Randomness randomness, Effects effects) {
+    this(databases, randomness, effects, new ValueLimits());
+  }
 
-public Call(Databases databases, Randomness randomness, Effects effects, ValueLimits limits) {
-this.limits = limits; memory = new CommandMemory(limits);
+  public Call(Databases databases, Randomness randomness, Effects effects, ValueLimits limits) {
+    this.limits = limits;
+    memory = new CommandMemory(limits);
     this.databases = databases;
     this.randomness = randomness;
     this.effects = effects;
@@ -99,40 +102,51 @@ this.limits = limits; memory = new CommandMemory(limits);
     return this;
   }
 
-/** Releases the command's memory, and all references to a large request. */
-public void end() {
-  memory.release();
-  mayInsert = false;
-  if (arguments.array().length > SMALL_BYTES) {
-    arguments = new Arguments();
-    value.of(arguments.array(), 0, 0);
-    eventKey.of(arguments.array());
+  /** Releases the command's memory, and all references to a large request. */
+  public void end() {
+    memory.release();
+    mayInsert = false;
+    if (arguments.array().length > SMALL_BYTES) {
+      arguments = new Arguments();
+      value.of(arguments.array(), 0, 0);
+      eventKey.of(arguments.array());
+    }
   }
-}
 
-public CommandMemory memory() { return memory; }
+  public CommandMemory memory() {
+    return memory;
+  }
 
-/**
- * Declares that the command may insert into the first collection that it opens for writing. That
- * lookup then checks for {@link CollectionValue#reallocationBytes}.
- */
-public void expectInsertion() { mayInsert = true; }
+  /**
+   * Declares that the command may insert into the first collection that it opens for writing. That
+   * lookup then checks for {@link CollectionValue#reallocationBytes}.
+   */
+  public void expectInsertion() {
+    mayInsert = true;
+  }
 
-/**
- * Throws the {@code OOM} error if a reply of this size does not fit. A write command that returns
- * stored data calls this before its first change, because it must not fail afterward.
- */
-public void checkReply(long bytes) {
-  // A script's reply is one array that grows by doubling.
-if (isLarge(bytes) && !limits.isReplaying() && !reply.hasRoom(session.inScript() ? 2 * bytes : bytes)) { throw ValueLimits.noRoom(bytes); }
-}
+  /**
+   * Throws the {@code OOM} error if a reply of this size does not fit. A write command that returns
+   * stored data calls this before its first change, because it must not fail afterward.
+   */
+  public void checkReply(long bytes) {
+    // A script's reply is one array that grows by doubling.
+    if (isLarge(bytes)
+        && !limits.isReplaying()
+        && !reply.hasRoom(session.inScript() ? 2 * bytes : bytes)) {
+      throw ValueLimits.noRoom(bytes);
+    }
+  }
 
-/** Returns whether a reply with this upper bound must be measured for {@link #checkReply}. */
-public static boolean isLarge(long replyBytes) { return replyBytes > SMALL_BYTES; }
+  /** Returns whether a reply with this upper bound must be measured for {@link #checkReply}. */
+  public static boolean isLarge(long replyBytes) {
+    return replyBytes > SMALL_BYTES;
+  }
 
-/** Returns the encoded size of a bulk string in a reply. */
-public static long bulkBytes(int length) { return "$\r\n\r\n".length() + Numbers.digits(length) + (long) length; }
-
+  /** Returns the encoded size of a bulk string in a reply. */
+  public static long bulkBytes(int length) {
+    return "$\r\n\r\n".length() + Numbers.digits(length) + (long) length;
+  }
 
   public Session session() {
     return session;
@@ -235,10 +249,10 @@ public static long bulkBytes(int length) { return "$\r\n\r\n".length() + Numbers
     if (handle != Keyspace.ABSENT && keys.type(handle) != type) {
       throw CommandErrors.WRONG_TYPE;
     }
-if (mayInsert && access == Access.WRITE && type != ValueType.STRING) {
-  mayInsert = false;
-  limits.checkRoom(handle == Keyspace.ABSENT ? 0 : keys.collection(handle).reallocationBytes());
-}
+    if (mayInsert && access == Access.WRITE && type != ValueType.STRING) {
+      mayInsert = false;
+      limits.checkRoom(handle == Keyspace.ABSENT ? 0 : keys.collection(handle).reallocationBytes());
+    }
     return handle;
   }
 

@@ -14,7 +14,7 @@ public final class JournalBatch {
 
   private static final int MAX_ARGUMENTS = 1024;
   private static final int MAX_BYTES = 64 << 10;
-private static final int MAX_LONG_KEY_ARGUMENTS = 1 << 19;
+  private static final int MAX_LONG_KEY_ARGUMENTS = 1 << 19;
 
   private final Call call;
 
@@ -32,17 +32,27 @@ private static final int MAX_LONG_KEY_ARGUMENTS = 1 << 19;
   public static void reserve(Call call, List<byte[]> elements) {
     long bytes = 0;
     int longest = 0;
-    for (byte[] element : elements) { bytes += ARGUMENT_BYTES + element.length; longest = Math.max(longest, element.length); }
+    for (byte[] element : elements) {
+      bytes += ARGUMENT_BYTES + element.length;
+      longest = Math.max(longest, element.length);
+    }
     call.memory().reserve(longest);
     call.memory().reserveJournal(bytes);
   }
 
   /** Adds the arguments of one element. */
   public void add(byte[]... arguments) {
-    for (byte[] argument : arguments) { request.add(argument); elementBytes += ARGUMENT_BYTES + argument.length; }
+    for (byte[] argument : arguments) {
+      request.add(argument);
+      elementBytes += ARGUMENT_BYTES + argument.length;
+    }
     boolean isFull = request.size() - 2 >= MAX_ARGUMENTS || elementBytes >= MAX_BYTES;
     // Each request repeats the key, so a long key needs larger requests.
-    if (isFull && (elementBytes >= 8L * request.get(1).length || request.size() >= MAX_LONG_KEY_ARGUMENTS)) { flush(); }
+    if (isFull
+        && (elementBytes >= 8L * request.get(1).length
+            || request.size() >= MAX_LONG_KEY_ARGUMENTS)) {
+      flush();
+    }
   }
 
   public void flush() {

@@ -23,12 +23,16 @@ final class KeyRuns extends AbstractList<KeyArgument> implements RandomAccess {
   public KeyArgument get(int index) {
     int remaining = index;
     for (Run run : runs) {
-      if (remaining < run.count) { return new KeyArgument(run.first + remaining * run.spec.step(), run.spec.use()); }
+      if (remaining < run.count) {
+        return new KeyArgument(run.first + remaining * run.spec.step(), run.spec.use());
+      }
       remaining -= run.count;
     }
     throw new IndexOutOfBoundsException(index);
   }
 
   @Override
-  public int size() { return size; }
+  public int size() {
+    return size;
+  }
 }

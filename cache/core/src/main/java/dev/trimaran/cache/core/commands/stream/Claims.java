@@ -45,7 +45,10 @@ final class Claims {
     long idleMs = call.integer(4, BAD_IDLE_TIME);
     List<StreamId> ids = leadingIds(call, 5);
     ClaimOptions options = ClaimOptions.read(call, 5 + ids.size());
-    ConsumerGroup group = found.group(); if (call.memory().isLimited()) { checkClaims(call, found, ids, options.idsOnly()); }
+    ConsumerGroup group = found.group();
+    if (call.memory().isLimited()) {
+      checkClaims(call, found, ids, options.idsOnly());
+    }
     GroupUpdate update = new GroupUpdate(call, journal, found, Name.of(call.arguments(), 3));
     // A resync or a snapshot restores a consumer at time 0, and passes the real time this way.
     long seenMs = Math.max(call.now(), options.deliveredMs());
@@ -76,22 +79,24 @@ final class Claims {
     update.publishEvents();
   }
 
-  private static void checkClaims(Call call, GroupAtKey found, List<StreamId> ids, boolean idsOnly) {
- DeliveryCost cost = new DeliveryCost(call);
- cost.beginStream(1, 2);
- StreamId highest = StreamId.MIN;
- long distinctCount = -1;
- for (StreamId id : ids) {
-  // An ID that is out of order may be a repetition, which has a new delivery count.
-  long deliveries = id.isAfter(highest) ? deliveries(found.group().pending(id), idsOnly) : distinctCount;
-  cost.addClaim(found.stream().entries().find(id), deliveries, idsOnly);
-  highest = id.isAfter(highest) ? id : highest;
-  distinctCount--;
- }
- cost.checkReply();
-}
+  private static void checkClaims(
+      Call call, GroupAtKey found, List<StreamId> ids, boolean idsOnly) {
+    DeliveryCost cost = new DeliveryCost(call);
+    cost.beginStream(1, 2);
+    StreamId highest = StreamId.MIN;
+    long distinctCount = -1;
+    for (StreamId id : ids) {
+      // An ID that is out of order may be a repetition, which has a new delivery count.
+      long deliveries =
+          id.isAfter(highest) ? deliveries(found.group().pending(id), idsOnly) : distinctCount;
+      cost.addClaim(found.stream().entries().find(id), deliveries, idsOnly);
+      highest = id.isAfter(highest) ? id : highest;
+      distinctCount--;
+    }
+    cost.checkReply();
+  }
 
-private static List<StreamId> leadingIds(Call call, int first) {
+  private static List<StreamId> leadingIds(Call call, int first) {
     List<StreamId> ids = new ArrayList<>();
     for (int i = first; i < call.count(); i++) {
       StreamId id = IdArguments.idOrNull(call, i);
@@ -131,7 +136,9 @@ private static List<StreamId> leadingIds(Call call, int first) {
         throw CommandErrors.SYNTAX;
       }
     }
-    GroupAtKey found = GroupAtKey.require(call); checkIdleClaims(call, found, start, new IdleClaim(idleMs, max, idsOnly)); GroupUpdate update = new GroupUpdate(call, journal, found, Name.of(call.arguments(), 3));
+    GroupAtKey found = GroupAtKey.require(call);
+    checkIdleClaims(call, found, start, new IdleClaim(idleMs, max, idsOnly));
+    GroupUpdate update = new GroupUpdate(call, journal, found, Name.of(call.arguments(), 3));
     List<StreamId> claimed = new ArrayList<>();
     List<StreamId> deleted = new ArrayList<>();
     PendingEntry next = found.group().pendingFrom(start);
@@ -159,21 +166,30 @@ private static List<StreamId> leadingIds(Call call, int first) {
 
   private record IdleClaim(long idleMs, long max, boolean idsOnly) {}
 
-private static void checkIdleClaims(Call call, GroupAtKey found, StreamId start, IdleClaim claim) {
- DeliveryCost cost = new DeliveryCost(call);
- cost.beginStream(1, 2);
- long[] attempts = {0};
- long[] claims = {0};
- found.group().walk(null, start, pending -> {
-  ChunkReader entry = found.stream().entries().find(pending.id());
-  if (entry == null || pending.isIdleFor(claim.idleMs, call.now())) { cost.addClaim(entry, pending.deliveries(), claim.idsOnly); claims[0]++; }
-  attempts[0]++;
-  return claims[0] < claim.max && attempts[0] < claim.max * ATTEMPTS_PER_CLAIM;
- });
- cost.checkReply();
-}
+  private static void checkIdleClaims(
+      Call call, GroupAtKey found, StreamId start, IdleClaim claim) {
+    DeliveryCost cost = new DeliveryCost(call);
+    cost.beginStream(1, 2);
+    long[] attempts = {0};
+    long[] claims = {0};
+    found
+        .group()
+        .walk(
+            null,
+            start,
+            pending -> {
+              ChunkReader entry = found.stream().entries().find(pending.id());
+              if (entry == null || pending.isIdleFor(claim.idleMs, call.now())) {
+                cost.addClaim(entry, pending.deliveries(), claim.idsOnly);
+                claims[0]++;
+              }
+              attempts[0]++;
+              return claims[0] < claim.max && attempts[0] < claim.max * ATTEMPTS_PER_CLAIM;
+            });
+    cost.checkReply();
+  }
 
-private static void reply(Reply reply, StreamValue stream, List<StreamId> ids, boolean idsOnly) {
+  private static void reply(Reply reply, StreamValue stream, List<StreamId> ids, boolean idsOnly) {
     reply.array(ids.size());
     for (StreamId id : ids) {
       if (idsOnly) {

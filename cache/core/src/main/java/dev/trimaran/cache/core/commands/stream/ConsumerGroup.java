@@ -123,7 +123,8 @@ final class ConsumerGroup {
   void release() {
     consumers.values().forEach(this::release);
     pending.release();
-    footprint.add(-(long) NUMBER_BYTES * byNumber.size() - SHALLOW_BYTES - Bytes.padded(name.bytes().length));
+    footprint.add(
+        -(long) NUMBER_BYTES * byNumber.size() - SHALLOW_BYTES - Bytes.padded(name.bytes().length));
   }
 
   int pendingCount() {

@@ -35,12 +35,18 @@ final class DeliveryCost {
   private long previousDeliveries;
   private int idsInRecord;
 
-  DeliveryCost(Call call) { this.call = call; }
+  DeliveryCost(Call call) {
+    this.call = call;
+  }
 
   /** Starts a stream. The argument after the group's name must be the consumer's name. */
   void beginStream(int key, int groupAt) {
     Arguments request = call.arguments();
-    recordBytes = (long) RECORD_BYTES + request.length(key) + request.length(groupAt) + request.length(groupAt + 1);
+    recordBytes =
+        (long) RECORD_BYTES
+            + request.length(key)
+            + request.length(groupAt)
+            + request.length(groupAt + 1);
     idsInRecord = GroupUpdate.MAX_IDS;
     replyBytes += ENTRY_BYTES + request.length(key);
     call.memory().reserve(CONSUMER_BYTES + Bytes.padded(request.length(groupAt + 1)));
@@ -61,7 +67,9 @@ final class DeliveryCost {
 
   /** Counts the claim or redelivery of an entry, which is null if it has been deleted. */
   void addClaim(@Nullable ChunkReader entry, long deliveries, boolean idOnly) {
-    if (entry == null) { call.memory().reserveJournal(recordBytes); }
+    if (entry == null) {
+      call.memory().reserveJournal(recordBytes);
+    }
     addDelivery(deliveries);
     addReply(idOnly ? null : entry);
   }
@@ -69,8 +77,12 @@ final class DeliveryCost {
   /** Counts an entry of the reply, or only an ID if the entry is null. */
   void addReply(@Nullable ChunkReader entry) {
     replyBytes += ENTRY_BYTES;
-    if (entry != null) { entry.forEachString(view, text -> replyBytes += Call.bulkBytes(text.length())); }
+    if (entry != null) {
+      entry.forEachString(view, text -> replyBytes += Call.bulkBytes(text.length()));
+    }
   }
 
-  void checkReply() { call.checkReply(replyBytes); }
+  void checkReply() {
+    call.checkReply(replyBytes);
+  }
 }

@@ -51,7 +51,8 @@ final class PendingCommands {
     ConsumerGroup group = GroupAtKey.require(call).group();
     boolean hasConsumer = at + 3 < call.count();
     GroupConsumer owner = hasConsumer ? group.consumer(Name.of(call.arguments(), at + 3)) : null;
-    int mark = call.reply().length(); int[] count = {0};
+    int mark = call.reply().length();
+    int[] count = {0};
     if (max > 0 && (owner != null || !hasConsumer)) {
       group.walk(
           owner,
@@ -59,7 +60,8 @@ final class PendingCommands {
           entry -> {
             boolean inRange = !entry.id().isAfter(end);
             if (inRange && entry.isIdleFor(idleMs, call.now())) {
-              details(entry, call); count[0]++;
+              details(entry, call);
+              count[0]++;
             }
             return inRange && count[0] < max;
           });
@@ -69,12 +71,12 @@ final class PendingCommands {
 
   private static void details(PendingEntry entry, Call call) {
     Reply reply = call.reply();
-    
-      reply.array(4);
-      Streams.reply(reply, entry.id());
-      reply.bulk(entry.consumer().name().bytes());
-      reply.integer(entry.idleMs(call.now()));
-      reply.integer(entry.deliveries());
+
+    reply.array(4);
+    Streams.reply(reply, entry.id());
+    reply.bulk(entry.consumer().name().bytes());
+    reply.integer(entry.idleMs(call.now()));
+    reply.integer(entry.deliveries());
   }
 
   private static void summary(ConsumerGroup group, Reply reply) {

@@ -124,9 +124,11 @@ final class StreamEntries {
     return chunks.isEmpty() ? null : chunks.lastEntry().getValue();
   }
 
-/** Returns the memory that growing or sealing the last chunk may need. */
-long reallocationBytes() { StreamChunk tail = tail(); return tail == null ? 0 : tail.bytes() / 2 * 3; }
-
+  /** Returns the memory that growing or sealing the last chunk may need. */
+  long reallocationBytes() {
+    StreamChunk tail = tail();
+    return tail == null ? 0 : tail.bytes() / 2 * 3;
+  }
 
   private static boolean isFull(StreamChunk chunk, long moreBytes, ValueLimits limits) {
     long bytes = limits.streamChunkBytes();

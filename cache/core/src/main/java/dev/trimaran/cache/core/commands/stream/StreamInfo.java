@@ -131,16 +131,26 @@ final class StreamInfo {
     }
   }
 
-  private void pending(ConsumerGroup group, @Nullable GroupConsumer owner, long max) { boolean withConsumers = owner == null;
+  private void pending(ConsumerGroup group, @Nullable GroupConsumer owner, long max) {
+    boolean withConsumers = owner == null;
     reply.bulk("pending");
-    int mark = reply.length(); int[] count = {0}; group.walk(owner, StreamId.MIN, entry -> {
-      reply.array(withConsumers ? 4 : 3);
-      Streams.reply(reply, entry.id());
-      if (withConsumers) {
-        reply.bulk(entry.consumer().name().bytes());
-      }
-      reply.integer(entry.deliveredMs());
-      reply.integer(entry.deliveries()); count[0]++; return count[0] < max; }); reply.arrayFrom(mark, count[0]);
+    int mark = reply.length();
+    int[] count = {0};
+    group.walk(
+        owner,
+        StreamId.MIN,
+        entry -> {
+          reply.array(withConsumers ? 4 : 3);
+          Streams.reply(reply, entry.id());
+          if (withConsumers) {
+            reply.bulk(entry.consumer().name().bytes());
+          }
+          reply.integer(entry.deliveredMs());
+          reply.integer(entry.deliveries());
+          count[0]++;
+          return count[0] < max;
+        });
+    reply.arrayFrom(mark, count[0]);
   }
 
   private void position(ConsumerGroup group) {

@@ -102,10 +102,12 @@ final class StreamJournal {
 
   /** Journals the request that has been built, in place of the client's request. */
   void end(Call call) {
-    call.journal(request); discard(); }
+    call.journal(request);
+    discard();
+  }
 
-/** Frees the buffer if it is large. */
-void discard() {
+  /** Frees the buffer if it is large. */
+  void discard() {
     if (array.length > MAX_RETAINED_BYTES) {
       array = new byte[0];
       request = new Arguments();

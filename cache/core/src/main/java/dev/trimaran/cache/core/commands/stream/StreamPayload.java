@@ -39,7 +39,8 @@ public final class StreamPayload {
     out.type(RdbType.STREAM_WITH_COUNTS).length(entries.chunks().size());
     for (StreamChunk chunk : entries.chunks()) {
       writeFixed(chunk.base(), out.length(ID_BYTES));
-      out.reserve(chunk.listpackBytes()); writeString(chunk.listpack(), out);
+      out.reserve(chunk.listpackBytes());
+      writeString(chunk.listpack(), out);
     }
     out.longLength(entries.length());
     writeId(stream.lastId(), out);
@@ -90,10 +91,16 @@ public final class StreamPayload {
   /**
    * Reads a stream written by Redis 5 to 8.8. The type byte must already have been read.
    *
-   * @param onCreated receives the empty stream, so that the caller can watch its size
    * @throws BadPayloadException if the payload is malformed or inconsistent
    */
-  public static StreamValue read(int type, RdbInput in, Consumer<StreamValue> onCreated) { StreamValue stream = new StreamValue(); onCreated.accept(stream);
+  public static StreamValue read(int type, RdbInput in) {
+    return read(type, in, unused -> {});
+  }
+
+  /** Reads a stream, and first passes it to {@code onCreated}, which can then watch its size. */
+  public static StreamValue read(int type, RdbInput in, Consumer<StreamValue> onCreated) {
+    StreamValue stream = new StreamValue();
+    onCreated.accept(stream);
     StreamEntries entries = stream.entries();
     for (int chunks = in.length(); chunks > 0; chunks--) {
       StreamChunk chunk = StreamChunk.of(base(in.string()), in.string());

@@ -111,7 +111,8 @@ final class StreamRead {
   private void firstAttempt(Call call) {
     int mark = call.reply().length();
     long max = options.count() == 0 ? Long.MAX_VALUE : options.count();
-    checkDeliveries(call, 0, ids.length, max); int served = 0;
+    checkDeliveries(call, 0, ids.length, max);
+    int served = 0;
     for (int i = 0; i < ids.length; i++) {
       StreamValue stream = Streams.find(call, options.key(i), Access.PEEK);
       if (stream != null && serve(call, i, stream, max)) {
@@ -129,32 +130,43 @@ final class StreamRead {
   }
 
   /** Checks that a group's deliveries from a range of the request's streams fit in memory. */
-private void checkDeliveries(Call call, int first, int end, long max) {
- if (!options.inGroup()) { return; }
- DeliveryCost cost = new DeliveryCost(call);
- Set<ConsumerGroup> advanced = new HashSet<>();
- for (int i = first; i < end; i++) {
-  StreamValue stream = Streams.require(call, options.key(i), Access.PEEK);
-  ConsumerGroup group = group(call, stream);
-  cost.beginStream(options.key(i), options.groupAt());
-  GroupConsumer consumer = group.consumer(Name.of(call.arguments(), options.groupAt() + 1));
-  if (ids[i].equals(NEW_ENTRIES)) {
-   advanced.add(group);
-  } else if (consumer != null) {
-   long[] count = {0};
-   group.walk(consumer, ids[i].next(), pending -> { cost.addClaim(stream.entries().find(pending.id()), pending.deliveries(), false); count[0]++; return count[0] < max; });
+  private void checkDeliveries(Call call, int first, int end, long max) {
+    if (!options.inGroup()) {
+      return;
+    }
+    DeliveryCost cost = new DeliveryCost(call);
+    Set<ConsumerGroup> advanced = new HashSet<>();
+    for (int i = first; i < end; i++) {
+      StreamValue stream = Streams.require(call, options.key(i), Access.PEEK);
+      ConsumerGroup group = group(call, stream);
+      cost.beginStream(options.key(i), options.groupAt());
+      GroupConsumer consumer = group.consumer(Name.of(call.arguments(), options.groupAt() + 1));
+      if (ids[i].equals(NEW_ENTRIES)) {
+        advanced.add(group);
+      } else if (consumer != null) {
+        long[] count = {0};
+        group.walk(
+            consumer,
+            ids[i].next(),
+            pending -> {
+              cost.addClaim(stream.entries().find(pending.id()), pending.deliveries(), false);
+              count[0]++;
+              return count[0] < max;
+            });
+      }
+      // A request that names a stream twice can redeliver the entries that it has just delivered.
+      StreamCursor entries = advanced.contains(group) ? stream.after(group.lastId()) : null;
+      for (long count = 0; entries != null && count < max && entries.next(); count++) {
+        cost.addReply(entries.entry());
+        if (!options.noAck()) {
+          cost.addDelivery(1);
+        }
+      }
+      cost.checkReply();
+    }
   }
-  // A request that names a stream twice can redeliver the entries that it has just delivered.
-  StreamCursor entries = advanced.contains(group) ? stream.after(group.lastId()) : null;
-  for (long count = 0; entries != null && count < max && entries.next(); count++) {
-   cost.addReply(entries.entry());
-   if (!options.noAck()) { cost.addDelivery(1); }
-  }
-  cost.checkReply();
- }
-}
 
-private void block(Call call) {
+  private void block(Call call) {
     call.block(options.deadlineMs(), timedOut -> timedOut.reply().nilArray(), this::retry);
   }
 
@@ -190,7 +202,9 @@ private void block(Call call) {
       return;
     }
     int mark = call.reply().length();
-    long max = options.count() == 0 ? COUNT_AFTER_WAIT : options.count(); checkDeliveries(call, chosen, chosen + 1, max); serve(call, chosen, stream, max);
+    long max = options.count() == 0 ? COUNT_AFTER_WAIT : options.count();
+    checkDeliveries(call, chosen, chosen + 1, max);
+    serve(call, chosen, stream, max);
     end(call, mark, 1);
     publishEvents();
   }

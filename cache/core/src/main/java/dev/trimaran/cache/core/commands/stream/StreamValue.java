@@ -48,9 +48,10 @@ public final class StreamValue implements CollectionValue {
     return SHALLOW_BYTES + footprint.bytes();
   }
 
-@Override
-public long reallocationBytes() { return entries.reallocationBytes(); }
-
+  @Override
+  public long reallocationBytes() {
+    return entries.reallocationBytes();
+  }
 
   @Override
   public String encoding() {

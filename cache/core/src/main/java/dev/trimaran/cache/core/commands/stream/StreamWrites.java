@@ -109,7 +109,8 @@ final class StreamWrites {
     journal.begin("XTRIM").argument(call, 1);
     long removed = stream == null ? -1 : trim(stream.entries(), options.trim());
     call.reply().integer(Math.max(0, removed));
-    if (removed < 0) { journal.discard();
+    if (removed < 0) {
+      journal.discard();
       return;
     }
     journal.end(call);

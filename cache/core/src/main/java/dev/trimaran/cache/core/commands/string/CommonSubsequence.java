@@ -60,7 +60,10 @@ final class CommonSubsequence {
     if ((one.length + 1L) * (other.length + 1L) > MAX_CELLS) {
       throw TOO_LARGE;
     }
-    int cells = one.length * other.length; call.memory().reserve(cells / Byte.SIZE + (long) Integer.BYTES * other.length); BitSet table = new BitSet(cells); int length = fill(table, one, other);
+    int cells = one.length * other.length;
+    call.memory().reserve(cells / Byte.SIZE + (long) Integer.BYTES * other.length);
+    BitSet table = new BitSet(cells);
+    int length = fill(table, one, other);
     Reply reply = call.reply();
     if (options.length()) {
       reply.integer(length);
@@ -129,22 +132,28 @@ final class CommonSubsequence {
   }
 
   /**
- * Returns the length of the longest common subsequence. The lengths for the prefixes are kept for
- * only one row. For each pair of different bytes, the table records whether dropping the byte of the
- * first string leaves the longer subsequence, which is all that backtracking needs.
- */
-private static int fill(BitSet table, byte[] one, byte[] other) {
- int[] row = new int[other.length + 1];
- for (int i = 0; i < one.length; i++) {
-  int diagonal = 0;
-  for (int j = 0; j < other.length; j++) {
-   int above = row[j + 1];
-   if (one[i] == other[j]) { row[j + 1] = diagonal + 1; } else if (above > row[j]) { table.set(i * other.length + j); } else { row[j + 1] = row[j]; }
-   diagonal = above;
+   * Returns the length of the longest common subsequence. The lengths for the prefixes are kept for
+   * only one row. For each pair of different bytes, the table records whether dropping the byte of
+   * the first string leaves the longer subsequence, which is all that backtracking needs.
+   */
+  private static int fill(BitSet table, byte[] one, byte[] other) {
+    int[] row = new int[other.length + 1];
+    for (int i = 0; i < one.length; i++) {
+      int diagonal = 0;
+      for (int j = 0; j < other.length; j++) {
+        int above = row[j + 1];
+        if (one[i] == other[j]) {
+          row[j + 1] = diagonal + 1;
+        } else if (above > row[j]) {
+          table.set(i * other.length + j);
+        } else {
+          row[j + 1] = row[j];
+        }
+        diagonal = above;
+      }
+    }
+    return row[other.length];
   }
- }
- return row[other.length];
-}
 
   /**
    * Backtracks through the table and writes the longest common subsequence into {@code common}.
@@ -152,7 +161,7 @@ private static int fill(BitSet table, byte[] one, byte[] other) {
    */
   private static List<Match> backtrack(byte[] one, byte[] other, BitSet table, byte[] common) {
     List<Match> matches = new ArrayList<>();
-    
+
     int remaining = common.length;
     Match open = null;
     for (int i = one.length, j = other.length; i > 0 && j > 0; ) {

@@ -40,7 +40,12 @@ final class GetSetCommands {
     }
   }
 
-private static void replyBeforeChange(Call call, long handle) { if (handle != Keyspace.ABSENT) { call.checkReply(Call.bulkBytes(call.keys().length(handle))); } reply(call,handle); }
+  private static void replyBeforeChange(Call call, long handle) {
+    if (handle != Keyspace.ABSENT) {
+      call.checkReply(Call.bulkBytes(call.keys().length(handle)));
+    }
+    reply(call, handle);
+  }
 
   void set(Call call) {
     options.read(call, 3, true);
@@ -104,7 +109,8 @@ private static void replyBeforeChange(Call call, long handle) { if (handle != Ke
     call.reply().integer(exists ? 0 : 1);
   }
 
-  void getAndSet(Call call) { replyBeforeChange(call, call.find(1, Access.READ, ValueType.STRING));
+  void getAndSet(Call call) {
+    replyBeforeChange(call, call.find(1, Access.READ, ValueType.STRING));
     store(call, 2, Keyspace.NO_EXPIRY, false);
   }
 

@@ -28,8 +28,8 @@ public final class BigKeys {
   /** The minimum size of a tracked key, in bytes. The store does not report smaller entries. */
   static final long MIN_BYTES = 4096;
 
-/** Longer keys are not tracked, so that the size of the table is bounded. */
-private static final int MAX_KEY_BYTES = 8192;
+  /** Longer keys are not tracked, so that the size of the table is bounded. */
+  private static final int MAX_KEY_BYTES = 8192;
 
   private static final long REFRESH_INTERVAL_MS = 1000;
 
@@ -43,7 +43,10 @@ private static final int MAX_KEY_BYTES = 8192;
   }
 
   /** Called when the store reports a large entry. */
-  public void grew(Keyspace keys, long handle) { if (keys.keyLength(handle) > MAX_KEY_BYTES) { return; }
+  public void grew(Keyspace keys, long handle) {
+    if (keys.keyLength(handle) > MAX_KEY_BYTES) {
+      return;
+    }
     DatabaseKey key =
         DatabaseKey.of(
             keys.number(), keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));

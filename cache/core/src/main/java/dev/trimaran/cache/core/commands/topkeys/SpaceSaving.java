@@ -37,9 +37,9 @@ final class SpaceSaving {
   }
 
   /** Longer keys count only toward the total, so that the size of the table is bounded. */
-private static final int MAX_KEY_BYTES = 2048;
+  private static final int MAX_KEY_BYTES = 2048;
 
-private final Slot[] heap;
+  private final Slot[] heap;
   private final @Nullable Slot[] chains;
   private int size;
   private long total;
@@ -55,7 +55,10 @@ private final Slot[] heap;
   }
 
   void add(int database, byte[] array, int offset, int length, long weight) {
-    total += weight; if (length > MAX_KEY_BYTES) { return; }
+    total += weight;
+    if (length > MAX_KEY_BYTES) {
+      return;
+    }
     int hash = hash(database, array, offset, length);
     Slot slot = find(hash, database, array, offset, length);
     if (slot == null) {

@@ -9,9 +9,9 @@ public final class Doubles {
   private static final int EXACT_DIGITS = 15;
 
   /** Longer text is not a number, because parsing would copy it several times. */
-private static final int MAX_TEXT_BYTES = 256 << 10;
+  private static final int MAX_TEXT_BYTES = 256 << 10;
 
-private static final double[] POWERS = {
+  private static final double[] POWERS = {
     1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
   };
 

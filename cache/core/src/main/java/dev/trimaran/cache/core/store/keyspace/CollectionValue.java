@@ -16,14 +16,18 @@ public interface CollectionValue {
   /** Returns the estimated heap usage in bytes, including object overhead. Runs in O(1). */
   long bytes();
 
-/**
- * Returns the additional memory that an insertion may need because it moves existing elements to a
- * larger array or another encoding.
- */
-default long reallocationBytes() { return 0; }
+  /**
+   * Returns the additional memory that an insertion may need because it moves existing elements to
+   * a larger array or another encoding.
+   */
+  default long reallocationBytes() {
+    return 0;
+  }
 
-/** Returns how many copies of the key are held in indexes outside the store. */
-default int keyCopies() { return 0; }
+  /** Returns how many copies of the key are held in indexes outside the store. */
+  default int keyCopies() {
+    return 0;
+  }
 
   /** Returns the Redis encoding name that {@code OBJECT ENCODING} reports. */
   String encoding();

@@ -14,27 +14,28 @@ public final class Bytes {
   public static final int ARRAY_HEADER = 16;
 
   /** Arrays below this size fill even the smallest G1 region with little waste. */
-private static final int MIN_PADDED_BYTES = 64 << 10;
+  private static final int MIN_PADDED_BYTES = 64 << 10;
 
+  private Bytes() {}
 
+  /** Returns the length of a byte array plus the heap that the array makes unusable. */
+  public static long padded(int length) {
+    return length < MIN_PADDED_BYTES ? length : padded(length, HeapSizes.regionBytes());
+  }
 
-private Bytes() {}
-
-
-
-/** Returns the length of a byte array plus the heap that the array makes unusable. */
-public static long padded(int length) { return length < MIN_PADDED_BYTES ? length : padded(length, HeapSizes.regionBytes()); }
-
-/**
- * Like {@link #padded(int)}, for a given region size. An array above half a region takes whole
- * regions. A smaller array cannot span two regions, so only a whole number of them fits in each.
- */
-public static long padded(int length, long region) {
-  long size = (long) ARRAY_HEADER + length;
-  if (region == 0 || size <= region / 8) { return length; }
-  long occupied = size < region / 2 ? region / (region / size) : Math.ceilDiv(size, region) * region;
-  return occupied - ARRAY_HEADER;
-}
+  /**
+   * Like {@link #padded(int)}, for a given region size. An array above half a region takes whole
+   * regions. A smaller array cannot span two regions, so only a whole number of them fits in each.
+   */
+  public static long padded(int length, long region) {
+    long size = (long) ARRAY_HEADER + length;
+    if (region == 0 || size <= region / 8) {
+      return length;
+    }
+    long occupied =
+        size < region / 2 ? region / (region / size) : Math.ceilDiv(size, region) * region;
+    return occupied - ARRAY_HEADER;
+  }
 
   static boolean rangeEquals(byte[] array, int offset, int length, View other) {
     return length == other.length()

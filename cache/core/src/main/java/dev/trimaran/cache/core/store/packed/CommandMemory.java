@@ -20,16 +20,25 @@ public final class CommandMemory {
   /** The bytes counted in the node's account. */
   private long heldBytes;
 
-  public CommandMemory(ValueLimits limits) { this.limits = limits; }
+  public CommandMemory(ValueLimits limits) {
+    this.limits = limits;
+  }
 
   /** Returns false for a replicated or replayed command, which may skip costly measurements. */
-public boolean isLimited() { return !limits.isReplaying(); }
+  public boolean isLimited() {
+    return !limits.isReplaying();
+  }
 
-/** Reserves more bytes until the command ends. */
-  public void reserve(long bytes) { reservedBytes += bytes; update(); }
+  /** Reserves more bytes until the command ends. */
+  public void reserve(long bytes) {
+    reservedBytes += bytes;
+    update();
+  }
 
   /** Reserves memory for the copies that the log and the replicas need of a change record. */
-  public void reserveJournal(long recordBytes) { reserve(recordBytes * limits.journalCopies()); }
+  public void reserveJournal(long recordBytes) {
+    reserve(recordBytes * limits.journalCopies());
+  }
 
   /** Returns a copy of the bytes, which stays reserved until the command ends. */
   public byte[] copy(View bytes) {
@@ -38,10 +47,17 @@ public boolean isLimited() { return !limits.isReplaying(); }
   }
 
   /** Sets the size that the result under construction is about to have. */
-  public void resizeResult(long bytes) { resultBytes = bytes; update(); }
+  public void resizeResult(long bytes) {
+    resultBytes = bytes;
+    update();
+  }
 
   /** Releases all memory. */
-  public void release() { reservedBytes = 0; resultBytes = 0; hold(0); }
+  public void release() {
+    reservedBytes = 0;
+    resultBytes = 0;
+    hold(0);
+  }
 
   private void update() {
     long bytes = reservedBytes + resultBytes;
@@ -56,6 +72,9 @@ public boolean isLimited() { return !limits.isReplaying(); }
   }
 
   private void hold(long bytes) {
-    if (bytes != heldBytes) { limits.hold(bytes - heldBytes); heldBytes = bytes; }
+    if (bytes != heldBytes) {
+      limits.hold(bytes - heldBytes);
+      heldBytes = bytes;
+    }
   }
 }

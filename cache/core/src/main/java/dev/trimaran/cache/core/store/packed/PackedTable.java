@@ -25,9 +25,9 @@ public final class PackedTable {
   }
 
   /** An upper bound for the memory of a record of a few bytes, such as an integer. */
-public static final long SHORT_RECORD_BYTES = 40;
+  public static final long SHORT_RECORD_BYTES = 40;
 
-private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 48 + 2 * Bytes.ARRAY_HEADER;
+  private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 48 + 2 * Bytes.ARRAY_HEADER;
   private static final int MAX_DEPTH = 22;
   private static final int MERGE_THRESHOLD = 64;
 

@@ -17,14 +17,23 @@ public final class TableMemory {
   private final ValueLimits limits;
   private long bytes;
 
-  public TableMemory(ValueLimits limits) { this.limits = limits; }
+  public TableMemory(ValueLimits limits) {
+    this.limits = limits;
+  }
 
-  public long bytes() { return bytes; }
+  public long bytes() {
+    return bytes;
+  }
 
   /** Counts more bytes, even beyond the limit. The argument may be negative. */
-  public void add(long moreBytes) { bytes += moreBytes; limits.addTableBytes(moreBytes); }
+  public void add(long moreBytes) {
+    bytes += moreBytes;
+    limits.addTableBytes(moreBytes);
+  }
 
-  public void set(long totalBytes) { add(totalBytes - bytes); }
+  public void set(long totalBytes) {
+    add(totalBytes - bytes);
+  }
 
   public boolean hasRoom(long moreBytes) {
     return bytes + moreBytes <= limits.maxTableBytes() / GUARANTEED_DIVISOR
@@ -33,14 +42,17 @@ public final class TableMemory {
 
   /** Returns whether a cache or a log should evict an item before it adds this many bytes. */
   public boolean shouldEvict(long moreBytes) {
-    return bytes > 0 && (bytes + moreBytes > limits.maxTableBytes() / EVICTABLE_DIVISOR || !hasRoom(moreBytes));
+    return bytes > 0
+        && (bytes + moreBytes > limits.maxTableBytes() / EVICTABLE_DIVISOR || !hasRoom(moreBytes));
   }
 
   /** Throws the {@code OOM} error unless the table may grow by this many bytes. */
   public void checkRoom(long moreBytes) {
     if (moreBytes > 0 && !hasRoom(moreBytes) && !limits.isReplaying()) {
-      throw new CommandException("OOM scripts, functions, users and leases are limited to " + limits.maxTableBytes()
-        + " bytes in total. Remove some of them, or increase the heap size (-Xmx).");
+      throw new CommandException(
+          "OOM scripts, functions, users and leases are limited to "
+              + limits.maxTableBytes()
+              + " bytes in total. Remove some of them, or increase the heap size (-Xmx).");
     }
   }
 }

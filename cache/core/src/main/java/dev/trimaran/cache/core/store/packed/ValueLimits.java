@@ -21,12 +21,12 @@ public final class ValueLimits {
   private static final long LARGE_BYTES = 256 << 10;
 
   /** The temporary memory that a command may always use. Only one command runs at a time. */
-static final long UNCHECKED_BYTES = 1 << 20;
+  static final long UNCHECKED_BYTES = 1 << 20;
 
-private LongConsumer hold = unused -> {};
-private IntSupplier journalCopies = () -> 0;
-private long tableBytes;
-private long stringBytes = MAX_STRING_BYTES;
+  private LongConsumer hold = unused -> {};
+  private IntSupplier journalCopies = () -> 0;
+  private long tableBytes;
+  private long stringBytes = MAX_STRING_BYTES;
   private BooleanSupplier isReplaying = () -> false;
   private long queryBytes = 1L << 30;
   private long clientLimitBytes = Long.MAX_VALUE;
@@ -103,42 +103,64 @@ private long stringBytes = MAX_STRING_BYTES;
     this.hasRoom = hasRoom;
   }
 
-/**
- * Connects the commands to the node's memory account.
- *
- * @param hold receives each change of the running command's temporary memory, in bytes
- * @param journalCopies returns how many copies of a change record the node holds in memory
- */
-public void account(LongConsumer hold, IntSupplier journalCopies) { this.hold = hold; this.journalCopies = journalCopies; }
+  /**
+   * Connects the commands to the node's memory account.
+   *
+   * @param hold receives each change of the running command's temporary memory, in bytes
+   * @param journalCopies returns how many copies of a change record the node holds in memory
+   */
+  public void account(LongConsumer hold, IntSupplier journalCopies) {
+    this.hold = hold;
+    this.journalCopies = journalCopies;
+  }
 
-void hold(long bytes) { hold.accept(bytes); }
+  void hold(long bytes) {
+    hold.accept(bytes);
+  }
 
-public int journalCopies() { return journalCopies.getAsInt(); }
+  public int journalCopies() {
+    return journalCopies.getAsInt();
+  }
 
-/** Returns whether the running command is replicated or replayed, and must not be rejected. */
-public boolean isReplaying() { return isReplaying.getAsBoolean(); }
+  /** Returns whether the running command is replicated or replayed, and must not be rejected. */
+  public boolean isReplaying() {
+    return isReplaying.getAsBoolean();
+  }
 
-/** Returns whether the running command may briefly allocate this many bytes. */
-public boolean mayAllocate(long bytes) { return bytes <= UNCHECKED_BYTES || isReplaying() || hasRoom(bytes); }
+  /** Returns whether the running command may briefly allocate this many bytes. */
+  public boolean mayAllocate(long bytes) {
+    return bytes <= UNCHECKED_BYTES || isReplaying() || hasRoom(bytes);
+  }
 
-/** Throws the {@code OOM} error unless {@link #mayAllocate} is true. */
-public void checkRoom(long bytes) { if (!mayAllocate(bytes)) { throw noRoom(bytes); } }
+  /** Throws the {@code OOM} error unless {@link #mayAllocate} is true. */
+  public void checkRoom(long bytes) {
+    if (!mayAllocate(bytes)) {
+      throw noRoom(bytes);
+    }
+  }
 
-/** Returns the error for a command that needs more memory than is free. */
-public static CommandException noRoom(long bytes) {
-  return new CommandException("OOM the command needs at least " + bytes
-    + " bytes, which exceeds the node's free memory for cache_clients. Process less data"
-    + " at a time, delete keys, or increase the heap size (-Xmx).");
-}
+  /** Returns the error for a command that needs more memory than is free. */
+  public static CommandException noRoom(long bytes) {
+    return new CommandException(
+        "OOM the command needs at least "
+            + bytes
+            + " bytes, which exceeds the node's free memory for cache_clients. Process less data"
+            + " at a time, delete keys, or increase the heap size (-Xmx).");
+  }
 
-/** Returns the total size of all tables that have a {@link TableMemory}. */
-public long tableBytes() { return tableBytes; }
+  /** Returns the total size of all tables that have a {@link TableMemory}. */
+  public long tableBytes() {
+    return tableBytes;
+  }
 
-void addTableBytes(long bytes) { tableBytes += bytes; }
+  void addTableBytes(long bytes) {
+    tableBytes += bytes;
+  }
 
-/** Returns an eighth of the entries' share of the heap, of which a client may use a third. */
-long maxTableBytes() { return clientLimitBytes / 8 * 3; }
-
+  /** Returns an eighth of the entries' share of the heap, of which a client may use a third. */
+  long maxTableBytes() {
+    return clientLimitBytes / 8 * 3;
+  }
 
   /** Returns {@code hll-sparse-max-bytes}. */
   public long sparseHyperLogLogBytes() {

@@ -27,9 +27,9 @@ public final class RankedMembers {
   }
 
   /** An insertion can copy a member into a larger leaf, a split leaf, its parent and the table. */
-public static final int COPIES_PER_INSERTION = 4;
+  public static final int COPIES_PER_INSERTION = 4;
 
-private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT_HEADER + 64;
+  private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT_HEADER + 64;
 
   private final long seed;
   private final TreeBytes treeBytes = new TreeBytes();
@@ -37,8 +37,8 @@ private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT_HEADER + 64;
   private Node root = new Leaf(treeBytes);
   private @Nullable PackedTable table;
 
-/** The length of the longest member since the set was last empty. */
-private int maxMemberBytes;
+  /** The length of the longest member since the set was last empty. */
+  private int maxMemberBytes;
 
   /**
    * Creates an empty set.
@@ -122,7 +122,8 @@ private int maxMemberBytes;
     if (Double.isNaN(score)) {
       return false;
     }
-    Checks.that(root.remove(new Bound().beforeElement(score, member)), "a member must be in the tree");
+    Checks.that(
+        root.remove(new Bound().beforeElement(score, member)), "a member must be in the tree");
     if (table != null) {
       table.remove(member);
     }
@@ -130,34 +131,41 @@ private int maxMemberBytes;
     return true;
   }
 
-/** Removes the member with the given rank, without copying it. */
-public void removeAt(int rank) {
-  Node at = root;
-  int index = rank;
-  while (at instanceof Inner inner) {
-    int child = 0;
-    for (; index >= inner.sizeOf(child); child++) { index -= inner.sizeOf(child); }
-    at = inner.child(child);
+  /** Removes the member with the given rank, without copying it. */
+  public void removeAt(int rank) {
+    Node at = root;
+    int index = rank;
+    while (at instanceof Inner inner) {
+      int child = 0;
+      for (; index >= inner.sizeOf(child); child++) {
+        index -= inner.sizeOf(child);
+      }
+      at = inner.child(child);
+    }
+    Leaf leaf = at.firstLeaf();
+    View member = leaf.members().view(leaf.members().at(index), new View());
+    if (table != null) {
+      table.remove(member); // First, because the view points into the tree.
+    }
+    Checks.that(
+        root.remove(new Bound().beforeElement(leaf.score(index), member)),
+        "a member must be in the tree");
+    shrink();
   }
-  Leaf leaf = at.firstLeaf();
-  View member = leaf.members().view(leaf.members().at(index), new View());
-  if (table != null) {
-    table.remove(member); // First, because the view points into the tree.
+
+  /** Returns an upper bound for the length of a member. */
+  public int maxMemberBytes() {
+    return maxMemberBytes;
   }
-  Checks.that(root.remove(new Bound().beforeElement(leaf.score(index), member)), "a member must be in the tree");
-  shrink();
-}
 
-/** Returns an upper bound for the length of a member. */
-public int maxMemberBytes() { return maxMemberBytes; }
-
-/** Returns the memory that an insertion may need for copies of the existing members. */
-public long reallocationBytes() { return COPIES_PER_INSERTION * Math.min(Bytes.padded(maxMemberBytes), bytes()); }
-
+  /** Returns the memory that an insertion may need for copies of the existing members. */
+  public long reallocationBytes() {
+    return COPIES_PER_INSERTION * Math.min(Bytes.padded(maxMemberBytes), bytes());
+  }
 
   private void insert(View member, double score) {
     maxMemberBytes = Math.max(size() == 0 ? 0 : maxMemberBytes, member.length());
-boolean atEnd = root.insert(score, member);
+    boolean atEnd = root.insert(score, member);
     if (root.isFull()) {
       Node right = root.split(atEnd);
       root = new Inner(treeBytes, root, right);

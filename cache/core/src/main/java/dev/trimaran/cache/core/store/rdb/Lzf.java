@@ -17,7 +17,9 @@ public final class Lzf {
 
   private Lzf() {}
 
-static boolean isPlausible(int compressedBytes, int size) { return size <= (long) MAX_RATIO * compressedBytes; }
+  static boolean isPlausible(int compressedBytes, int size) {
+    return size <= (long) MAX_RATIO * compressedBytes;
+  }
 
   public static byte[] decompress(byte[] array, int offset, int length, int size) {
     check(isPlausible(length, size)); // A corrupt size must not exhaust the heap.

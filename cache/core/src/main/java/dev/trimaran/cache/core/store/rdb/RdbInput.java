@@ -19,7 +19,7 @@ public final class RdbInput {
   private final byte[] array;
   private final int end;
   private int at;
-private LongConsumer beforeString = unused -> {};
+  private LongConsumer beforeString = unused -> {};
 
   /**
    * Creates a reader for the payload in the given range. The reader stops before the footer, the
@@ -31,8 +31,11 @@ private LongConsumer beforeString = unused -> {};
     end = offset + length - FOOTER_BYTES;
   }
 
-/** Sets a check that receives the length of each string before it is allocated. */
-public RdbInput beforeString(LongConsumer check) { beforeString = check; return this; }
+  /** Sets a check that receives the length of each string before it is allocated. */
+  public RdbInput beforeString(LongConsumer check) {
+    beforeString = check;
+    return this;
+  }
 
   /** Returns whether the footer has the correct checksum. */
   public static boolean hasValidFooter(byte[] array, int offset, int length) {
@@ -104,7 +107,7 @@ public RdbInput beforeString(LongConsumer check) { beforeString = check; return 
       return take(length());
     }
     beforeString.accept(0); // An integer is short, but a payload can have many of them.
-switch (readByte() & 0x3F) {
+    switch (readByte() & 0x3F) {
       case ENCODED_8_BITS:
         return digits((byte) readByte());
       case ENCODED_16_BITS:
@@ -115,7 +118,9 @@ switch (readByte() & 0x3F) {
         int compressed = length();
         int size = length();
         check(compressed <= end - at && size <= 512 << 20, "compressed string");
-        check(Lzf.isPlausible(compressed, size), "compressed string"); beforeString.accept(size); byte[] out = Lzf.decompress(array, at, compressed, size);
+        check(Lzf.isPlausible(compressed, size), "compressed string");
+        beforeString.accept(size);
+        byte[] out = Lzf.decompress(array, at, compressed, size);
         at += compressed;
         return out;
       default:
@@ -152,7 +157,8 @@ switch (readByte() & 0x3F) {
 
   private byte[] take(int size) {
     check(size <= end - at, "string");
-    beforeString.accept(size); byte[] taken = Arrays.copyOfRange(array, at, at + size);
+    beforeString.accept(size);
+    byte[] taken = Arrays.copyOfRange(array, at, at + size);
     at += size;
     return taken;
   }

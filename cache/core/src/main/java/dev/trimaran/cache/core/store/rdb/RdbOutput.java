@@ -15,18 +15,22 @@ public final class RdbOutput {
   public static final int LIBRARY = 0xF5;
 
   private static final int FOOTER_BYTES = 10;
-private static final long MAX_BYTES = Integer.MAX_VALUE - 16;
+  private static final long MAX_BYTES = Integer.MAX_VALUE - 16;
   private static final int SIX_BITS = 1 << 6;
   private static final int FOURTEEN_BITS = 1 << 14;
 
   private final LongConsumer beforeGrowth;
-private byte[] array = new byte[256];
+  private byte[] array = new byte[256];
   private int length;
 
-public RdbOutput() { this(unused -> {}); }
+  public RdbOutput() {
+    this(unused -> {});
+  }
 
-/** Creates an output that reports its total memory before each allocation. */
-public RdbOutput(LongConsumer beforeGrowth) { this.beforeGrowth = beforeGrowth; }
+  /** Creates an output that reports its total memory before each allocation. */
+  public RdbOutput(LongConsumer beforeGrowth) {
+    this.beforeGrowth = beforeGrowth;
+  }
 
   public RdbOutput type(int type) {
     length = 0;
@@ -113,7 +117,8 @@ public RdbOutput(LongConsumer beforeGrowth) { this.beforeGrowth = beforeGrowth; 
     writeByte(version);
     writeByte(version >> 8);
     writeLittleEndian(Crc64.of(array, 0, length));
-    beforeGrowth.accept((long) array.length + length); return Arrays.copyOf(array, length);
+    beforeGrowth.accept((long) array.length + length);
+    return Arrays.copyOf(array, length);
   }
 
   private void writeLittleEndian(long value) {
@@ -128,10 +133,15 @@ public RdbOutput(LongConsumer beforeGrowth) { this.beforeGrowth = beforeGrowth; 
   }
 
   /** Makes room for more bytes, and reports enough memory for a temporary copy of them. */
-public void reserve(int extraBytes) { if (array.length - length < extraBytes) {
- long needed = (long) length + extraBytes + FOOTER_BYTES;
- if (needed > MAX_BYTES) { throw new CommandException("ERR the value is too large to serialize; read it in parts"); }
- int capacity = (int) Math.clamp(array.length * 3L / 2, needed, MAX_BYTES);
- beforeGrowth.accept(capacity + needed);
- array = Arrays.copyOf(array, capacity); } }
+  public void reserve(int extraBytes) {
+    if (array.length - length < extraBytes) {
+      long needed = (long) length + extraBytes + FOOTER_BYTES;
+      if (needed > MAX_BYTES) {
+        throw new CommandException("ERR the value is too large to serialize; read it in parts");
+      }
+      int capacity = (int) Math.clamp(array.length * 3L / 2, needed, MAX_BYTES);
+      beforeGrowth.accept(capacity + needed);
+      array = Arrays.copyOf(array, capacity);
+    }
+  }
 }
