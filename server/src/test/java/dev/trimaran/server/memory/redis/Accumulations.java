@@ -57,7 +57,7 @@ record Accumulations(int port) {
             (redis, client) ->
                 isRejected(
                     redis.call(
-                        Connection.request("ACL SETUSER many", 20_000, i -> List.of("(+@all)")))),
+                        Connection.request("ACL SETUSER many", 20_000, i -> List.of("(+@write)")))),
             "ACL|SETUSER"),
         recipe("leases of long keys", Accumulations::lease, "GETLEASE").withClients(1),
         recipe("renames to long keys", Accumulations::rename, "RENAME", "RENAMENX").withClients(1),
@@ -153,8 +153,11 @@ record Accumulations(int port) {
 
   private static void loadFunctions(Connection redis, int client) throws IOException {
     String library =
-        "#!lua name=l%d\nfor i = 1, 5000 do redis.register_function{function_name = 'f%<d_' .. i,"
-            + " callback = function(keys) return redis.call('lrange', keys[1], 0, -1) end, flags = {'no-writes'}} end";
+        "#!lua name=l%d\nlocal text = 'x' for i = 1, 13 do text = text .. text end"
+            + " for i = 1, 100 do redis.register_function{function_name = 'f%<d_' .. i,"
+            + " description = text,"
+            + " callback = function(keys) return redis.call('lrange', keys[1], 0, -1) end,"
+            + " flags = {'no-writes'}} end";
     int count = addUntilRejected(i -> redis.call("FUNCTION LOAD REPLACE", library.formatted(i)));
     assertThat(redis.call("FUNCTION LIST WITHCODE")).isEqualTo("*" + count);
     assertThat(redis.call("FUNCTION DUMP")).startsWith("$");

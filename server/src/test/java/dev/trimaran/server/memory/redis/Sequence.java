@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.resp.RespStream;
 import dev.trimaran.server.memory.model.Recipe;
+import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.List;
 record Sequence(List<String> requests, boolean mustFit, String expected) {
 
   /** Commands run one at a time, so more clients would add only buffers. */
-  static final int CLIENTS = 3;
+  static final int CLIENTS = Soak.size(2, 8);
 
   private static final int LONG_BYTES = 8_000_000;
   private static final int BYTES_PER_REPETITION = 100;

@@ -72,8 +72,8 @@ final class Sequences {
       XREVRANGE fill:stream + - => *8000
       XREAD STREAMS fill:stream fill:stream fill:stream fill:stream fill:stream 0 0 0 0 0 -> *5
       XINFO|STREAM fill:stream FULL COUNT 0 => *18
-      COMMAND|INFO [set] -> *MANY
-      COMMAND|DOCS [get] -> *\\d+
+      COMMAND|INFO [#] -> *MANY
+      COMMAND|DOCS [#] -> *\\d+
       """;
 
   private static final String REMOVALS =

@@ -3,7 +3,6 @@ package dev.trimaran.cache.core.engine;
 import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
-import dev.trimaran.cache.core.commands.spec.JournalBatch;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
@@ -52,22 +51,28 @@ final class Admission {
   /** The size of the change records of the current request, which are buffered until it ends. */
   private long journaledBytes;
 
+  /** The size of the entries when the current request began. */
+  private long initialBytes;
+
   Admission(Databases databases, ValueLimits limits) {
     this.databases = databases;
     this.limits = limits;
   }
 
   void journaled(Arguments record) {
-    journaledBytes += record.span() + (long) JournalBatch.ARGUMENT_BYTES * record.count();
+    journaledBytes += recordBytes(record);
   }
 
   /** Throws the {@code OOM} error if the command must not start. */
   void check(CommandSpec spec, Call call, boolean isNested) {
     if (!isNested) {
       journaledBytes = 0;
+      initialBytes = databases.usedBytes();
     }
+    limits.requestGrowth(isNested ? databases.usedBytes() - initialBytes : 0);
     if (spec.is(Flag.DENYOOM)) {
       call.expectInsertion();
+      limits.checkReplicas(0);
       if (isNested && isOverdrawn()) {
         throw overdrawn();
       }
@@ -77,7 +82,12 @@ final class Admission {
     Arguments request = call.arguments();
     if (journaledBytes + request.span() + request.count() > SMALL_BYTES) {
       // The request of a script is in no client's buffer, so it has not been counted yet.
-      limits.checkRoom(estimate(spec, request) + (call.session().inScript() ? request.span() : 0));
+      long scriptBytes = call.session().inScript() ? request.span() : 0;
+      long bytes = estimate(spec, request);
+      limits.checkRoom(bytes + scriptBytes + journalBytes(spec, request));
+      if (spec.is(Flag.DENYOOM)) {
+        limits.checkReplicas(bytes);
+      }
     }
   }
 
@@ -95,7 +105,7 @@ final class Admission {
             + " bytes of entries. Delete keys, or increase the heap size (-Xmx).");
   }
 
-  private long estimate(CommandSpec spec, Arguments request) {
+  private static long estimate(CommandSpec spec, Arguments request) {
     long total = 0;
     long longest = 0;
     for (int i = 1; i < request.count(); i++) {
@@ -106,14 +116,17 @@ final class Admission {
     Cost cost = cost(spec, request);
     // Looking up a key in the tables of watches, leases and blocked clients copies the key.
     long lookup = spec.keys().isEmpty() ? 0 : longest;
-    long bytes =
-        Math.max(lookup, cost.copies * total) + (long) cost.argumentBytes * request.count();
-    if (spec.is(Flag.WRITE)) {
-      bytes +=
-          limits.journalCopies()
-              * (journaledBytes + total + (long) JournalBatch.ARGUMENT_BYTES * request.count());
-    }
-    return bytes;
+    return Math.max(lookup, cost.copies * total) + (long) cost.argumentBytes * request.count();
+  }
+
+  private long journalBytes(CommandSpec spec, Arguments request) {
+    return spec.is(Flag.WRITE)
+        ? limits.journalCopies() * (journaledBytes + recordBytes(request))
+        : 0;
+  }
+
+  private static long recordBytes(Arguments record) {
+    return (long) record.span() + record.count();
   }
 
   private static Cost cost(CommandSpec spec, Arguments request) {

@@ -148,6 +148,15 @@ final class CommandMemoryTest {
   }
 
   @Test
+  void theResultsOfATransactionTogetherMustFitOnTheReplicas() {
+    hasRoom = true;
+    node.limits.replicas(bytes -> bytes < 2_500_000);
+    assertThat(user.run("ZUNIONSTORE target 1 zset")).startsWith("-OOM").contains("replica");
+    List.of("MULTI", "COPY set a", "COPY set b").forEach(user::run);
+    assertThat(user.run("EXEC")).startsWith("*2 :1 -OOM");
+  }
+
+  @Test
   void aLargeRequestNeedsRoomForItsChangeRecords() {
     assertThat(user.run("SET target " + PADDING.repeat(60))).startsWith("-OOM");
     node.limits.account(bytes -> {}, () -> 0);

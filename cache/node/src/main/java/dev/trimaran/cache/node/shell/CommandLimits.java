@@ -25,6 +25,7 @@ final class CommandLimits {
   static void apply(ValueLimits limits, HeapShare heap, Role role, @Nullable Persistence disk) {
     CacheEngine engine = role.parts().engine();
     limits.clientLimit(heap.forClient(), heap::hasRoom);
+    limits.replicas(role::haveReplicasRoom);
     limits.account(heap::add, () -> journalCopies(role, disk));
     heap.entries(() -> engine.databases().usedBytes() + limits.tableBytes());
 

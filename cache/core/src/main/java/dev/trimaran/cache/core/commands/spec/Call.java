@@ -251,7 +251,9 @@ public final class Call {
     }
     if (mayInsert && access == Access.WRITE && type != ValueType.STRING) {
       mayInsert = false;
-      limits.checkRoom(handle == Keyspace.ABSENT ? 0 : keys.collection(handle).reallocationBytes());
+      long bytes = handle == Keyspace.ABSENT ? 0 : keys.collection(handle).reallocationBytes();
+      limits.checkRoom(bytes);
+      limits.checkReplicas(bytes);
     }
     return handle;
   }

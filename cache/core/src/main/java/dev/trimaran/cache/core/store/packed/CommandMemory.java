@@ -64,8 +64,11 @@ public final class CommandMemory {
     if (bytes <= ValueLimits.UNCHECKED_BYTES) {
       hold(0);
     } else if (Math.abs(bytes - heldBytes) > STEP_BYTES) {
-      if (bytes > heldBytes && isLimited() && !limits.hasRoom(bytes - heldBytes)) {
-        throw ValueLimits.noRoom(bytes);
+      if (bytes > heldBytes && isLimited()) {
+        if (!limits.hasRoom(bytes - heldBytes)) {
+          throw ValueLimits.noRoom(bytes);
+        }
+        limits.checkReplicas(bytes);
       }
       hold(bytes);
     }

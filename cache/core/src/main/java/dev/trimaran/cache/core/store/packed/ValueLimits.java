@@ -26,6 +26,8 @@ public final class ValueLimits {
   private LongConsumer hold = unused -> {};
   private IntSupplier journalCopies = () -> 0;
   private long tableBytes;
+  private LongPredicate haveReplicasRoom = unused -> true;
+  private long requestGrowthBytes;
   private long stringBytes = MAX_STRING_BYTES;
   private BooleanSupplier isReplaying = () -> false;
   private long queryBytes = 1L << 30;
@@ -86,6 +88,9 @@ public final class ValueLimits {
     if (isLarge && !isReplaying() && (newLength > clientLimitBytes || !hasRoom.test(newLength))) {
       throw CommandErrors.OUT_OF_MEMORY;
     }
+    if (isLarge) {
+      checkReplicas(newLength);
+    }
   }
 
   /** Returns whether there is enough memory for this many additional bytes. */
@@ -112,6 +117,28 @@ public final class ValueLimits {
   public void account(LongConsumer hold, IntSupplier journalCopies) {
     this.hold = hold;
     this.journalCopies = journalCopies;
+  }
+
+  /** Sets the test for whether the replicas could allocate as much as the running write. */
+  public void replicas(LongPredicate haveRoom) {
+    haveReplicasRoom = haveRoom;
+  }
+
+  /** Sets how much the earlier commands of the running transaction or script have stored. */
+  public void requestGrowth(long bytes) {
+    requestGrowthBytes = Math.max(0, bytes);
+  }
+
+  /** Throws the {@code OOM} error if a replica, which cannot reject a write, lacks this memory. */
+  public void checkReplicas(long bytes) {
+    long total = requestGrowthBytes + bytes;
+    if (total > UNCHECKED_BYTES && !isReplaying() && !haveReplicasRoom.test(total)) {
+      throw new CommandException(
+          "OOM the request needs at least "
+              + total
+              + " bytes, which exceeds the free memory of a replica. Write less at a time, delete keys,"
+              + " or give the replica's node a larger heap.");
+    }
   }
 
   void hold(long bytes) {
