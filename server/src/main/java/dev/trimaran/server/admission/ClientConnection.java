@@ -139,7 +139,7 @@ public final class ClientConnection extends ChannelDuplexHandler {
 
   /** Returns why {@link #tryOpenCall} has failed. */
   public String describeCallLimit() {
-    return "too many calls are open, and " + admission.heap.pool.describeLimit();
+    return "too many requests are open, and " + admission.heap.pool.describeLimit();
   }
 
   /** Counts a reply until {@link #replySent}. A service counts its large replies itself. */

@@ -4,7 +4,7 @@ import com.google.common.io.ByteStreams;
 import com.google.common.io.CountingInputStream;
 import com.google.protobuf.CodedInputStream;
 import dev.trimaran.base.memory.HeapSizes;
-import dev.trimaran.base.memory.MemoryPlan;
+import dev.trimaran.base.memory.Purpose;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
@@ -156,9 +156,7 @@ public final class IncomingMessage {
   }
 
   private @Nullable ParsedSize measure(RequestType type, int offset, boolean isCompressed) {
-    // Work never gets more than this, so a message that reaches it is rejected.
-    MemoryPlan plan = connection.admission.memory.plan();
-    long maxBytes = plan.workBytes() + plan.dataBytes();
+    long maxBytes = connection.admission.memory.limitBytes(Purpose.Kind.WORK);
     if (chunks.size() == 1 && chunks.getFirst().hasArray() && !isCompressed) {
       return ParsedSize.of(
           type.descriptor(),

@@ -17,6 +17,9 @@ final class ParsedSize {
   /** The heap that one byte can become, in a message of unknown fields. */
   static final int MAX_EXPANSION = 128;
 
+  /** The result of a measurement that was stopped. No account grants this much. */
+  private static final long TOO_MANY_BYTES = Long.MAX_VALUE / 4;
+
   private static final int OBJECT_BYTES = 24;
   private static final int FIELD_BYTES = 5;
   private static final int UNKNOWN_FIELD_BYTES = 256;
@@ -50,7 +53,7 @@ final class ParsedSize {
   }
 
   long bytes() {
-    return bytes;
+    return bytes > maxBytes ? TOO_MANY_BYTES : bytes;
   }
 
   /** Returns the length of the longest text or byte string, which the parser may copy twice. */

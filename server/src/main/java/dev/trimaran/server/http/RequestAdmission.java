@@ -211,6 +211,8 @@ final class RequestAdmission extends ChannelInboundHandlerAdapter {
     /** The codec gets input in such pieces, which limits the error of the count. */
     private static final int PIECE_BYTES = 2 << 10;
 
+    private static final int PIECE_LINES = 32;
+
     private final Channel channel;
     private final Reservation memory = connection.pool(Purpose.REQUESTS).newReservation();
     private final StallTimer stalls = new StallTimer(connection, this);
@@ -231,12 +233,9 @@ final class RequestAdmission extends ChannelInboundHandlerAdapter {
       ByteBuf input = (ByteBuf) message;
       try {
         while (input.isReadable() && !hasRejected && channel.isActive()) {
-          byte[] piece = new byte[Math.min(PIECE_BYTES, input.readableBytes())];
-          input.readBytes(piece);
-          pendingBytes += 4L * piece.length;
-          ctx.fireChannelRead(Unpooled.wrappedBuffer(piece));
-          if (pendingBytes > 0) {
-            count(piece);
+          ctx.fireChannelRead(nextPiece(input));
+          if (pendingBytes > REQUEST_BYTES) {
+            reserve();
           }
         }
       } finally {
@@ -244,16 +243,27 @@ final class RequestAdmission extends ChannelInboundHandlerAdapter {
       }
     }
 
-    private void count(byte[] piece) {
-      for (byte each : piece) {
-        pendingBytes += each == '\n' ? HEADER_BYTES : 0;
+    private ByteBuf nextPiece(ByteBuf input) {
+      int end = input.readerIndex();
+      int maxEnd = Math.min(end + PIECE_BYTES, input.writerIndex());
+      for (int lines = 0; lines < PIECE_LINES && end < maxEnd; lines++) {
+        int lineEnd = input.indexOf(end, maxEnd, (byte) '\n');
+        end = lineEnd < 0 ? maxEnd : lineEnd + 1;
+        pendingBytes += HEADER_BYTES;
       }
-      if (pendingBytes > REQUEST_BYTES
-          && (connection.hasNodeTooManyCalls()
-              || !memory.tryReserve(pendingBytes - memory.bytes()))) {
+      byte[] piece = new byte[end - input.readerIndex()];
+      input.readBytes(piece);
+      pendingBytes += 4L * piece.length;
+      return Unpooled.wrappedBuffer(piece);
+    }
+
+    private void reserve() {
+      if (connection.hasNodeTooManyCalls() || !memory.tryReserve(pendingBytes - memory.bytes())) {
+        hasRejected = true; // With TLS, the connection may take a while to close.
         connection.abort();
+      } else {
+        stalls.update();
       }
-      stalls.update();
     }
 
     @Override

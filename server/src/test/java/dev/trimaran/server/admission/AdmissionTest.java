@@ -10,6 +10,9 @@ import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvSecurity;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.LeaseGrpc;
 import dev.trimaran.raft.client.etcd.PutRequest;
@@ -285,6 +288,25 @@ class AdmissionTest {
   }
 
   @Test
+  void theJavaClientRetriesACallBeyondTheLimit() {
+    Reservation taken = exhaust(Purpose.REQUESTS);
+    taken.add(memory.plan().workBytes() / 16);
+    var put = javaClient(port).put("key", "");
+    Await.until("the call was rejected", () -> memory.pool(Purpose.REQUESTS).denials() > 0);
+    taken.close();
+    put.join();
+    assertThat(requests).hasValue(1);
+  }
+
+  private KvClient javaClient(int target) {
+    return keep(
+        KvClient.connectRequiringLeader(
+            KvClientConfig.of(List.of("127.0.0.1:" + target)).withTimeout(Await.TIMEOUT),
+            KvSecurity.none(),
+            Map.of()));
+  }
+
+  @Test
   void probesAndOtherPortsAreServedAtTheConnectionLimit() throws IOException {
     assertThatThrownBy(
             () -> {
@@ -351,6 +373,27 @@ class AdmissionTest {
       bytesBefore += frame.body().length;
     }
     assertThat(bytesBefore).isLessThan(15_000_000);
+  }
+
+  @Test
+  void aStopEndsWithUnfinishedRequestsAndUnreadReplies() throws IOException {
+    RawHttp2 grpc = keep(new RawHttp2(port));
+    grpc.open(PUT);
+    grpc.finish(grpc.open(RANGE), EMPTY, 0);
+    grpc.finish(grpc.open(RANGE_STREAM), EMPTY, 0);
+    Await.until("the calls have started", () -> requests.get() == 2);
+    ports.drain();
+    var polls = new AtomicInteger();
+    ports.awaitCalls(
+        List.of(),
+        new CompletableFuture<Void>() {
+          @Override
+          public boolean isDone() {
+            polls.incrementAndGet();
+            return false;
+          }
+        });
+    assertThat(polls).as("polls, of 1,000 until the timeout").hasValueLessThan(600);
   }
 
   @Test

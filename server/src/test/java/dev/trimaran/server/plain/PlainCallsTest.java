@@ -32,6 +32,8 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +47,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -226,6 +229,22 @@ class PlainCallsTest {
         "all responses have arrived", () -> received.get() == sent.get() && stream.isReady());
     running.close();
     Await.until("the stream is canceled", stream::isCancelled);
+  }
+
+  @Test
+  void fallsBackToGrpcIfTheGreetingIsAcceptedButNoPingReturns() throws IOException {
+    try (var proxy = new ServerSocket(address.port(), 1, InetAddress.getByName(address.host()))) {
+      var unused = connect(Route.FRAMES).put("a", "");
+      try (Socket first = proxy.accept()) {
+        first.getInputStream().skipNBytes(Frames.GREETING.length());
+        first.getOutputStream().write(Frames.ACCEPTED.getBytes(UTF_8));
+        assertThat(first.getInputStream().readNBytes(Frames.HEADER_BYTES))
+            .isEqualTo(Frames.empty(Frames.PING, 0));
+      }
+      try (Socket second = proxy.accept()) {
+        assertThat(second.getInputStream().readNBytes(3)).asString(UTF_8).isEqualTo("PRI");
+      }
+    }
   }
 
   @ParameterizedTest

@@ -8,7 +8,7 @@ public enum EtcdError {
   AUTH_DISABLED("authentication is not enabled"),
   NO_USER("user name is empty"),
   NO_SPACE("database space exceeded"),
-  TOO_MANY_REQUESTS("too many requests"),
+  TOO_MANY_REQUESTS("too many requests", "the node's memory for"),
   TOO_MANY_OPERATIONS("too many operations"),
   /** A message exceeded a size limit of etcd, Trimaran, grpc-go or grpc-java. */
   TOO_LARGE("request is too large", "larger than max", "exceeds maximum size"),

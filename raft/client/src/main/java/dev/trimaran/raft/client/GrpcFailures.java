@@ -43,10 +43,15 @@ final class GrpcFailures {
   /** The write that crosses the quota is applied, and gets the same error as those that are not. */
   private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
 
+  /** Unlike the other rejections for memory, this one has not waited in the server. */
+  private static final String TOO_MANY_CALLS_PREFIX =
+      "trimaran: the request was not executed: too many requests";
+
   private GrpcFailures() {}
 
   static boolean isOverload(KvException failure) {
-    return failure.text().equals("etcdserver: too many requests");
+    return failure.text().equals("etcdserver: too many requests")
+        || failure.text().startsWith(TOO_MANY_CALLS_PREFIX);
   }
 
   /**

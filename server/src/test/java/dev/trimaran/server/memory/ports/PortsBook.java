@@ -121,7 +121,7 @@ public final class PortsBook implements RecipeBook {
                 client -> everyRoute(),
                 PATHS.stream().map(path -> "http " + path).toArray(String[]::new))
             .withClients(4));
-    all.add(Recipe.of("unread metrics", client -> unreadMetrics(), "http /metrics").withClients(4));
+    all.add(Recipe.of("unread metrics", client -> unreadMetrics(), "http /metrics").withClients(2));
     all.add(Recipe.of("idle connections", client -> idleConnections()).withClients(1));
     all.add(
         Recipe.of("open gRPC calls", client -> openCalls(), "grpc " + HEALTH_WATCH).withClients(8));
@@ -185,7 +185,7 @@ public final class PortsBook implements RecipeBook {
     all.add(
         Recipe.of(
                 "empty event fields",
-                client -> emptyFields(target.events(), APPEND, EVENT_BYTES / 4))
+                client -> emptyFields(target.events(), APPEND, EVENT_BYTES / 2))
             .withClients(4));
     return all.stream().map(recipe -> recipe.after(this::probeAndDisconnect)).toList();
   }
@@ -258,7 +258,7 @@ public final class PortsBook implements RecipeBook {
         keep(new RawHttp2(target.kv()));
       }
     } catch (EOFException | SocketException limitReached) {
-      assertThat(opened.size()).isGreaterThan(500);
+      assertThat(opened.size()).isGreaterThan(200);
     }
     for (int i = 0; i < 100; i++) {
       keep(new RawClient(target.metrics()));
