@@ -29,9 +29,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 
 /** The event store's tables, index and encryption keys. Another book lists the operations. */
 public final class EventDataBook implements RecipeBook {
+
+  static final int BATCH = 2500;
 
   private static final int STREAMS = 85_000;
 
@@ -226,13 +229,19 @@ public final class EventDataBook implements RecipeBook {
 
   @Override
   public void fill() {
-    for (int first = 0; first < EVENTS; first += 5000) {
-      var request = AppendEventsRequest.newBuilder();
-      for (int number = first; number < first + 5000; number++) {
-        request.addWrites(write("fill-" + number % STREAMS).addEvents(event()));
-      }
-      assertThat(log().appendEvents(request.build()).hasWritten()).isTrue();
+    for (int first = 0; first < EVENTS; first += BATCH) {
+      append(first, number -> "fill-" + number % STREAMS, number -> List.of());
     }
+  }
+
+  /** Appends one event for each number in a batch. */
+  void append(int first, IntFunction<String> stream, IntFunction<List<String>> tags) {
+    var request = AppendEventsRequest.newBuilder();
+    for (int number = first; number < first + BATCH; number++) {
+      request.addWrites(
+          write(stream.apply(number)).addEvents(event().addAllTags(tags.apply(number))));
+    }
+    assertThat(log().appendEvents(request.build()).hasWritten()).isTrue();
   }
 
   @Override

@@ -292,8 +292,10 @@ public final class Deduplication {
     long first = oldest() + (long) part * PAGE_ROWS;
     var out = new Encoder(PAGE_ROWS * 36);
     for (long number = first; number < Math.min(count, first + PAGE_ROWS); number++) {
-      out.i64(get(number, ID_HIGH)).i64(get(number, ID_LOW)).i64(get(number, STREAM));
-      out.varint(get(number, REVISION)).varint(position(number));
+      long[] page = pages[page(number)];
+      int row = row(number);
+      out.i64(page[row + ID_HIGH]).i64(page[row + ID_LOW]).i64(page[row + STREAM]);
+      out.varint(page[row + REVISION]).varint(complete((int) page[row + LINK], lastPosition));
     }
     return out.toBuffer();
   }

@@ -262,6 +262,11 @@ public final class EventCursor<X extends Exception> {
   }
 
   private long i64() throws X, DecodeException {
+    int at = load();
+    if (window.limit() - at >= Long.BYTES) {
+      offset += Long.BYTES;
+      return window.getLong(at);
+    }
     long value = 0;
     for (int i = 0; i < Long.BYTES; i++) {
       value = value << 8 | u8();

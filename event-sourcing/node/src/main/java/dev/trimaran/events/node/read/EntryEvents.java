@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ final class EntryEvents implements AutoCloseable {
   private static final int MIN_READ_BYTES = 16 << 10;
   private static final int MAX_READ_BYTES = 128 << 10;
   private static final int ENTRY_OVERHEAD_BYTES = 64;
+  private static final int MIN_SHARED_SCAN_BYTES = 2 << 20;
 
   /** Interrupting any reader closes the file channel that all readers share. */
   private static final int MAX_ATTEMPTS = 5;
@@ -40,12 +42,14 @@ final class EntryEvents implements AutoCloseable {
   /**
    * What all reads of a reader share.
    *
+   * @param scanLock lets the concurrent readers of a very large entry share one pass over it
    * @param maxArrayBytes the length after which an event's data and metadata are cut off
    */
   record Sources(
       EventIndex index,
       LogReader log,
       LruCache<CommandMap.Key, CommandMap> maps,
+      ReentrantLock scanLock,
       int maxArrayBytes) {}
 
   private final Sources sources;
@@ -168,13 +172,34 @@ final class EntryEvents implements AutoCloseable {
     large = command;
     var key = new CommandMap.Key(entry, command.version());
     CommandMap known = sources.maps.get(key);
-    int[] checksums = known == null ? command.verify() : known.checksums();
-    EventCursor.Source<IOException> source = offset -> command.from(offset, checksums);
-    map =
-        known != null
-            ? known
-            : cache(key, CommandMap.of(new EventCursor<>(source, command.size()), checksums));
-    return new EventCursor<>(source, command.size());
+    CommandMap found = known == null ? scanInTurn(key, command) : known;
+    map = found;
+    return cursor(command, found.checksums());
+  }
+
+  private static EventCursor<IOException> cursor(LargeCommand command, int[] checksums)
+      throws IOException, DecodeException {
+    return new EventCursor<IOException>(offset -> command.from(offset, checksums), command.size());
+  }
+
+  private CommandMap scanInTurn(CommandMap.Key key, LargeCommand command)
+      throws IOException, DecodeException {
+    if (command.size() < MIN_SHARED_SCAN_BYTES) {
+      return scan(key, command);
+    }
+    sources.scanLock.lock();
+    try {
+      CommandMap known = sources.maps.get(key);
+      return known == null ? scan(key, command) : known;
+    } finally {
+      sources.scanLock.unlock();
+    }
+  }
+
+  private CommandMap scan(CommandMap.Key key, LargeCommand command)
+      throws IOException, DecodeException {
+    int[] checksums = command.verify();
+    return cache(key, CommandMap.of(cursor(command, checksums), checksums));
   }
 
   private CommandMap cache(CommandMap.Key key, CommandMap created) {

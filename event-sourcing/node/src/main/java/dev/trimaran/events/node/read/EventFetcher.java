@@ -10,6 +10,7 @@ import dev.trimaran.raft.node.LogReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** Reads the events at given positions. */
 final class EventFetcher {
@@ -31,7 +32,9 @@ final class EventFetcher {
   private final EntryEvents.Sources sources;
 
   EventFetcher(EventIndex index, LogReader log) {
-    this(new EntryEvents.Sources(index, log, index.caches().newReaderCache(), Integer.MAX_VALUE));
+    this(
+        new EntryEvents.Sources(
+            index, log, index.caches().newReaderCache(), new ReentrantLock(), Integer.MAX_VALUE));
   }
 
   private EventFetcher(EntryEvents.Sources sources) {
@@ -41,7 +44,8 @@ final class EventFetcher {
   /** Returns a fetcher that reads only the first bytes of each event's data and metadata. */
   EventFetcher withoutPayloads() {
     return new EventFetcher(
-        new EntryEvents.Sources(sources.index(), sources.log(), sources.maps(), PREFIX_BYTES));
+        new EntryEvents.Sources(
+            sources.index(), sources.log(), sources.maps(), sources.scanLock(), PREFIX_BYTES));
   }
 
   /**

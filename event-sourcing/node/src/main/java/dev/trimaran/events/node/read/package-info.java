@@ -7,8 +7,8 @@
  *   <li>{@code AllReads}, {@code StreamReads}, {@code LinkReads} or {@code QueryReads} determines
  *       the positions of the requested events.
  *   <li>{@code EventFetcher} maps those positions to log entries.
- *   <li>{@code EntryCursor} fetches each entry, from memory if it is recent and otherwise from
- *       disk.
+ *   <li>{@code EntryEvents} decodes the events that fit into the page, from memory if their entry
+ *       is recent and otherwise from disk.
  * </ol>
  *
  * <p>See {@code docs/internals/events.md}.

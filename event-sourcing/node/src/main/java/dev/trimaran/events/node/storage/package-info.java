@@ -7,8 +7,8 @@
  * }</pre>
  *
  * <p>Readers obtain an {@code IndexView}, which covers both the segments in memory and those in
- * files. The files are read through {@code IndexFiles}, which keeps recently used blocks in a
- * {@code BlockCache}.
+ * files. The files are read through {@code IndexFiles}, which keeps recently used blocks in {@code
+ * IndexCaches}.
  *
  * <p>The index can always be rebuilt from the log, so corrupt files are never patched. If a corrupt
  * file is found at startup, the whole index is cleared, and the state machine rebuilds it by
