@@ -26,6 +26,9 @@ final class Backlog {
   /** The number of ticks without progress after which a client may be disconnected: 10 seconds. */
   static final int MAX_STALLED_TICKS = 40;
 
+  /** Sending frees memory, so a few clients get pieces of an efficient size even on a full node. */
+  private static final int MIN_ROOM_BYTES = 1 << 20;
+
   private static final int MIN_PIECE_BYTES = 2 << 10;
 
   private final MemoryPool heap;
@@ -55,7 +58,8 @@ final class Backlog {
 
   /** Returns the length for the next piece. Printing a piece briefly takes four times as much. */
   int pieceBytes(int maxBytes) {
-    long room = Math.min(heap.availableBytes(), direct.availableBytes()) - unsentBytes.get();
+    long free = Math.min(heap.availableBytes(), direct.availableBytes());
+    long room = Math.max(free, MIN_ROOM_BYTES) - unsentBytes.get();
     return Math.clamp(room / 16, MIN_PIECE_BYTES, maxBytes);
   }
 

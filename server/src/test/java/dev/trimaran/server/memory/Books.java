@@ -8,6 +8,8 @@ import dev.trimaran.server.memory.model.RecipeBook;
 import dev.trimaran.server.memory.model.Target;
 import dev.trimaran.server.memory.ports.PortsBook;
 import dev.trimaran.server.memory.redis.RedisBook;
+import dev.trimaran.server.memory.web.DashboardBook;
+import dev.trimaran.server.memory.web.GatewayBook;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -26,7 +28,8 @@ final class Books {
 
     books.put("ports", new PortsBook(target));
 
-    // gateway, dashboard
+    books.put("gateway", new GatewayBook(target));
+    books.put("dashboard", new DashboardBook(target));
 
     books.put("events", new EventsBook(target));
 
