@@ -44,7 +44,8 @@ import picocli.CommandLine.Spec;
       Main.KillStorm.class,
       Main.PauseLeader.class,
       EventsCommand.class,
-      CacheCommand.class
+      CacheCommand.class,
+      OverloadCommand.class
     })
 public final class Main {
 

@@ -6,6 +6,7 @@
  *   Main ──┬── scenario   key-value store ──┐
  *          ├── cache      cache ────────────┤
  *          ├── events     event store ──────┼── run ── cluster
+ *          ├── overload   all three, full ──┤
  *          └── mixed      all three ────────┘
  * </pre>
  *

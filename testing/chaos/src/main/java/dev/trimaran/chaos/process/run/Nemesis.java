@@ -9,7 +9,6 @@ import dev.trimaran.chaos.process.cluster.UnavailableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -267,8 +266,10 @@ public final class Nemesis {
   private Map<String, Duration> longest(Function<OutageMeter, Duration> measurement) {
     Map<String, Duration> longest = new LinkedHashMap<>();
     for (Workload workload : workloads) {
-      longest.put(
-          workload.name(), Collections.max(workload.meters().stream().map(measurement).toList()));
+      workload.meters().stream()
+          .map(measurement)
+          .max(Comparator.naturalOrder())
+          .ifPresent(max -> longest.put(workload.name(), max));
     }
     return longest;
   }
