@@ -20,6 +20,7 @@ import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.AppendResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import dev.trimaran.server.memory.model.Recipe;
+import dev.trimaran.testsupport.Soak;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** Every kind of append, with the largest events and with the most events. */
 final class AppendRecipes {
@@ -41,7 +43,7 @@ final class AppendRecipes {
 
   private final Wire wire;
 
-  private interface Append {
+  interface Append {
     void send(int events, ByteString data) throws Exception;
   }
 
@@ -49,24 +51,33 @@ final class AppendRecipes {
     this.wire = wire;
   }
 
-  List<Recipe> recipes() {
+  /** Returns every method that appends, in a fixed order. */
+  List<Map.Entry<MethodDescriptor<?, ?>, Append>> methods() {
     return List.of(
-        recipe(
+        Map.entry(
             StreamsGrpc.getAppendMethod(),
             (events, data) ->
                 assertThat(unfinished(events, data).finish().next().hasSuccess()).isTrue()),
-        recipe(StreamsGrpc.getBatchAppendMethod(), this::batch),
-        recipe(StreamsServiceGrpc.getAppendSessionMethod(), this::session),
-        recipe(StreamsServiceGrpc.getAppendRecordsMethod(), this::records),
-        recipe(
+        Map.entry(StreamsGrpc.getBatchAppendMethod(), this::batch),
+        Map.entry(StreamsServiceGrpc.getAppendSessionMethod(), this::session),
+        Map.entry(StreamsServiceGrpc.getAppendRecordsMethod(), this::records),
+        Map.entry(
             EventLogGrpc.getAppendEventsMethod(),
             (events, data) -> append(wire, STREAM, "t", Collections.nCopies(events, data))),
-        recipe(EventLogGrpc.getImportEventsMethod(), this::importEvents),
+        Map.entry(EventLogGrpc.getImportEventsMethod(), this::importEvents));
+  }
+
+  List<Recipe> recipes() {
+    Recipe unfinished =
         Recipe.of(
                 "unfinished batch appends with long names",
                 client -> unfinishedBatches(),
                 Wire.name(StreamsGrpc.getBatchAppendMethod()))
-            .withClients(4));
+            .withClients(4);
+    return Stream.concat(
+            methods().stream().map(method -> recipe(method.getKey(), method.getValue())),
+            Stream.of(unfinished))
+        .toList();
   }
 
   private static Recipe recipe(MethodDescriptor<?, ?> method, Append append) {
@@ -75,7 +86,9 @@ final class AppendRecipes {
             client -> {
               switch (client) {
                 case 0 -> append.send(1, bytes(2_000_000));
-                case 1 -> Wire.unlessLimited(() -> append.send(100_000, ByteString.EMPTY));
+                case 1 ->
+                    Wire.unlessLimited(
+                        () -> append.send(Soak.size(10_000, 100_000), ByteString.EMPTY));
                 case 2, 3 -> Wire.unlessLimited(() -> append.send(2, bytes(16_000_000)));
                 default -> Wire.unlessLimited(() -> append.send(1, bytes(3_000_000)));
               }

@@ -74,23 +74,26 @@ public final class EventsBook implements RecipeBook {
     Map<String, String> reasons = new TreeMap<>();
     Map.<String, Collection<MethodDescriptor<?, ?>>>of(
             "returns an error, or the state of the five system projections",
-                ProjectionsGrpc.getServiceDescriptor().getMethods(),
+            ProjectionsGrpc.getServiceDescriptor().getMethods(),
             "has a request and a response of fixed size",
-                List.of(
-                    ServerFeaturesGrpc.getGetSupportedMethodsMethod(),
-                    EventLogGrpc.getAwaitEventsMethod(),
-                    OperationsGrpc.getShutdownMethod(),
-                    OperationsGrpc.getMergeIndexesMethod(),
-                    OperationsGrpc.getResignNodeMethod(),
-                    OperationsGrpc.getSetNodePriorityMethod(),
-                    OperationsGrpc.getStopScavengeMethod()),
+            List.of(
+                ServerFeaturesGrpc.getGetSupportedMethodsMethod(),
+                EventLogGrpc.getAwaitEventsMethod(),
+                OperationsGrpc.getShutdownMethod(),
+                OperationsGrpc.getMergeIndexesMethod(),
+                OperationsGrpc.getResignNodeMethod(),
+                OperationsGrpc.getSetNodePriorityMethod(),
+                OperationsGrpc.getStopScavengeMethod()),
             "writes one small event, and only one scavenge runs at a time",
-                List.of(OperationsGrpc.getStartScavengeMethod()),
-            "lists the members", List.of(GossipGrpc.getReadMethod()),
+            List.of(OperationsGrpc.getStartScavengeMethod()),
+            "rewrites one account as Disable does, with a hash of fixed size",
+            List.of(UsersGrpc.getChangePasswordMethod(), UsersGrpc.getResetPasswordMethod()),
+            "lists the members",
+            List.of(GossipGrpc.getReadMethod()),
             "sends a few numbers, and only when the client has read the previous numbers",
-                List.of(MonitoringGrpc.getStatsMethod()),
+            List.of(MonitoringGrpc.getStatsMethod()),
             "keeps 1,000 reports with names of 100 characters",
-                List.of(EventLogGrpc.getReportProjectionMethod()))
+            List.of(EventLogGrpc.getReportProjectionMethod()))
         .forEach(
             (reason, methods) -> methods.forEach(method -> reasons.put(Wire.name(method), reason)));
     return reasons;
@@ -133,33 +136,29 @@ public final class EventsBook implements RecipeBook {
         .withClients(4);
   }
 
-  /** Every method reads or rewrites the whole account, which has the maximum number of groups. */
+  /** Each method reads or rewrites a whole account. There is only one, because hashing is slow. */
   private Recipe users() {
+    String user = "options { login_name: 'largest' ";
     String groups = ("groups: '" + "g".repeat(256) + "' ").repeat(1_000);
-    return Recipe.of(
-            "largest user accounts",
-            client -> {
-              String user = "options { login_name: 'user" + client + "' ";
-              wire.call(UsersGrpc.getCreateMethod(), user + groups + "password: 'first' }");
-              wire.call(UsersGrpc.getUpdateMethod(), user + groups + "}");
-              wire.call(UsersGrpc.getDisableMethod(), user + "}");
-              wire.call(UsersGrpc.getEnableMethod(), user + "}");
-              if (client == 0) { // Hashing a password is slow.
-                wire.call(UsersGrpc.getResetPasswordMethod(), user + "new_password: 'second' }");
-                wire.call(
-                    UsersGrpc.getChangePasswordMethod(),
-                    user + "current_password: 'second' new_password: 'third' }");
-              }
-              assertThat(
-                      wire.start(UsersGrpc.getDetailsMethod(), "")
-                          .sum(details -> details.getUserDetails().getGroupsCount()))
-                  .isGreaterThan(1_000);
-              wire.call(UsersGrpc.getDeleteMethod(), user + "}");
-            },
-            UsersGrpc.getServiceDescriptor().getMethods().stream()
-                .map(Wire::name)
-                .toArray(String[]::new))
-        .withClients(3);
+    Recipe.Request request =
+        client -> {
+          if (client <= 1) {
+            wire.call(UsersGrpc.getUpdateMethod(), user + groups + "}");
+            wire.call(UsersGrpc.getDisableMethod(), user + "}");
+            wire.call(UsersGrpc.getEnableMethod(), user + "}");
+          }
+          var details = wire.start(UsersGrpc.getDetailsMethod(), "");
+          assertThat(details.sum(each -> each.getUserDetails().getGroupsCount()))
+              .isGreaterThan(1_000);
+        };
+    Stream<String> methods =
+        UsersGrpc.getServiceDescriptor().getMethods().stream()
+            .map(Wire::name)
+            .filter(name -> !name.endsWith("Password"));
+    return Recipe.of("largest user account", request, methods.toArray(String[]::new))
+        .before(
+            () -> wire.call(UsersGrpc.getCreateMethod(), user + groups + "password: 'secret' }"))
+        .after(() -> wire.call(UsersGrpc.getDeleteMethod(), user + "}"));
   }
 
   @Override

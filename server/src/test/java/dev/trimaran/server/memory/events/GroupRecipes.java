@@ -91,7 +91,7 @@ final class GroupRecipes {
     return Wire.stream(group % 2 == 0 ? "large" : "links");
   }
 
-  private static String definition(int group) {
+  static String definition(int group) {
     return options(group, "stream { " + source(group) + " start {} } " + SETTINGS);
   }
 
@@ -99,7 +99,7 @@ final class GroupRecipes {
     return "options { %s group_name: 'g%s' %s }".formatted(source(group), group, more);
   }
 
-  private static Exchange<ReadReq, ReadResp> connect(Wire wire, int group) throws Exception {
+  static Exchange<ReadReq, ReadResp> connect(Wire wire, int group) throws Exception {
     String options = options(group, "buffer_size: 1000 uuid_option { structured {} }");
     return wire.open(getReadMethod()).send(Wire.request(getReadMethod(), options));
   }

@@ -11,6 +11,7 @@ import dev.trimaran.events.client.streams.StreamsGrpc;
 import dev.trimaran.server.cluster.Concurrently;
 import dev.trimaran.server.memory.model.Recipe;
 import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.Soak;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class ReadRecipes {
         filters("prefixes", "prefix: 'p' ".repeat(50_000)));
   }
 
-  private static String read(String stream, String count) {
+  static String read(String stream, String count) {
     return ("options { stream { %s start {} } %s resolve_links: true no_filter {}"
             + " uuid_option { structured {} } }")
         .formatted(Wire.stream(stream), count);
@@ -76,7 +77,7 @@ final class ReadRecipes {
   }
 
   private void fanOut() throws Exception {
-    int bytes = 300_000;
+    int bytes = Soak.size(120_000, 1_000_000);
     List<Exchange<ReadReq, ReadResp>> calls = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       calls.add(wire.start(READ, read("announced", "subscription {}")));

@@ -152,7 +152,8 @@ public final class Access {
       PersistentGroups groups,
       @Nullable Scavenging scavenging) {
     return List.of(
-        new UsersService(users, memory), new OperationsService(raft, cluster, groups, scavenging));
+        new UsersService(users, memory),
+        new OperationsService(raft, cluster, groups, scavenging, memory));
   }
 
   /** Makes every caller an administrator. */

@@ -28,6 +28,9 @@ final class Authenticator {
   /** The maximum number of verified credentials in the cache. */
   private static final int CACHE_SIZE = 1_024;
 
+  /** A call waits for its hash even after it has been canceled, so the line needs a limit. */
+  private static final int MAX_WAITING_HASHES = 1_024;
+
   private static final String BASIC = "basic ";
 
   private final Users users;
@@ -135,6 +138,14 @@ final class Authenticator {
   }
 
   private boolean hash(String password, PasswordHash expected) {
+    if (hashing.getQueueLength() >= MAX_WAITING_HASHES) {
+      throw Status.UNAVAILABLE
+          .withDescription(
+              "Server Is Too Busy: "
+                  + MAX_WAITING_HASHES
+                  + " passwords are waiting to be checked; try again in a moment")
+          .asRuntimeException();
+    }
     hashing.acquireUninterruptibly();
     try {
       return expected.matches(password);

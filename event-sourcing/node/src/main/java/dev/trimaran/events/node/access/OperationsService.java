@@ -9,6 +9,7 @@ import dev.trimaran.events.client.operations.StopScavengeReq;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.node.api.Failures;
 import dev.trimaran.events.node.api.Replies;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
 import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.PersistentGroups;
@@ -26,6 +27,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
   private final RaftNode raft;
   private final MemberDiscovery cluster;
   private final PersistentGroups groups;
+  private final CallMemory memory;
   private final @Nullable Scavenging scavenging;
 
   /**
@@ -38,7 +40,9 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
       RaftNode raft,
       MemberDiscovery cluster,
       PersistentGroups groups,
-      @Nullable Scavenging scavenging) {
+      @Nullable Scavenging scavenging,
+      CallMemory memory) {
+    this.memory = memory;
     this.raft = raft;
     this.cluster = cluster;
     this.groups = groups;
@@ -52,43 +56,49 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
       unimplemented(observer, "this node does not support scavenging");
       return;
     }
-    Replies.inBackground(() -> {
-      try {
-        Scavenging.Run run = control.start();
-        observer.onNext(
-            ScavengeResp.newBuilder()
-                .setScavengeId(run.id())
-                .setScavengeResult(
-                    run.started()
-                        ? ScavengeResp.ScavengeResult.Started
-                        : ScavengeResp.ScavengeResult.InProgress)
-                .build());
-        observer.onCompleted();
-      } catch (RuntimeException e) {
-        observer.onError(Failures.of(e));
-      }
-    });
+    Replies.inBackground(
+        () -> memory.deletion(2L * request.getSerializedSize()),
+        observer::onError,
+        () -> {
+          try {
+            Scavenging.Run run = control.start();
+            observer.onNext(
+                ScavengeResp.newBuilder()
+                    .setScavengeId(run.id())
+                    .setScavengeResult(
+                        run.started()
+                            ? ScavengeResp.ScavengeResult.Started
+                            : ScavengeResp.ScavengeResult.InProgress)
+                    .build());
+            observer.onCompleted();
+          } catch (RuntimeException e) {
+            observer.onError(Failures.of(e));
+          }
+        });
   }
 
   @Override
   public void stopScavenge(StopScavengeReq request, StreamObserver<ScavengeResp> observer) {
     String id = request.getOptions().getScavengeId();
-    Replies.inBackground(() -> {
-      try {
-        if (scavenging == null || !scavenging.stop(id)) {
-          observer.onError(Failures.scavengeNotFound(id));
-          return;
-        }
-        observer.onNext(
-            ScavengeResp.newBuilder()
-                .setScavengeId(id)
-                .setScavengeResult(ScavengeResp.ScavengeResult.Stopped)
-                .build());
-        observer.onCompleted();
-      } catch (RuntimeException e) {
-        observer.onError(Failures.of(e));
-      }
-    });
+    Replies.inBackground(
+        () -> memory.deletion(2L * request.getSerializedSize()),
+        observer::onError,
+        () -> {
+          try {
+            if (scavenging == null || !scavenging.stop(id)) {
+              observer.onError(Failures.scavengeNotFound(id));
+              return;
+            }
+            observer.onNext(
+                ScavengeResp.newBuilder()
+                    .setScavengeId(id)
+                    .setScavengeResult(ScavengeResp.ScavengeResult.Stopped)
+                    .build());
+            observer.onCompleted();
+          } catch (RuntimeException e) {
+            observer.onError(Failures.of(e));
+          }
+        });
   }
 
   /** Responds first and then shuts down, because the node cannot respond after the shutdown. */
@@ -148,16 +158,19 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
 
   @Override
   public void restartPersistentSubscriptions(Empty request, StreamObserver<Empty> observer) {
-    Replies.inBackground(() -> {
-      try {
-        groups.restart();
-        respondEmpty(observer);
-      } catch (GroupException e) {
-        observer.onError(Failures.of(e, cluster.leader()));
-      } catch (RuntimeException e) {
-        observer.onError(Failures.of(e));
-      }
-    });
+    Replies.inBackground(
+        () -> memory.deletion(2L * request.getSerializedSize()),
+        observer::onError,
+        () -> {
+          try {
+            groups.restart();
+            respondEmpty(observer);
+          } catch (GroupException e) {
+            observer.onError(Failures.of(e, cluster.leader()));
+          } catch (RuntimeException e) {
+            observer.onError(Failures.of(e));
+          }
+        });
   }
 
   private static void respondEmpty(StreamObserver<Empty> observer) {

@@ -61,7 +61,8 @@ final class UsersService extends UsersGrpc.UsersImplBase {
     void run() throws IOException;
   }
 
-  private <R> void respond(Message request, StreamObserver<R> observer, R response, Work work) {
+  private <R> void respond(
+      Message request, String login, StreamObserver<R> observer, R response, Work work) {
     Identity identity = Identity.current();
     Replies.inBackground(
         () -> claim(request),
@@ -71,7 +72,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
             if (!identity.isAdmin()) {
               throw Failures.accessDenied(identity.name() + " may not change users");
             }
-            work.run();
+            rewrite(login, work);
             observer.onNext(response);
             observer.onCompleted();
           } catch (IOException | RuntimeException e) {
@@ -85,6 +86,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
     CreateReq.Options options = request.getOptions();
     respond(
         request,
+        request.getOptions().getLoginName(),
         observer,
         CreateResp.getDefaultInstance(),
         () -> {
@@ -105,6 +107,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
     UpdateReq.Options options = request.getOptions();
     respond(
         request,
+        request.getOptions().getLoginName(),
         observer,
         UpdateResp.getDefaultInstance(),
         () -> {
@@ -125,6 +128,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   public void delete(DeleteReq request, StreamObserver<DeleteResp> observer) {
     respond(
         request,
+        request.getOptions().getLoginName(),
         observer,
         DeleteResp.getDefaultInstance(),
         () -> users.delete(login(request.getOptions().getLoginName())));
@@ -134,6 +138,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   public void disable(DisableReq request, StreamObserver<DisableResp> observer) {
     respond(
         request,
+        request.getOptions().getLoginName(),
         observer,
         DisableResp.getDefaultInstance(),
         () ->
@@ -147,6 +152,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   public void enable(EnableReq request, StreamObserver<EnableResp> observer) {
     respond(
         request,
+        request.getOptions().getLoginName(),
         observer,
         EnableResp.getDefaultInstance(),
         () ->
@@ -161,6 +167,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
     ResetPasswordReq.Options options = request.getOptions();
     respond(
         request,
+        request.getOptions().getLoginName(),
         observer,
         ResetPasswordResp.getDefaultInstance(),
         () -> {
@@ -186,15 +193,18 @@ final class UsersService extends UsersGrpc.UsersImplBase {
                   identity.name() + " may not change another user's password");
             }
             PasswordHash hash = hash(options.getLoginName(), options.getNewPassword());
-            users.change(
+            rewrite(
                 login,
-                PASSWORD_CHANGED,
-                user -> {
-                  if (!user.password().matches(options.getCurrentPassword())) {
-                    throw Failures.accessDenied("the current password is wrong");
-                  }
-                  return user.withPassword(hash);
-                });
+                () ->
+                    users.change(
+                        login,
+                        PASSWORD_CHANGED,
+                        user -> {
+                          if (!user.password().matches(options.getCurrentPassword())) {
+                            throw Failures.accessDenied("the current password is wrong");
+                          }
+                          return user.withPassword(hash);
+                        }));
             observer.onNext(ChangePasswordResp.getDefaultInstance());
             observer.onCompleted();
           } catch (IOException | RuntimeException e) {
@@ -253,6 +263,14 @@ final class UsersService extends UsersGrpc.UsersImplBase {
         out.send(response, response.getSerializedSize());
       }
       return user != null;
+    }
+  }
+
+  /** Reserves memory for the stored account, which can be much larger than the request. */
+  private void rewrite(String login, Work work) throws IOException {
+    User stored = users.find(login(login)).user();
+    try (Claim ignored = memory.deletion(stored == null ? 0 : COPIES / 2 * stored.heapBytes())) {
+      work.run();
     }
   }
 

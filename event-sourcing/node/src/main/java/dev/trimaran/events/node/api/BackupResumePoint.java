@@ -3,7 +3,6 @@ package dev.trimaran.events.node.api;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.node.LogReader;
-import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -45,15 +44,8 @@ record BackupResumePoint(long clusterId, long next, long index, long term, byte[
     return Arrays.copyOf(entry.data(), SESSION_BYTES);
   }
 
-  /** Returns whether the log contains the last command of the backup. */
-  boolean isIn(LogReader log) throws IOException {
-    if (next > log.lastIndex() + 1) {
-      return false;
-    }
-    if (index == 0) {
-      return true;
-    }
-    Entry entry = log.read(index);
+  /** Returns whether the entry at {@link #index} is the last command of the backup. */
+  boolean endsWith(Entry entry) {
     return entry.term() == term
         && entry.kind() == EntryKind.COMMAND
         && Arrays.equals(session(entry), session);

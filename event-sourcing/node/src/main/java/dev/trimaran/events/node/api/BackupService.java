@@ -13,10 +13,14 @@ import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.ReadBarrier;
+import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.IndexView;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.node.LogReader;
+import dev.trimaran.raft.node.wal.LargeCommand;
+import dev.trimaran.raft.node.wal.PartialLog;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -98,7 +102,8 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     }
   }
 
-  private BackupResumePoint resumePoint(ReadLogReq request) throws IOException {
+  private BackupResumePoint resumePoint(ReadLogReq request)
+      throws IOException, InterruptedException {
     if (request.getResume().isEmpty()) {
       return BackupResumePoint.first(clusterId);
     }
@@ -106,7 +111,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     if (resumePoint == null) {
       throw Failures.invalid("the resume point of the backup is malformed");
     }
-    if (resumePoint.clusterId() != clusterId || !resumePoint.isIn(log)) {
+    if (resumePoint.clusterId() != clusterId || !isInLog(resumePoint)) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
               "the backup belongs to another event store, or to an earlier store at this address;"
@@ -168,7 +173,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
       List<Entry> entries =
           claim.read(
               PAGE_BYTES,
-              bytes -> log.read(from.next(), max, bytes),
+              bytes -> read(from.next(), Math.min(max, bytes / ENTRY_BYTES), bytes),
               found -> found.stream().mapToLong(entry -> heapBytes(entry.data().length)).sum(),
               out::isCancelled);
       BackupResumePoint next = from.after(entries);
@@ -178,6 +183,37 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
       out.send(response, response.getSerializedSize());
       return next;
     }
+  }
+
+  private boolean isInLog(BackupResumePoint point) throws IOException, InterruptedException {
+    if (point.next() > log.lastIndex() + 1) {
+      return false;
+    }
+    try (Claim claim = memory.pages().newClaim()) {
+      return point.index() == 0
+          || claim.<Boolean>read(
+              1,
+              bytes -> point.endsWith(read(point.index(), 1, bytes).getFirst()),
+              matches -> 0,
+              Context.current()::isCancelled);
+    }
+  }
+
+  /** Reads small entries or one large entry, and meters them before they are allocated. */
+  private List<Entry> read(long from, int max, int maxBytes) throws IOException {
+    ReadMeter.reserve(2L * maxBytes + PartialLog.MAX_SMALL_BYTES + LargeCommand.HEAP_BYTES);
+    if (!(log instanceof PartialLog partial)) {
+      return log.read(from, max, maxBytes);
+    }
+    List<Entry> small = partial.readSmall(from, max, maxBytes);
+    if (!small.isEmpty()) {
+      return small;
+    }
+    ReadMeter.release(2L * maxBytes);
+    try (LargeCommand command = partial.open(from)) {
+      ReadMeter.reserve(heapBytes(command.size()));
+    }
+    return List.of(log.read(from));
   }
 
   private static long heapBytes(long entryBytes) {

@@ -114,11 +114,16 @@ public final class Budget {
     return pool.tryReserve(bytes) && count(bytes);
   }
 
+  /** Reserves bytes that are released again before the call waits for anything. */
+  boolean tryReserveBriefly(long bytes) {
+    return pool.tryReserve(bytes) && count(bytes);
+  }
+
   boolean tryReserveEssential(long bytes) {
     return pool.tryReserveEssential(bytes) && count(bytes);
   }
 
-  private boolean isFullWithout(long heldBytes) {
+  boolean isFullWithout(long heldBytes) {
     return usedBytes.get() - heldBytes >= limitBytes();
   }
 

@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.budget;
 
+import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,6 +22,9 @@ public final class Claim implements AutoCloseable {
 
   /** What a read may allocate uncounted while it runs. Its result is always counted. */
   private static final int FREE_READ_BYTES = 16 << 10;
+
+  /** The buffers that a read of small events may use while large pages have filled the budget. */
+  private static final int BRIEF_READ_BYTES = 384 << 10;
 
   private static final int MIN_PAGE_BYTES = 16 << 10;
 
@@ -88,25 +92,39 @@ public final class Claim implements AutoCloseable {
   public <P> P read(int maxBytes, Read<P> read, ToLongFunction<P> size, BooleanSupplier isCancelled)
       throws IOException, InterruptedException {
     set(0);
-    LongPredicate grow = this::tryReserve;
+    boolean hasWaited = false;
     while (true) {
       long spareBytes = Math.max(MIN_PAGE_BYTES, budget.freeBytes() / SPARE_PAGES);
+      LongPredicate grow = hasWaited ? this::tryReserveFirst : this::tryGrowRead;
       long neededBytes;
       try (var ignored = ReadMeter.bind(heldBytes + FREE_READ_BYTES, grow)) {
         P page = read.read((int) Math.min(maxBytes, spareBytes));
         neededBytes = size.applyAsLong(page);
-        if (neededBytes <= heldBytes + CallMemory.TINY_BYTES
-            || grow.test(neededBytes - heldBytes)) {
+        boolean isReserved =
+            neededBytes <= heldBytes + CallMemory.TINY_BYTES || grow.test(neededBytes - heldBytes);
+        if (isReserved && (hasWaited || mayKeepPage(neededBytes))) {
           set(neededBytes);
           return page;
         }
+        neededBytes = Math.max(neededBytes, heldBytes);
       } catch (ReadMeter.Exhausted e) {
         neededBytes = e.bytes();
       }
       set(0);
       await(neededBytes, isCancelled);
-      grow = this::tryReserveFirst;
+      hasWaited = true;
     }
+  }
+
+  private boolean tryGrowRead(long bytes) {
+    return heldBytes + bytes <= BRIEF_READ_BYTES
+        ? budget.tryReserveBriefly(bytes) && keep(bytes)
+        : tryReserve(bytes);
+  }
+
+  private boolean mayKeepPage(long bytes) {
+    return bytes <= MemoryPool.SMALL_BYTES
+        || !(budget.hasLine(bytes) || budget.isFullWithout(heldBytes));
   }
 
   /** Counts more bytes, even beyond the limit. */
