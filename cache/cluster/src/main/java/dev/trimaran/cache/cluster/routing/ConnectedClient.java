@@ -116,6 +116,11 @@ public final class ConnectedClient extends RoutedClient {
   }
 
   @Override
+  void trimQueues() {
+    forwarding.trim();
+  }
+
+  @Override
   boolean mayDeliver() {
     return true;
   }

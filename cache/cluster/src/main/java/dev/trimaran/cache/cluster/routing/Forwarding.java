@@ -65,6 +65,10 @@ final class Forwarding {
     return openCount > 0 && open.containsKey(peer) && !open.get(peer).isEmpty();
   }
 
+  void trim() {
+    open.replaceAll((peer, unanswered) -> new ArrayDeque<>(unanswered));
+  }
+
   void sessionChanged() {
     context = null;
   }

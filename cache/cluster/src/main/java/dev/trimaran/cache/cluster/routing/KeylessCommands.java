@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeylessCommands {
 
+  /** While memory is tight, no request is split as long as this many parts are open. */
+  private static final int MAX_OPEN_PARTS = 4096;
+
   private final ConnectedClient client;
   private final Router router;
 
@@ -187,6 +190,7 @@ final class KeylessCommands {
       return client.rejectIfDown(0, request);
     }
     if (!client.forwarding.isInOrder()
+        || (router.openParts >= MAX_OPEN_PARTS && router.budget.isTight())
         || router.peers.all().stream().anyMatch(LinkLimits::isCongested)) {
       return false;
     }

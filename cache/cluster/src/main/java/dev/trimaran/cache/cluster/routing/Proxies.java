@@ -65,15 +65,23 @@ final class Proxies {
         origin.need();
       }
       if (sweeps) {
-        closeIdle(proxies.values().iterator());
+        closeIdle(proxies.values().iterator(), IDLE_TIMEOUT_MS);
       }
     });
   }
 
-  private void closeIdle(Iterator<ProxyClient> proxies) {
+  /** Frees unused buffers. If memory is short, also closes idle proxies before their timeout. */
+  void trim() {
+    stream().forEach(ProxyClient::trim);
+    if (!byOrigin.isEmpty() && !router.budget.mayRetain(0)) {
+      byOrigin.values().forEach(proxies -> closeIdle(proxies.values().iterator(), 0));
+    }
+  }
+
+  private void closeIdle(Iterator<ProxyClient> proxies, long idleMs) {
     while (proxies.hasNext()) {
       ProxyClient proxy = proxies.next();
-      if (proxy.isIdle(IDLE_TIMEOUT_MS)) {
+      if (proxy.isIdle(idleMs)) {
         proxies.remove();
         router.release(proxy);
       }

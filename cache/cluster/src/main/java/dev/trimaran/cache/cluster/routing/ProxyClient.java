@@ -25,8 +25,11 @@ import java.util.function.BooleanSupplier;
  */
 final class ProxyClient extends RoutedClient {
 
+  /** The estimated memory of the session, for which this node has counted no connection. */
+  private static final int SESSION_BYTES = 1 << 10;
+
   private final Peer origin;
-  private final ArrayDeque<ForwardedRequest> input = new ArrayDeque<>();
+  private ArrayDeque<ForwardedRequest> input = new ArrayDeque<>();
   private byte[] context = new byte[0];
   private String user = "";
   private String address = "";
@@ -38,6 +41,7 @@ final class ProxyClient extends RoutedClient {
     super(router, router.newReply());
     this.origin = origin;
     client = router.routed.openProxy(id, this);
+    router.budget.retain(SESSION_BYTES);
   }
 
   /** Handles a {@code REQUEST} message. */
@@ -45,6 +49,7 @@ final class ProxyClient extends RoutedClient {
     byte[] previous = input.isEmpty() ? context : input.getLast().context();
     input.add(ForwardedRequest.read(message, previous, peers.now(), this::fits));
     router.budget.add(input.getLast().bytes());
+    hasGrown |= input.size() > INITIAL_CAPACITY;
     usedMs = peers.now();
     proceed();
     if (isHeld()) {
@@ -67,6 +72,12 @@ final class ProxyClient extends RoutedClient {
   }
 
   @Override
+  void trimQueues() {
+    hasGrown |= input.size() > INITIAL_CAPACITY;
+    input = new ArrayDeque<>(input);
+  }
+
+  @Override
   boolean mayDeliver() {
     return !LinkLimits.isCongested(origin);
   }
@@ -75,6 +86,7 @@ final class ProxyClient extends RoutedClient {
   void releaseInput() {
     input.forEach(request -> router.budget.add(-request.bytes()));
     input.clear();
+    router.budget.retain(-SESSION_BYTES);
   }
 
   @Override

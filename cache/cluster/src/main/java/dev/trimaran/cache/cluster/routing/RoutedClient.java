@@ -15,7 +15,6 @@ import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +28,9 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   /** The estimated memory of an idle client's routing state. */
   private static final int CLIENT_BYTES = 1 << 10;
+
+  /** The default capacity of an {@link ArrayDeque}. */
+  static final int INITIAL_CAPACITY = 16;
 
   /** A longer reply waits in a buffer instead of an array. */
   static final int MAX_COPIED_BYTES = 1 << 10;
@@ -52,13 +54,16 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   /** The buffer that the engine writes to. Its bytes are then sent or moved into the queue. */
   final Reply staged;
 
-  final ArrayDeque<PendingRequest> queue = new ArrayDeque<>();
+  ArrayDeque<PendingRequest> queue = new ArrayDeque<>();
 
   /** The sum of {@link PendingRequest#chargedBytes} over the queue. */
   private long queuedBytes;
 
   /** The parts that have left the queue, and whose replies have not been merged yet. */
-  private final List<PendingRequest> unmerged = new ArrayList<>(0);
+  private final ArrayList<PendingRequest> unmerged = new ArrayList<>(0);
+
+  /** Whether the queues have grown beyond their initial capacity, which is not counted. */
+  boolean hasGrown;
 
   private boolean closed;
 
@@ -85,6 +90,8 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
 
   /** Releases the memory of the requests that have not started. */
   abstract void releaseInput();
+
+  abstract void trimQueues();
 
   /** Sends the result of a request that has left the queue. */
   abstract void deliver(PendingRequest done);
@@ -160,6 +167,20 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   private void release(PendingRequest pending) {
     pending.closeBuffer();
     router.budget.add(-pending.countedBytes());
+    if (pending.isPart()) {
+      router.openParts--;
+    }
+  }
+
+  /** Frees the unused capacity of the buffer and the queues. */
+  final void trim() {
+    staged.trim();
+    if (hasGrown) {
+      hasGrown = queue.size() > INITIAL_CAPACITY;
+      queue = new ArrayDeque<>(queue);
+      unmerged.trimToSize();
+      trimQueues();
+    }
   }
 
   final void releaseParts() {
@@ -187,6 +208,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
   final PendingRequest add(int vnode, long sinceMs, boolean writes) {
     PendingRequest pending = new PendingRequest(vnode, sinceMs, writes);
     queue.add(pending);
+    hasGrown |= queue.size() > INITIAL_CAPACITY;
     charge(pending, ENTRY_OVERHEAD_BYTES);
     router.attend(this);
     return pending;

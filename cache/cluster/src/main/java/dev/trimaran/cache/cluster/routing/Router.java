@@ -88,6 +88,9 @@ public final class Router implements Link.Listener {
   /** By virtual node, the last time at which a request found no primary, or 0 if it has one. */
   private final long[] downSeenMs;
 
+  /** The number of {@link Scatter} parts that have not been merged yet. */
+  int openParts;
+
   private long running;
   private long trimmedMs;
 
@@ -283,8 +286,8 @@ public final class Router implements Link.Listener {
   private void trimBuffers() {
     if (peers.now() - trimmedMs >= TRIM_INTERVAL_MS) {
       trimmedMs = peers.now();
-      connected.values().forEach(client -> client.staged.trim());
-      proxies.stream().forEach(proxy -> proxy.staged.trim());
+      connected.values().forEach(RoutedClient::trim);
+      proxies.trim();
     }
   }
 

@@ -92,6 +92,7 @@ final class Scatter {
         client.forwarding.add(vnode, Replay.of(part, context), Route.mayWrite(spec), sinceMs);
     pending.markSilent();
     pending.markPart();
+    client.router.openParts++;
     parts.add(pending);
     if (pending.writes()) {
       client.wroteTo(vnode);
