@@ -11,6 +11,7 @@ import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.reply.Reply;
@@ -199,9 +200,12 @@ final class ScriptRun implements ScriptRunner, ScriptHost {
     try {
       CommandSpec spec = find(inner);
       check(caller, spec, inner);
+      long changesBefore = engine.changes();
       engine.runner().run(caller, spec, inner, replies, false);
       if (replies.hasOverflowed()) {
-        throw CommandErrors.OUT_OF_MEMORY;
+        throw engine.changes() == changesBefore
+            ? CommandErrors.OUT_OF_MEMORY
+            : ClientMemoryErrors.REPLY_OF_WRITE;
       }
     } catch (CommandException error) {
       replies.clear();

@@ -138,7 +138,7 @@ final class InfoSections {
   private long clientBytes() {
     long sum = 0;
     for (Session session : server.sessions().all()) {
-      sum += session.heldBytes();
+      sum += session.heldBytes() + session.outbox().reply().array().length;
     }
     return sum;
   }
