@@ -52,6 +52,12 @@ record SharedSetting(Setting setting, Rule rule, String value) {
     if (config.roles().contains(Role.KV)) {
       all.add(advisory(Setting.STORE_QUOTA_BYTES, config.store().quotaBytes()));
       all.add(advisory(Setting.STORE_AUTO_COMPACTION_RETENTION, retention(config)));
+      // These two policies report the same retention. Earlier releases report no mode.
+      if (config.store().retention() instanceof HistoryRetention.ClusterDefault) {
+        all.add(advisory(Setting.STORE_AUTO_COMPACTION_MODE, OFF));
+      } else if (config.store().retention() instanceof HistoryRetention.All) {
+        all.add(advisory(Setting.STORE_AUTO_COMPACTION_MODE, "periodic with the retention 0"));
+      }
       all.add(advisory(Setting.CLIENT_MAX_REQUEST_BYTES, config.client().maxRequestBytes()));
       all.add(advisory(Setting.CLIENT_MAX_TXN_OPS, config.client().maxTxnOps()));
       all.add(

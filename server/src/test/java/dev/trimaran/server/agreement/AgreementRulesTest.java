@@ -70,6 +70,18 @@ class AgreementRulesTest {
   }
 
   @Test
+  void theDefaultCompactionDiffersFromKeepingAllHistory() {
+    var keepsAll =
+        ConfigReader.read(
+            ResolvedSettings.of(
+                Dialect.TRIMARAN, List.of("--auto-compaction-retention=0"), Map.of()));
+    assertThat(SharedSetting.of(keepsAll, false))
+        .filteredOn(setting -> !SharedSetting.of(config(1), false).contains(setting))
+        .extracting(SharedSetting::setting)
+        .containsExactly(Setting.STORE_AUTO_COMPACTION_MODE);
+  }
+
+  @Test
   void aRotationMustNotSkipAStep() {
     List<String> steps = List.of("a", "a,b", "b,a", "b");
     for (int own = 0; own < steps.size(); own++) {

@@ -1,7 +1,6 @@
 package dev.trimaran.raft.kv.api;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.hosting.Hosting;
 import java.time.Duration;
 
 /**
@@ -52,15 +51,6 @@ public record ApiLimits(
   /** Returns how long a request may wait for a leader: five seconds plus two election timeouts. */
   public Duration requestTimeout() {
     return Duration.ofSeconds(5).plus(electionTimeout.multipliedBy(2));
-  }
-
-  /**
-   * Returns the off-heap memory budget for large replies that clients have not read yet. The budget
-   * is a quarter of the process's off-heap limit. A reply that would exceed the budget is replaced
-   * by the error {@code too many requests}.
-   */
-  static long maxPendingReplyBytes() {
-    return Hosting.heapBytes() / 4;
   }
 
   /** Returns the size of the largest gRPC message that the server accepts. */

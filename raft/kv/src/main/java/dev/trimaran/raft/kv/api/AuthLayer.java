@@ -28,11 +28,12 @@ public final class AuthLayer {
   private final AuthService service;
   private int ticks;
 
-  AuthLayer(ServiceContext services, KvApiConfig config, Clock clock) {
+  AuthLayer(ServiceContext services, Quota quota, KvApiConfig config, Clock clock) {
     AuthConfig auth = config.auth();
     this.services = services;
     this.passwords = new Passwords(auth.bcryptCost());
-    this.expiry = new TokenExpiry(clock, auth.tokenTtl(), TokenExpiry.MAX_TOKENS);
+    this.expiry =
+        new TokenExpiry(clock, auth.tokenTtl(), TokenExpiry.maxTokens(services.memory().plan()));
     this.logins = new Logins(services, passwords, clock);
     this.initialRoot =
         new InitialRoot(services, config.membership(), passwords, auth.initialRootPassword());
@@ -40,7 +41,7 @@ public final class AuthLayer {
     this.guard =
         new AuthGuard(
             services, new Authenticator(expiry, auth.certificateUsers()), initialRoot, barrier);
-    this.service = new AuthService(services, config.membership(), passwords, logins);
+    this.service = new AuthService(services, config.membership(), passwords, logins, quota);
     services
         .reader()
         .onAuthChange(unused -> {

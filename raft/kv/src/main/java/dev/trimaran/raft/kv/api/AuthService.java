@@ -42,6 +42,7 @@ import dev.trimaran.raft.client.etcd.AuthenticateResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
 import dev.trimaran.raft.kv.auth.Access;
 import dev.trimaran.raft.kv.auth.AuthChange;
+import dev.trimaran.raft.kv.auth.AuthLimits;
 import dev.trimaran.raft.kv.auth.AuthRole;
 import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.auth.AuthTransitions;
@@ -86,12 +87,24 @@ final class AuthService extends AuthGrpc.AuthImplBase {
           "trimaran: the new password of root is empty, which would lock the administrator out;"
               + " choose a password");
 
+  private static final Status NO_ROOM =
+      Status.RESOURCE_EXHAUSTED.withDescription(
+          "trimaran: the store's share of the heap has no room for more users, roles or permissions;"
+              + " delete some, delete keys, or give the nodes a larger heap");
+
   private final ServiceContext services;
   private final Membership membership;
   private final Passwords passwords;
   private final Logins logins;
+  private final Quota quota;
 
-  AuthService(ServiceContext services, Membership membership, Passwords passwords, Logins logins) {
+  AuthService(
+      ServiceContext services,
+      Membership membership,
+      Passwords passwords,
+      Logins logins,
+      Quota quota) {
+    this.quota = quota;
     this.services = services;
     this.membership = membership;
     this.passwords = passwords;
@@ -387,9 +400,23 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   private CompletableFuture<Void> propose(Caller caller, AuthChange change) {
+    byte[] command = KvCommand.auth(change);
+    boolean grows =
+        change instanceof AuthChange.AddUser
+            || change instanceof AuthChange.AddRole
+            || change instanceof AuthChange.GrantRole
+            || change instanceof AuthChange.GrantPermission;
+    long growth = grows ? (long) AuthLimits.HEAP_FACTOR * command.length : 0;
+    if (grows && !quota.admitsAuth(growth)) {
+      return failedFuture(NO_ROOM.asRuntimeException());
+    }
+    if (!quota.tryReserve(growth)) {
+      return outcome(KvError.TOO_MANY_REQUESTS);
+    }
     return services
         .proposals()
-        .propose(caller, KvCommand.auth(change))
+        .propose(caller, command)
+        .whenComplete((result, failure) -> quota.release(growth))
         .thenCompose(result -> outcome(((KvResult) result).error()));
   }
 

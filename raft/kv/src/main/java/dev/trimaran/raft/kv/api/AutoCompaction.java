@@ -27,6 +27,10 @@ final class AutoCompaction {
    */
   private static final int SAMPLES_PER_INTERVAL = 10;
 
+  // The quarters of the free space that history may use before an early compaction.
+  private static final int LEADER_QUARTERS = 2;
+  private static final int FOLLOWER_QUARTERS = 3;
+
   private record Sample(long at, long revision) {}
 
   private final HistoryRetention retention;
@@ -39,6 +43,7 @@ final class AutoCompaction {
    */
   private long floorBytes;
 
+  private long seenCompacted;
   private long nextSample;
   private long nextCompaction;
   private long earlyTarget = NOTHING;
@@ -105,12 +110,29 @@ final class AutoCompaction {
    * used. A fixed threshold would leave no history at all once the current values exceeded it.
    */
   long earlyRevision(long revision, long compacted, long sizeBytes, long quotaBytes) {
+    return earlyRevision(revision, compacted, sizeBytes, quotaBytes, LEADER_QUARTERS);
+  }
+
+  /**
+   * Like {@link #earlyRevision}, for a follower. It waits until three quarters of its free space
+   * have been used since the last compaction, so it acts only if the leader has a larger quota.
+   */
+  long followerRevision(long revision, long compacted, long sizeBytes, long quotaBytes) {
+    if (compacted > seenCompacted) {
+      seenCompacted = compacted;
+      floorBytes = sizeBytes;
+    }
+    return earlyRevision(revision, compacted, sizeBytes, quotaBytes, FOLLOWER_QUARTERS);
+  }
+
+  private long earlyRevision(
+      long revision, long compacted, long sizeBytes, long quotaBytes, int quarters) {
     if (!isBounded) {
       return NOTHING;
     }
     long compactedUpTo = Math.max(NOTHING, compacted);
     floorBytes = Math.min(floorBytes, sizeBytes);
-    if (sizeBytes - floorBytes > (quotaBytes - floorBytes) / 2) {
+    if (sizeBytes - floorBytes > (quotaBytes - floorBytes) / 4 * quarters) {
       floorBytes = sizeBytes;
       earlyTarget = revision - (revision - compactedUpTo) / 4;
     }

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.kv.api;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
@@ -26,7 +28,13 @@ import java.util.function.Consumer;
  * this class that is waiting then throws an exception. A write in progress is allowed to finish,
  * because it may create a key that the aborted call must delete.
  */
-final class BlockingCall<R> {
+final class BlockingCall<R extends Message> {
+
+  /** The heap of a waiting call: its thread's stack, its transactions and its watches. */
+  private static final int WAITER_BYTES = 6 << 10;
+
+  /** The number of copies of the lock's or election's name that a waiting call has. */
+  private static final int NAME_COPIES = 8;
 
   private final ServerCallStreamObserver<R> observer;
   private final WatchHub hub;
@@ -43,24 +51,34 @@ final class BlockingCall<R> {
   /** Whether the call has decided to send its response. Guarded by this object's lock. */
   private boolean hasReplied;
 
-  private BlockingCall(ServerCallStreamObserver<R> observer, WatchHub hub, Authorizer authorizer) {
-    this.authorizer = authorizer;
+  private final CallMemory memory;
+  private final CallMemory.Hold hold;
+  private final SendWindow window;
+
+  private BlockingCall(ServerCallStreamObserver<R> observer, Starter starter) {
+    this.authorizer = starter.authorizer();
     this.observer = observer;
-    this.hub = hub;
+    this.hub = starter.hub();
+    this.memory = starter.memory();
+    this.hold = memory.hold(this::abortUnlessReplied);
+    this.window = new SendWindow(observer, memory, hold, this::wakeUp);
   }
 
   /** Starts blocking calls on one node. */
-  record Starter(WatchHub hub, LeaderMonitor leader, Authorizer authorizer) {
+  record Starter(WatchHub hub, LeaderMonitor leader, Authorizer authorizer, CallMemory memory) {
 
     /**
      * Starts a call that completes when {@code body} returns. Must be called on the gRPC handler's
      * thread.
      */
-    <R> void start(StreamObserver<R> observer, Consumer<BlockingCall<R>> body) {
-      var call = new BlockingCall<>((ServerCallStreamObserver<R>) observer, hub, authorizer);
-      call.observer.setOnCancelHandler(() -> call.abort(Status.CANCELLED));
-      call.observer.setOnReadyHandler(call::wakeUp);
-      Runnable leaderLost = () -> call.abortUnlessReplied(KvError.NO_LEADER);
+    <R extends Message> void start(StreamObserver<R> observer, Consumer<BlockingCall<R>> body) {
+      var call = new BlockingCall<>((ServerCallStreamObserver<R>) observer, this);
+      call.observer.setOnCancelHandler(() -> {
+        call.abort(Status.CANCELLED);
+        call.window.close();
+      });
+      call.observer.setOnCloseHandler(call.window::close);
+      Runnable leaderLost = () -> call.abortUnlessReplied(Statuses.asStatus(KvError.NO_LEADER));
       if (LeaderGuard.isLeaderRequired()) {
         leader.watch(leaderLost);
       }
@@ -70,6 +88,7 @@ final class BlockingCall<R> {
         try {
           Authorizer.as(call.caller).run(() -> call.run(body));
         } finally {
+          call.hold.close();
           authorizer.unwatch(authChanged);
           leader.unwatch(leaderLost);
         }
@@ -101,6 +120,17 @@ final class BlockingCall<R> {
     };
   }
 
+  /** Reserves the memory for waiting on a lock or election, or throws "too many requests". */
+  void reserveForWaiting(ByteString name) {
+    reserve(WAITER_BYTES + (long) NAME_COPIES * name.size());
+  }
+
+  private void reserve(long bytes) {
+    if (!hold.tryReserve(bytes)) {
+      throw memory.rejection(memory.pool());
+    }
+  }
+
   /** Aborts the call as soon as its caller lacks this permission, even while the call waits. */
   void require(Authorizer.Check check) {
     required = check;
@@ -110,14 +140,14 @@ final class BlockingCall<R> {
   private void recheck() {
     KvError denied = authorizer.check(caller, required);
     if (denied != null) {
-      abortUnlessReplied(denied);
+      abortUnlessReplied(Statuses.asStatus(denied));
     }
   }
 
   /** An abort after the response would delete the key of a client that believes it has the lock. */
-  private synchronized void abortUnlessReplied(KvError reason) {
+  private synchronized void abortUnlessReplied(Status reason) {
     if (!hasReplied) {
-      abort(Statuses.asStatus(reason));
+      abort(reason);
     }
   }
 
@@ -168,8 +198,9 @@ final class BlockingCall<R> {
 
   /** Sends a stream message, waiting until flow control allows it. */
   void send(R message) {
-    await(observer::isReady);
-    observer.onNext(message);
+    hold.retain(message.getSerializedSize());
+    await(() -> window.trySend(List.of(message)));
+    hold.retain(0);
   }
 
   /**
@@ -179,6 +210,12 @@ final class BlockingCall<R> {
    *     event
    */
   long awaitEvent(List<WatchSpec> watches) {
+    // The watches have copies of other clients' keys, which can be much longer than the name.
+    long keyBytes = 2 * watches.stream().mapToLong(spec -> spec.span().key().length).sum();
+    long extraBytes = keyBytes > WAITER_BYTES ? keyBytes : 0;
+    if (extraBytes > 0) {
+      reserve(extraBytes);
+    }
     var first = new CompletableFuture<Long>();
     var unused = first.thenRun(this::wakeUp);
     var sink = new FirstEvent(first);
@@ -188,19 +225,21 @@ final class BlockingCall<R> {
       return first.join();
     } finally {
       registered.forEach(hub::cancel);
+      hold.release(extraBytes);
     }
   }
 
   private record FirstEvent(CompletableFuture<Long> first) implements WatchSink {
 
     @Override
-    public boolean ready() {
+    public boolean hasRoom(long bytes) {
       return !first.isDone();
     }
 
     @Override
-    public void events(Watcher watch, List<Event> events, long revision) {
+    public boolean events(Watcher watch, List<Event> events, long revision) {
       first.complete(events.getFirst().getKv().getModRevision());
+      return true;
     }
 
     @Override

@@ -45,6 +45,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     calls.start(
         observer,
         call -> {
+          call.reserveForWaiting(request.getName());
           WaitQueue.Ownership ownership =
               new WaitQueue(store, request.getName())
                   .acquire(call, request.getLease(), request.getValue());
@@ -135,6 +136,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     calls.start(
         observer,
         call -> {
+          call.reserveForWaiting(request.getName());
           var queue = new WaitQueue(store, request.getName());
           long sentRevision = 0;
           for (RangeResponse owner = queue.owner(); ; owner = queue.nextOwner(call, owner)) {

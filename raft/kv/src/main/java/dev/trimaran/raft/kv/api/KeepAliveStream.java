@@ -1,5 +1,6 @@
 package dev.trimaran.raft.kv.api;
 
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.client.etcd.LeaseKeepAliveRequest;
 import dev.trimaran.raft.client.etcd.LeaseKeepAliveResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
@@ -16,6 +17,11 @@ import java.util.concurrent.CompletableFuture;
  */
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
+  /** The number of unanswered renewals at which the stream stops reading requests. */
+  private static final int MAX_PENDING = 4096;
+
+  private static final int RENEWAL_BYTES = 1 << 10;
+
   private final ServiceContext services;
   private final LeaderLeases leases;
   private final ServerCallStreamObserver<LeaseKeepAliveResponse> observer;
@@ -27,6 +33,13 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
    */
   private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
+  private final SendWindow window;
+
+  /** Covers the pending renewals except one, so a stream works even if the node has no memory. */
+  private final Reservation heap;
+
+  private int pending;
+  private boolean isPaused;
   private boolean closed;
 
   KeepAliveStream(
@@ -38,6 +51,9 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     this.leases = leases;
     this.observer = observer;
     this.caller = caller;
+    CallMemory.Hold hold = services.memory().hold(reason -> fail(reason.asRuntimeException()));
+    this.window = new SendWindow(observer, services.memory(), hold, this::requestNext);
+    this.heap = services.memory().pool().newReservation();
   }
 
   /**
@@ -48,6 +64,9 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   public void onNext(LeaseKeepAliveRequest request) {
     if (last.isCompletedExceptionally()) {
       return;
+    }
+    synchronized (this) {
+      pending++;
     }
     ResponseHeader header = services.headers().at(services.reader().revision());
     CompletableFuture<Long> renewal =
@@ -69,12 +88,35 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
                 fail(failure);
               }
             });
+    synchronized (this) {
+      isPaused = true;
+    }
+    requestNext();
   }
 
-  private synchronized void send(LeaseKeepAliveResponse response) {
-    if (!closed) {
-      observer.onNext(response);
+  private void requestNext() {
+    if (tryResume()) {
+      observer.request(1);
     }
+  }
+
+  private synchronized boolean tryResume() {
+    if (!isPaused || closed || pending >= MAX_PENDING || !window.hasRoom(0)) {
+      return false;
+    }
+    isPaused = pending > 0 && !heap.tryReserveEssential(RENEWAL_BYTES);
+    return !isPaused;
+  }
+
+  private void send(LeaseKeepAliveResponse response) {
+    synchronized (this) {
+      pending--;
+      heap.release(RENEWAL_BYTES);
+      if (!closed) {
+        window.send(response);
+      }
+    }
+    requestNext();
   }
 
   private synchronized void fail(Throwable failure) {
@@ -100,6 +142,8 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   /** Marks the stream as closed after the client has canceled it. */
   synchronized void markCancelled() {
     closed = true;
+    window.close();
+    heap.close();
   }
 
   @Override

@@ -3,7 +3,6 @@ package dev.trimaran.raft.kv.api;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
-import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvMachine;
@@ -31,6 +30,9 @@ public final class KvApi implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(KvApi.class);
   private static final long TICK_MS = 200;
 
+  /** The number of changes that lagging watches read before other threads get the hub's lock. */
+  private static final int CHANGES_PER_SLICE = 1_000;
+
   private final List<ServerServiceDefinition> definitions;
   private final EtcdMembers members;
   private final WatchService watches;
@@ -49,14 +51,15 @@ public final class KvApi implements AutoCloseable {
     members = new EtcdMembers(config.membership(), config.self(), machine.reader());
     KvReader reader = machine.reader();
     Proposer proposer = new Proposer(node, reader, limits);
+    CallMemory memory = new CallMemory(machine.memory(), reader);
     ServiceContext services =
         new ServiceContext(
-            node, reader, headers, proposer, limits, members, new Authorizer(node, reader));
-    auth = new AuthLayer(services, config, clock);
+            node, reader, headers, proposer, limits, members, new Authorizer(node, reader), memory);
+    Quota quota = new Quota(services);
+    auth = new AuthLayer(services, quota, config, clock);
     statusChecks.add(auth::catchUpReason);
     hub = machine.watches();
-    WatchCatchUp catchUp = new WatchCatchUp(hub);
-    hub.onCatchUpWanted(catchUp::wake);
+    hub.onCatchUpWanted(new BackgroundTask(() -> hub.catchUp(CHANGES_PER_SLICE))::wake);
     LeaderMonitor leader = new LeaderMonitor(node, limits, clock.nanoTime());
     LeaderLeases leases = new LeaderLeases(services, clock);
     machine.leases().setListener(leases);
@@ -64,13 +67,13 @@ public final class KvApi implements AutoCloseable {
     node.onAsk(leases::answer);
     watches = new WatchService(services, hub, leader, clock);
     PhysicalCompaction physicalCompaction = new PhysicalCompaction(services);
-    Quota quota = new Quota(services);
     LeaderGuard guard = new LeaderGuard(leader);
-    ReplyMemory replies = new ReplyMemory(ApiLimits.maxPendingReplyBytes());
-    KvService kv = new KvService(services, quota, physicalCompaction, new RangeStreams(replies));
+    ReplyMemory replies = new ReplyMemory(memory, clock);
+    KvService kv = new KvService(services, quota, physicalCompaction);
     LeaseService leaseService = new LeaseService(services, leases, quota, leader, randomness);
     LocalClient store = new LocalClient(kv, leaseService);
-    BlockingCall.Starter calls = new BlockingCall.Starter(hub, leader, services.authorizer());
+    BlockingCall.Starter calls =
+        new BlockingCall.Starter(hub, leader, services.authorizer(), memory);
     LearnerGuard learner = new LearnerGuard(members);
 
     definitions =
@@ -84,15 +87,14 @@ public final class KvApi implements AutoCloseable {
                 new LockService(store, calls),
                 new ElectionService(store, calls))
             .map(service -> auth.guard(service.bindService()))
-            .map(service ->
-                service.getServiceDescriptor().getName().equals(KVGrpc.SERVICE_NAME)
-                    ? ServerInterceptors.intercept(service, guard, replies, learner)
-                    : ServerInterceptors.intercept(service, guard, learner))
+            .map(service -> ServerInterceptors.intercept(service, guard, replies, learner))
             .toList();
     scheduleEvery(TICK_MS, leases::tick);
     scheduleEvery(TICK_MS, auth::tick);
     scheduleEvery(TICK_MS, physicalCompaction::tick);
     scheduleEvery(TICK_MS, quota::tick);
+    scheduleEvery(TICK_MS, () -> memory.tick(clock.nanoTime()));
+    scheduleEvery(TICK_MS, machine::expireResults);
     scheduleEvery(Math.min(TICK_MS, limits.progressInterval().toMillis()), watches::tick);
     scheduleEvery(TICK_MS, () -> leader.tick(clock.nanoTime()));
     scheduleCompaction(services, config.retention(), quota, clock);
@@ -103,27 +105,30 @@ public final class KvApi implements AutoCloseable {
     KvReader reader = services.reader();
     AutoCompaction compaction = new AutoCompaction(retention, clock.nanoTime());
     boolean followsCluster = retention instanceof HistoryRetention.ClusterDefault;
+    Quota.Recovery configured =
+        compaction.isBounded()
+            ? Quota.Recovery.FREE_SPACE_OR_UNKNOWN_CAUSE
+            : Quota.Recovery.RAISED_QUOTA;
     scheduleEvery(
         TICK_MS,
         () -> {
-          if (!followsCluster || FoundingDefaults.compactsWithinQuota(reader)) {
-            // By default, an alarm that a client has raised stays, and so does the history.
+          if (followsCluster && !FoundingDefaults.compactsWithinQuota(reader)) {
+            quota.recover(Quota.Recovery.RAISED_QUOTA);
+          } else {
+            // A burst of writes can reach the quota before a compaction.
             boolean freesSpace =
-                followsCluster
-                    ? quota.hasAlarmForLackOfSpace()
-                    : compaction.isBounded()
-                        && reader.hasNoSpaceAlarm()
-                        && services.node().view().role() == Role.LEADER;
-            if (freesSpace) {
-              quota.disarmIfFreed(); // A burst of writes can reach the quota before a compaction.
-            }
-            compact(services, compaction, freesSpace, clock.nanoTime());
+                quota.recover(followsCluster ? Quota.Recovery.FREE_SPACE : configured);
+            compact(services, compaction, quota.usedBytes(), freesSpace, clock.nanoTime());
           }
         });
   }
 
   private static void compact(
-      ServiceContext services, AutoCompaction compaction, boolean freesSpace, long now) {
+      ServiceContext services,
+      AutoCompaction compaction,
+      long usedBytes,
+      boolean freesSpace,
+      long now) {
     KvReader reader = services.reader();
     boolean isLeader =
         services.node().view().role() == Role.LEADER && services.alarmError() == null;
@@ -134,7 +139,16 @@ public final class KvApi implements AutoCloseable {
           compaction.earlyRevision(
               reader.revision(),
               reader.compactedRevision(),
-              reader.sizeBytes(),
+              usedBytes,
+              services.limits().quotaBytes());
+    } else if (!isLeader
+        && services.node().view().leader() != null
+        && services.alarmError() == null) {
+      revision =
+          compaction.followerRevision(
+              reader.revision(),
+              reader.compactedRevision(),
+              usedBytes,
               services.limits().quotaBytes());
     }
     if (isLeader && freesSpace && reader.revision() > reader.compactedRevision()) {

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.kv.api;
 
+import com.google.protobuf.MessageLite;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.raft.client.etcd.CompactionResponse;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
@@ -10,14 +12,18 @@ import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.RangeStreamResponse;
+import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvResult;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.txn.Responses;
+import dev.trimaran.raft.kv.txn.ResultBudget;
 import io.grpc.stub.StreamObserver;
-import java.util.function.Supplier;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code KV} service: range reads, puts, deletes, transactions and compaction. */
@@ -29,50 +35,42 @@ final class KvService extends KVGrpc.KVImplBase {
    */
   private static final int MAX_SHORT_RANGE_KEYS = 64;
 
+  /** The heap that every member needs to parse, apply and answer an operation of a transaction. */
+  private static final int OPERATION_BYTES = 384;
+
+  /** A transaction with at most this many operations and comparisons needs no reservation. */
+  private static final int FREE_OPERATIONS = 16;
+
   private final ServiceContext services;
   private final Quota quota;
-  private final RangeStreams streams;
+  private final CallMemory memory;
   private final PhysicalCompaction physicalCompaction;
 
-  KvService(
-      ServiceContext services,
-      Quota quota,
-      PhysicalCompaction physicalCompaction,
-      RangeStreams streams) {
+  KvService(ServiceContext services, Quota quota, PhysicalCompaction physicalCompaction) {
     this.services = services;
-    this.streams = streams;
+    this.memory = services.memory();
     this.quota = quota;
     this.physicalCompaction = physicalCompaction;
   }
 
   @Override
   public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
-    if (rejectIfInvalid(RequestChecks.range(request), 0, observer)) {
-      return;
-    }
-    Caller caller = Authorizer.caller();
-    Runnable read = () -> reply(observer, () -> readRange(caller, request));
-    read(request.getSerializable(), isLong(request), read, observer);
+    range(request, memory.buffers().maxMessageBytes(), observer);
   }
 
   @Override
   public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
-    range(request, streams.open(observer));
+    range(request, Long.MAX_VALUE, new RangeStream(observer, memory));
   }
 
-  private RangeResponse readRange(Caller caller, RangeRequest request) {
-    KvResult result = throwIfError(services.reader().range(caller, request));
-    return Proposer.response(result, RangeResponse.getDefaultInstance()).toBuilder()
-        .setHeader(services.headers().at(result.revision()))
-        .build();
-  }
-
-  private static KvResult throwIfError(KvResult result) {
-    KvError error = result.error();
-    if (error != null) {
-      throw Statuses.of(error);
+  private void range(RangeRequest request, long maxBytes, StreamObserver<?> observer) {
+    if (rejectIfInvalid(RequestChecks.range(request), 0, observer)) {
+      return;
     }
-    return result;
+    Caller caller = Authorizer.caller();
+    Runnable read =
+        () -> reply(observer, maxBytes, budget -> services.reader().range(caller, request, budget));
+    read(request.getSerializable(), isLong(request), read, observer);
   }
 
   private static boolean isLong(RangeRequest request) {
@@ -104,33 +102,75 @@ final class KvService extends KVGrpc.KVImplBase {
         });
   }
 
-  private static <R> void reply(StreamObserver<R> observer, Supplier<R> read) {
-    R response;
-    try {
-      response = read.get();
-    } catch (RuntimeException e) {
-      observer.onError(Statuses.of(e));
-      return;
+  private void reply(
+      StreamObserver<?> observer, long maxBytes, Function<ResultBudget, KvResult> read) {
+    try (Reservation heap = memory.pool().newReservation()) {
+      KvResult result;
+      try {
+        result = readWithin(heap, maxBytes, read);
+      } catch (RuntimeException e) {
+        observer.onError(Statuses.of(e));
+        return;
+      }
+      reply(observer, result);
     }
-    observer.onNext(response);
-    observer.onCompleted();
+  }
+
+  private KvResult readWithin(
+      Reservation heap, long maxBytes, Function<ResultBudget, KvResult> read) {
+    var budget = new ResultBudget(heap::tryReserve, maxBytes);
+    KvResult result = read.apply(budget);
+    if (result.error() == null && budget.isExceeded()) {
+      throw budget.isTooLarge() ? memory.tooLarge() : memory.rejection(memory.pool());
+    }
+    return result;
+  }
+
+  private void reply(StreamObserver<?> observer, KvResult result) {
+    KvError error = result.error();
+    MessageLite response = result.response();
+    result.discardIfLarge();
+    if (error != null) {
+      observer.onError(Statuses.of(error));
+    } else if (response == null) {
+      observer.onError(Statuses.RESPONSE_DISCARDED);
+    } else {
+      Replies.complete(
+          observer, Responses.withHeader(response, services.headers().at(result.revision())));
+    }
+  }
+
+  /** Proposes a write, and runs {@code release} before the client can send its next request. */
+  private void write(Caller caller, byte[] command, StreamObserver<?> observer, Runnable release) {
+    var unused =
+        services
+            .proposals()
+            .propose(caller, command)
+            .whenComplete((result, failure) -> {
+              release.run();
+              if (failure == null) {
+                reply(observer, (KvResult) result);
+              } else {
+                observer.onError(Statuses.of(failure));
+              }
+            });
   }
 
   @Override
   public void put(PutRequest request, StreamObserver<PutResponse> observer) {
-    int bytes = request.getSerializedSize();
-    KvError error = quota.admits(request) ? RequestChecks.put(request) : KvError.NO_SPACE;
-    if (rejectIfInvalid(error, bytes, observer)) {
+    long growth = quota.bytes(request);
+    KvError error =
+        quota.admits(growth, access -> access.checkPut(request))
+            ? RequestChecks.put(request)
+            : KvError.NO_SPACE;
+    if (rejectIfInvalid(error, request.getSerializedSize(), observer)) {
       return;
     }
-    services
-        .proposals()
-        .propose(
-            KvCommand.put(request),
-            observer,
-            PutResponse.getDefaultInstance(),
-            (response, applied) ->
-                response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
+    if (quota.tryReserve(growth)) {
+      write(Authorizer.caller(), KvCommand.put(request), observer, () -> quota.release(growth));
+    } else {
+      observer.onError(Statuses.of(KvError.TOO_MANY_REQUESTS));
+    }
   }
 
   @Override
@@ -140,51 +180,106 @@ final class KvService extends KVGrpc.KVImplBase {
         RequestChecks.deleteRange(request), request.getSerializedSize(), observer)) {
       return;
     }
-    services
-        .proposals()
-        .propose(
-            KvCommand.deleteRange(request),
-            observer,
-            DeleteRangeResponse.getDefaultInstance(),
-            (response, applied) ->
-                response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
+    write(Authorizer.caller(), KvCommand.deleteRange(request), observer, () -> {});
   }
 
   @Override
   public void txn(TxnRequest request, StreamObserver<TxnResponse> observer) {
     KvError error = RequestChecks.txn(request, services.limits().maxTxnOps());
     boolean readsOnly = error == null && RequestChecks.isReadOnly(request);
-    int bytes = request.getSerializedSize();
-    if (!readsOnly && !quota.admits(request)) {
+    long growth = readsOnly ? 0 : quota.bytes(request);
+    // A transaction without any puts is always admitted, so that it can delete from a full store.
+    if (growth > 0 && !quota.admits(growth, access -> access.checkTxn(request))) {
       error = KvError.NO_SPACE;
     }
-    if (rejectIfInvalid(error, readsOnly ? 0 : bytes, observer)) {
+    if (rejectIfInvalid(error, readsOnly ? 0 : request.getSerializedSize(), observer)) {
       return;
     }
+    Caller caller = Authorizer.caller();
+    long maxBytes = memory.buffers().maxMessageBytes();
     if (readsOnly) {
       boolean isLong =
           request.getSuccessList().stream().anyMatch(o -> isLong(o.getRequestRange()))
               || request.getFailureList().stream().anyMatch(o -> isLong(o.getRequestRange()));
-      Caller caller = Authorizer.caller();
-      Runnable read = () -> reply(observer, () -> readTxn(caller, request));
+      Runnable read =
+          () ->
+              reply(
+                  observer, maxBytes, budget -> services.reader().readTxn(caller, request, budget));
       read(RequestChecks.isSerializable(request), isLong, read, observer);
-      return;
+    } else if (maxReadBytes(request) > maxBytes) {
+      Thread.startVirtualThread(() -> writeAfterTrial(caller, request, growth, observer));
+    } else {
+      writeTxn(caller, request, growth, observer);
     }
-    services
-        .proposals()
-        .propose(
-            KvCommand.txn(request),
-            observer,
-            TxnResponse.getDefaultInstance(),
-            (response, applied) ->
-                response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
   }
 
-  private TxnResponse readTxn(Caller caller, TxnRequest request) {
-    KvResult result = throwIfError(services.reader().readTxn(caller, request));
-    return Proposer.response(result, TxnResponse.getDefaultInstance()).toBuilder()
-        .setHeader(services.headers().at(result.revision()))
-        .build();
+  /** Executes the reads first, because a transaction cannot be rejected once it is in the log. */
+  private void writeAfterTrial(
+      Caller caller, TxnRequest request, long growth, StreamObserver<?> observer) {
+    try (Reservation heap = memory.pool().newReservation()) {
+      readWithin(
+          heap,
+          memory.buffers().maxMessageBytes(),
+          budget -> services.reader().readTxn(caller, request, budget));
+    } catch (RuntimeException e) {
+      observer.onError(Statuses.of(e));
+      return;
+    }
+    writeTxn(caller, request, growth, observer);
+  }
+
+  private void writeTxn(
+      Caller caller, TxnRequest request, long growth, StreamObserver<?> observer) {
+    Reservation heap = memory.pool().newReservation();
+    long bytes = OPERATION_BYTES * (operations(request) - FREE_OPERATIONS);
+    if (bytes > 0 && !(growth == 0 ? heap.tryReserveEssential(bytes) : heap.tryReserve(bytes))) {
+      observer.onError(memory.rejection(memory.pool()));
+    } else if (!quota.tryReserve(growth)) {
+      heap.close();
+      observer.onError(Statuses.of(KvError.TOO_MANY_REQUESTS));
+    } else {
+      write(
+          caller,
+          KvCommand.txn(request),
+          observer,
+          () -> {
+            heap.close();
+            quota.release(growth);
+          });
+    }
+  }
+
+  private static long operations(TxnRequest request) {
+    long count = request.getCompareCount();
+    for (List<RequestOp> branch : List.of(request.getSuccessList(), request.getFailureList())) {
+      for (RequestOp op : branch) {
+        count += 1 + (op.hasRequestTxn() ? operations(op.getRequestTxn()) : 0);
+      }
+    }
+    return count;
+  }
+
+  /** Returns an upper bound for the size of the ranges that a transaction reads. */
+  private long maxReadBytes(TxnRequest request) {
+    return Math.max(maxReadBytes(request.getSuccessList()), maxReadBytes(request.getFailureList()));
+  }
+
+  private long maxReadBytes(List<RequestOp> branch) {
+    long bytes = 0;
+    for (RequestOp op : branch) {
+      RangeRequest range = op.getRequestRange();
+      if (op.hasRequestTxn()) {
+        bytes += maxReadBytes(op.getRequestTxn());
+      } else if (op.hasRequestRange() && !range.getCountOnly()) {
+        long keys = range.getRangeEnd().isEmpty() ? 1 : range.getLimit();
+        long storeBytes = services.reader().sizeBytes();
+        bytes +=
+            isLong(range)
+                ? storeBytes
+                : Math.min(storeBytes, keys * services.limits().maxRequestBytes());
+      }
+    }
+    return bytes;
   }
 
   @Override

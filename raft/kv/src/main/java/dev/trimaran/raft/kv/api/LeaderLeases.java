@@ -1,8 +1,6 @@
 package dev.trimaran.raft.kv.api;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.client.etcd.LeaseCheckpoint;
@@ -110,10 +108,10 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /** Returns the IDs of all leases. On the leader, they are sorted by expiry time. */
-  List<Long> leaseIds() {
+  long[] leaseIds() {
     return leases.isPrimary()
         ? leases.idsByExpiry()
-        : services.reader().leases().stream().map(LeaseTable.Lease::id).toList();
+        : services.reader().leases().stream().mapToLong(LeaseTable.Lease::id).toArray();
   }
 
   /** Renews a lease and returns its TTL in seconds, or 0 if the lease does not exist. */
@@ -123,29 +121,8 @@ final class LeaderLeases implements LeaseTable.Listener {
   }
 
   /** Returns the state of a lease, without a header. The TTL is -1 if the lease does not exist. */
-  CompletableFuture<LeaseTimeToLiveResponse> state(LeaseTimeToLiveRequest request) {
-    long id = request.getID();
-    LeaseTimeToLiveRequest withoutKeys = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-    CompletableFuture<LeaseTimeToLiveResponse> state = fromLeader(STATE, withoutKeys, deadline());
-    return request.getKeys() ? state.thenCompose(this::withKeys) : state;
-  }
-
-  /**
-   * Adds the keys that are attached to the lease, reading them from the local store. The leader
-   * does not send the keys, because they may not fit into one message.
-   */
-  private CompletableFuture<LeaseTimeToLiveResponse> withKeys(LeaseTimeToLiveResponse state) {
-    return services
-        .node()
-        .readIndex()
-        .handle((result, failure) -> {
-          if (failure != null) {
-            throw Statuses.of(failure);
-          }
-          LeaseTimeToLiveResponse.Builder response = state.toBuilder();
-          services.reader().leaseKeys(state.getID()).forEach(key -> response.addKeys(view(key)));
-          return response.build();
-        });
+  CompletableFuture<LeaseTimeToLiveResponse> state(long id) {
+    return fromLeader(STATE, LeaseTimeToLiveRequest.newBuilder().setID(id).build(), deadline());
   }
 
   private long deadline() {
@@ -245,10 +222,6 @@ final class LeaderLeases implements LeaseTable.Listener {
       checkpoint(List.of(LeaseCheckpoint.newBuilder().setID(id).build()));
     }
     return response.build();
-  }
-
-  private static ByteString view(byte[] key) {
-    return UnsafeByteOperations.unsafeWrap(key);
   }
 
   /** Handles a request that another node sent from {@link #fromLeader}. */

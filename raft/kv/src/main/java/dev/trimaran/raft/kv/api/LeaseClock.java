@@ -175,13 +175,13 @@ final class LeaseClock {
   }
 
   /** Returns the IDs of all leases, sorted by expiry time. */
-  synchronized List<Long> idsByExpiry() {
+  synchronized long[] idsByExpiry() {
     return running.values().stream()
         .sorted(
             Comparator.<LeaseTimers>comparingLong(lease -> lease.expiry)
                 .thenComparingLong(lease -> lease.id))
-        .map(lease -> lease.id)
-        .toList();
+        .mapToLong(lease -> lease.id)
+        .toArray();
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.trimaran.raft.kv.api;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
 import dev.trimaran.raft.client.etcd.LeaseGrantResponse;
@@ -18,12 +21,18 @@ import dev.trimaran.raft.kv.auth.Access;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.txn.LazyMessage;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code Lease} service. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
+
+  /** The heap for sorting and listing one lease. */
+  private static final int LISTED_LEASE_BYTES = 16;
 
   private final ServiceContext services;
   private final LeaderLeases leases;
@@ -110,32 +119,40 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> observer) {
     Caller caller = Authorizer.caller();
     leases
-        .state(request)
-        .thenApply(state -> requireReadableKeys(caller, state))
-        .whenComplete((state, failure) -> {
-          if (failure != null) {
+        .state(request.getID())
+        .thenApply(state ->
+            state.toBuilder()
+                .setHeader(services.headers().at(services.reader().revision()))
+                .build())
+        .thenCompose(state ->
+            request.getKeys()
+                ? services.node().readIndex().thenApply(index -> withKeys(caller, state))
+                : CompletableFuture.<Message>completedFuture(state))
+        .whenComplete((response, failure) -> {
+          if (failure == null) {
+            Replies.complete(observer, response);
+          } else {
             observer.onError(Statuses.of(failure));
-            return;
           }
-          observer.onNext(
-              state.toBuilder()
-                  .setHeader(services.headers().at(services.reader().revision()))
-                  .build());
-          observer.onCompleted();
         });
   }
 
   /**
-   * Keeps a response from revealing the names of keys that the caller may not read
-   * (CVE-2023-32082). The keys were read after the read index, so the permissions are current.
+   * Adds the keys from the local store, because they may not fit into a message from the leader.
+   * The response must not reveal the names of keys that the caller may not read (CVE-2023-32082).
+   * The keys were read after the read index, so the permissions are current.
    */
-  private LeaseTimeToLiveResponse requireReadableKeys(
-      Caller caller, LeaseTimeToLiveResponse state) {
+  private Message withKeys(Caller caller, LeaseTimeToLiveResponse state) {
+    List<byte[]> stored = services.reader().leaseKeys(state.getID());
+    List<ByteString> keys =
+        LazyMessage.list(stored.size(), at -> UnsafeByteOperations.unsafeWrap(stored.get(at)));
     Access access = services.reader().access(caller);
-    for (ByteString key : state.getKeysList()) {
+    for (ByteString key : keys) {
       throwIfDenied(access.checkRead(key, ByteString.EMPTY));
     }
-    return state;
+    return keys.isEmpty()
+        ? state
+        : LazyMessage.with(state, LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, keys);
   }
 
   private static void throwIfDenied(@Nullable KvError denied) {
@@ -155,23 +172,34 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             .thenApply(ignored -> list(services.reader().access(caller)))
             .whenComplete((response, failure) -> {
               if (failure == null) {
-                observer.onNext(response);
-                observer.onCompleted();
+                Replies.complete(observer, response);
               } else {
                 observer.onError(Statuses.of(failure));
               }
             });
   }
 
-  private LeaseLeasesResponse list(Access access) {
-    LeaseLeasesResponse.Builder response =
+  private Message list(Access access) {
+    var response =
         LeaseLeasesResponse.newBuilder()
             .setHeader(services.headers().at(services.reader().revision()));
-    for (long id : leases.leaseIds()) {
-      throwIfDenied(access.checkLeaseRead(id));
-      response.addLeases(LeaseStatus.newBuilder().setID(id));
+    long[] ids;
+    CallMemory memory = services.memory();
+    try (Reservation heap = memory.pool().newReservation()) {
+      if (!heap.tryReserve((long) LISTED_LEASE_BYTES * services.reader().leaseCount())) {
+        throw memory.rejection(memory.pool());
+      }
+      ids = leases.leaseIds();
     }
-    return response.build();
+    for (long id : ids) {
+      throwIfDenied(access.checkLeaseRead(id));
+    }
+    return ids.length == 0
+        ? response.build()
+        : LazyMessage.with(
+            response.build(),
+            LeaseLeasesResponse.LEASES_FIELD_NUMBER,
+            LazyMessage.list(ids.length, at -> LeaseStatus.newBuilder().setID(ids[at]).build()));
   }
 
   @Override
@@ -194,6 +222,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     if (LeaderGuard.isLeaderRequired()) {
       leader.watch(onLeaderLost);
     }
+    call.disableAutoRequest();
+    call.request(1);
     return stream;
   }
 }

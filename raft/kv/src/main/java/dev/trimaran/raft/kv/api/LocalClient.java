@@ -15,7 +15,8 @@ import java.util.function.BiConsumer;
 /**
  * A blocking client for this node's own services. Its requests go through the same size, quota and
  * alarm checks as requests from remote clients, and have the permissions of {@link
- * Authorizer#caller}. Errors are thrown as {@link io.grpc.StatusRuntimeException}.
+ * Authorizer#caller}. Errors are thrown as {@link io.grpc.StatusRuntimeException}. Requests must
+ * read few keys, because a response with many keys is not of its generated class.
  */
 record LocalClient(KvService kv, LeaseService leases) {
 

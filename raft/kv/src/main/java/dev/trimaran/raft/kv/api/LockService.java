@@ -28,6 +28,7 @@ final class LockService extends LockGrpc.LockImplBase {
     calls.start(
         observer,
         call -> {
+          call.reserveForWaiting(request.getName());
           WaitQueue.Ownership lock =
               new WaitQueue(store, request.getName())
                   .acquire(call, request.getLease(), ByteString.EMPTY);

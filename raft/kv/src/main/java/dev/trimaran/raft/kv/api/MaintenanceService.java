@@ -4,6 +4,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.AlarmResponse;
+import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.DefragmentRequest;
 import dev.trimaran.raft.client.etcd.DefragmentResponse;
 import dev.trimaran.raft.client.etcd.DowngradeInfo;
@@ -22,6 +23,7 @@ import dev.trimaran.raft.client.etcd.StatusRequest;
 import dev.trimaran.raft.client.etcd.StatusResponse;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.kv.machine.Alarm;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.kv.model.KvError;
@@ -35,6 +37,9 @@ import java.util.function.Supplier;
  * The {@code Maintenance} service: node status, hashes, alarms, snapshots and leadership transfer.
  */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
+
+  /** The number of alarms at which clients can raise no more. An alarm can name any member ID. */
+  static final int MAX_ALARMS = 256;
 
   private final ServiceContext services;
   private final EtcdVersion version;
@@ -136,14 +141,34 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   @Override
   public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> observer) {
+    Status rejection =
+        request.getAction() == AlarmRequest.AlarmAction.ACTIVATE
+            ? checkActivation(request)
+            : Status.OK;
+    if (!rejection.isOk()) {
+      observer.onError(rejection.asRuntimeException());
+      return;
+    }
     services
         .proposals()
         .propose(
-            KvCommand.alarm(request),
+            KvCommand.alarm(Alarm.withCause(request, Alarm.CLIENT)),
             observer,
             AlarmResponse.getDefaultInstance(),
             (response, applied) ->
                 response.toBuilder().setHeader(services.headers().at(applied.revision())).build());
+  }
+
+  private Status checkActivation(AlarmRequest request) {
+    if (request.getAlarm() == AlarmType.UNRECOGNIZED) {
+      // Releases before 0.6.0 stop when they apply such a command.
+      return Status.INVALID_ARGUMENT.withDescription(
+          "trimaran: the alarm type is unknown; use NOSPACE or CORRUPT");
+    }
+    return services.reader().activeAlarms().size() < MAX_ALARMS
+        ? Status.OK
+        : Status.RESOURCE_EXHAUSTED.withDescription(
+            "trimaran: the store has the maximum of " + MAX_ALARMS + " alarms; disarm some first");
   }
 
   /**

@@ -88,7 +88,7 @@ final class Proposer {
    * is safe because the state machine returns the matching response type for each command.
    */
   @SuppressWarnings("unchecked")
-  static <R extends MessageLite> R response(KvResult result, R empty) {
+  private static <R extends MessageLite> R response(KvResult result, R empty) {
     MessageLite response = result.response();
     return response == null ? empty : (R) response;
   }

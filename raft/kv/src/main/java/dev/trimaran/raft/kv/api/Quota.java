@@ -1,19 +1,27 @@
 package dev.trimaran.raft.kv.api;
 
-import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.kv.auth.Access;
+import dev.trimaran.raft.kv.machine.Alarm;
 import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.raft.kv.machine.KvReader;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Enforces the storage quota. A write that would grow the store beyond the quota is rejected and
  * raises the NOSPACE alarm. The alarm is replicated, so it makes every member reject such writes.
+ *
+ * <p>The quota counts keys and values. Leases, users and roles may use the rest of the store's
+ * share of the heap and an eighth more. Beyond that, they count against the quota too.
  */
 final class Quota {
 
@@ -23,40 +31,45 @@ final class Quota {
   /** The number of bytes that etcd charges for one put, in addition to the key and the value. */
   private static final int PUT_BYTES = 256;
 
+  /** Smaller writes are not counted while they are in flight, because Raft limits their number. */
+  private static final int MIN_PENDING_BYTES = 1 << 10;
+
   private final ServiceContext services;
+  private final KvReader reader;
+  private final long quotaBytes;
+  private final long shareBytes;
   private final AtomicBoolean alarmPending = new AtomicBoolean();
 
-  /** Whether this node has raised the alarm, or has seen it while the store was nearly full. */
-  private volatile boolean wasFull;
+  /** The size of the writes that this node has admitted but not yet applied. */
+  private final AtomicLong pendingBytes = new AtomicLong();
 
-  private boolean hadAlarm;
+  /** Whether this node has seen the active alarm while the store was nearly full. */
+  private volatile boolean wasFull;
 
   Quota(ServiceContext services) {
     this.services = services;
+    this.reader = services.reader();
+    this.quotaBytes = services.limits().quotaBytes();
+    this.shareBytes = Math.max(quotaBytes, services.memory().plan().kvBytes());
   }
 
-  boolean admits(PutRequest request) {
-    return admits(bytes(request), access -> access.checkPut(request));
+  /** Returns the size that counts against the quota. */
+  long usedBytes() {
+    long freeOverhead = shareBytes - quotaBytes + shareBytes / 8;
+    return reader.sizeBytes() + Math.max(0, reader.overheadBytes() - freeOverhead);
   }
 
-  /**
-   * Returns whether a transaction fits within the quota. A transaction without any puts is always
-   * admitted, so that clients can delete keys from a full store.
-   */
-  boolean admits(TxnRequest request) {
-    long bytes = bytes(request);
-    return bytes == 0 || admits(bytes, access -> access.checkTxn(request));
+  long bytes(PutRequest request) {
+    long value =
+        request.getIgnoreValue() ? reader.valueBytes(request.getKey()) : request.getValue().size();
+    return PUT_BYTES + request.getKey().size() + value;
   }
 
-  private static long bytes(PutRequest request) {
-    return PUT_BYTES + request.getKey().size() + request.getValue().size();
-  }
-
-  private static long bytes(TxnRequest request) {
+  long bytes(TxnRequest request) {
     return Math.max(bytes(request.getSuccessList()), bytes(request.getFailureList()));
   }
 
-  private static long bytes(List<RequestOp> operations) {
+  private long bytes(List<RequestOp> operations) {
     long bytes = 0;
     for (RequestOp operation : operations) {
       if (operation.hasRequestPut()) {
@@ -73,8 +86,8 @@ final class Quota {
   }
 
   /** Only a permitted write raises the alarm, because the alarm stops the writes of all users. */
-  private boolean admits(long bytes, Authorizer.Check permission) {
-    if (services.reader().wouldExceedQuota(bytes)) {
+  boolean admits(long bytes, Authorizer.Check permission) {
+    if (usedBytes() + bytes > quotaBytes) {
       if (services.authorizer().check(Authorizer.caller(), permission) == null) {
         raiseAlarm();
       }
@@ -83,12 +96,40 @@ final class Quota {
     return !services.reader().hasNoSpaceAlarm();
   }
 
+  /** Returns whether users and roles may grow. A full store still has room for a few. */
+  boolean admitsAuth(long bytes) {
+    return reader.authBytes() + bytes <= shareBytes / 16
+        || reader.sizeBytes() + reader.overheadBytes() + bytes <= shareBytes;
+  }
+
+  /**
+   * Counts an admitted write until {@link #release}. Returns false if the writes in flight could
+   * exceed the store's share of the heap by more than a sixteenth.
+   */
+  boolean tryReserve(long bytes) {
+    if (bytes < MIN_PENDING_BYTES) {
+      return true;
+    }
+    long pending = pendingBytes.addAndGet(bytes);
+    if (pending <= Math.max(0, shareBytes - usedBytes()) + shareBytes / 16) {
+      return true;
+    }
+    release(bytes);
+    return false;
+  }
+
+  void release(long bytes) {
+    if (bytes >= MIN_PENDING_BYTES) {
+      pendingBytes.addAndGet(-bytes);
+    }
+  }
+
   /**
    * Raises the alarm if this node's store exceeds this node's quota. The periodic check is needed
    * because writes that were accepted by other nodes are replicated here without a quota check.
    */
   void tick() {
-    if (services.reader().wouldExceedQuota(0)) {
+    if (usedBytes() > quotaBytes) {
       raiseAlarm();
     }
   }
@@ -102,39 +143,84 @@ final class Quota {
     if (!shouldRaise || !alarmPending.compareAndSet(false, true)) {
       return;
     }
-    wasFull = true;
     propose(AlarmRequest.AlarmAction.ACTIVATE, services.headers().self().value());
   }
 
+  /** When a node clears a NOSPACE alarm. An alarm that a client has raised always stays. */
+  enum Recovery {
+    /** Only after its own quota has been raised. Otherwise an operator clears it, as in etcd. */
+    RAISED_QUOTA,
+    /** Whenever there is room. An alarm without a cause must have been seen with a full store. */
+    FREE_SPACE,
+    /** Whenever there is room, even if the alarm has no cause. */
+    FREE_SPACE_OR_UNKNOWN_CAUSE
+  }
+
   /**
-   * Returns whether a lack of space has caused the active alarm, as far as this node knows. A
-   * client can also raise the alarm, in order to stop writes. Called periodically, on one thread.
+   * Clears an alarm whose cause is gone. Called periodically, on one thread.
+   *
+   * @return whether the history should be discarded to make room
    */
-  boolean hasAlarmForLackOfSpace() {
-    boolean hasAlarm = services.reader().hasNoSpaceAlarm();
-    if (hasAlarm && isNearlyFull()) {
-      wasFull = true;
-    } else if (hadAlarm && !hasAlarm && !alarmPending.get()) {
+  boolean recover(Recovery recovery) {
+    if (!reader.hasNoSpaceAlarm()) {
       wasFull = false;
+      return false;
     }
-    hadAlarm = hasAlarm;
-    return hasAlarm && wasFull;
+    if (!hasRoom(usedBytes(), quotaBytes)) {
+      wasFull = true;
+    }
+    boolean needsRoom =
+        recovery != Recovery.RAISED_QUOTA && forLackOfSpace(recovery).findAny().isPresent();
+    if (clearable(recovery).isPresent() && alarmPending.compareAndSet(false, true)) {
+      // A node that lags could otherwise clear a later alarm of the same member.
+      var unused =
+          services
+              .node()
+              .readIndex()
+              .whenComplete((index, failure) ->
+                  clearable(recovery)
+                      .filter(alarm -> failure == null)
+                      .ifPresentOrElse(
+                          alarm ->
+                              propose(
+                                  AlarmRequest.AlarmAction.DEACTIVATE,
+                                  alarm.member().getMemberID()),
+                          () -> alarmPending.set(false)));
+    }
+    return needsRoom;
   }
 
-  private boolean isNearlyFull() {
-    return services.reader().wouldExceedQuota(services.limits().quotaBytes() / 10);
+  private Stream<Alarm> forLackOfSpace(Recovery recovery) {
+    boolean includesUnknown =
+        recovery == Recovery.FREE_SPACE_OR_UNKNOWN_CAUSE
+            || (recovery == Recovery.FREE_SPACE && wasFull);
+    return reader.activeAlarms().stream()
+        .filter(alarm -> alarm.member().getAlarm() == AlarmType.NOSPACE)
+        .filter(alarm -> alarm.isForQuota() || (includesUnknown && alarm.cause() == Alarm.UNKNOWN));
   }
 
-  /** Disarms a NOSPACE alarm once a tenth of the quota is free. */
-  void disarmIfFreed() {
-    if (isNearlyFull()) {
-      return;
+  private Optional<Alarm> clearable(Recovery recovery) {
+    return forLackOfSpace(recovery)
+        .filter(alarm -> hasRoom(usedBytes(), quotaBytes) && mayClear(alarm, recovery))
+        .findFirst();
+  }
+
+  /** Only the alarm's member knows its current quota. The leader acts for a member that is down. */
+  private boolean mayClear(Alarm alarm, Recovery recovery) {
+    long member = alarm.member().getMemberID();
+    if (alarm.isForQuota() && member == services.headers().self().value()) {
+      return recovery != Recovery.RAISED_QUOTA || quotaBytes > alarm.cause();
     }
-    for (AlarmMember alarm : services.reader().alarms()) {
-      if (alarm.getAlarm() == AlarmType.NOSPACE && alarmPending.compareAndSet(false, true)) {
-        propose(AlarmRequest.AlarmAction.DEACTIVATE, alarm.getMemberID());
-      }
-    }
+    return recovery != Recovery.RAISED_QUOTA
+        && services.node().view().role() == Role.LEADER
+        && (!alarm.isForQuota()
+            || hasRoom(reader.sizeBytes() + reader.overheadBytes(), alarm.cause())
+            || services.members().current().stream().noneMatch(each -> each.getID() == member));
+  }
+
+  /** Returns whether a tenth of a quota is free. */
+  private static boolean hasRoom(long usedBytes, long quotaBytes) {
+    return usedBytes + quotaBytes / 10 <= quotaBytes;
   }
 
   private void propose(AlarmRequest.AlarmAction action, long member) {
@@ -146,7 +232,9 @@ final class Quota {
             .build();
     services
         .node()
-        .propose(KvCommand.asSystem(services.reader().auth(), KvCommand.alarm(request)))
+        .propose(
+            KvCommand.asSystem(
+                services.reader().auth(), KvCommand.alarm(Alarm.withCause(request, quotaBytes))))
         .whenComplete((result, failure) -> alarmPending.set(false));
   }
 }

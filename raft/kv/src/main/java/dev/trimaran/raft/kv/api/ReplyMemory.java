@@ -1,46 +1,75 @@
 package dev.trimaran.raft.kv.api;
 
-import com.google.protobuf.MessageLite;
-import dev.trimaran.raft.kv.model.KvError;
+import com.google.protobuf.Message;
+import dev.trimaran.base.memory.Reservation;
+import dev.trimaran.base.port.Clock;
+import dev.trimaran.raft.client.election.CampaignRequest;
+import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
+import dev.trimaran.raft.client.etcd.MemberAddRequest;
+import dev.trimaran.raft.client.etcd.MemberPromoteRequest;
+import dev.trimaran.raft.client.etcd.MemberRemoveRequest;
+import dev.trimaran.raft.client.etcd.MemberUpdateRequest;
+import dev.trimaran.raft.client.etcd.PutRequest;
+import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.client.lock.LockRequest;
+import dev.trimaran.raft.kv.txn.Writes;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
-import io.grpc.ServerCall.Listener;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import java.util.concurrent.atomic.AtomicLong;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the off-heap memory held by large replies that clients have not read yet. A reply that
- * would exceed the limit is rejected, because a node that runs out of off-heap memory can no longer
- * send messages to its peers. If no other large reply is pending, a reply of any size is allowed.
+ * Reserves {@link SendBuffers} for the large replies of unary calls. A reply that does not fit
+ * waits for memory. After the timeout, a read fails with "too many requests". That error promises
+ * that the request had no effect, so a write waits longer and gets a different error.
  */
 final class ReplyMemory implements ServerInterceptor {
 
-  /** Replies below this size are not counted against the limit. */
-  private static final int LARGE_REPLY_BYTES = 64 << 10;
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final long RELEASED = -1;
+  /** The requests, apart from transactions, that have an effect and can have a large reply. */
+  private static final Set<Class<?>> WRITES =
+      Set.of(
+          PutRequest.class,
+          DeleteRangeRequest.class,
+          LockRequest.class,
+          CampaignRequest.class,
+          MemberAddRequest.class,
+          MemberRemoveRequest.class,
+          MemberUpdateRequest.class,
+          MemberPromoteRequest.class);
 
-  private final long maxBytes;
-  private final AtomicLong reservedBytes = new AtomicLong();
+  private final CallMemory memory;
+  private final SendBuffers buffers;
+  private final Clock clock;
 
-  /**
-   * @param maxBytes the maximum total size of pending large replies, in bytes
-   */
-  ReplyMemory(long maxBytes) {
-    this.maxBytes = maxBytes;
+  ReplyMemory(CallMemory memory, Clock clock) {
+    this.memory = memory;
+    this.buffers = memory.buffers();
+    this.clock = clock;
   }
 
   @Override
-  public <Q, R> Listener<Q> interceptCall(
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     if (!call.getMethodDescriptor().getType().serverSendsOneMessage()) {
-      return next.startCall(call, headers); // streams are limited by flow control
+      return next.startCall(call, headers); // A stream has a SendWindow.
     }
     var counted = new CountedCall<>(call);
     return new SimpleForwardingServerCallListener<>(next.startCall(counted, headers)) {
+      @Override
+      public void onMessage(Q request) {
+        counted.isWrite = isWrite(request);
+        super.onMessage(request);
+      }
+
       @Override
       public void onComplete() {
         counted.release();
@@ -55,57 +84,83 @@ final class ReplyMemory implements ServerInterceptor {
     };
   }
 
-  /** Returns bytes that {@link #tryReserve} has granted. */
-  void release(long bytes) {
-    reservedBytes.addAndGet(-bytes);
-  }
-
-  boolean tryReserve(long bytes) {
-    long total = reservedBytes.addAndGet(bytes);
-    if (total <= maxBytes || total == bytes) {
-      return true;
-    }
-    reservedBytes.addAndGet(-bytes);
-    return false;
+  private static boolean isWrite(Object request) {
+    return request instanceof TxnRequest txn
+        ? !Writes.isReadOnly(txn)
+        : WRITES.contains(request.getClass());
   }
 
   private final class CountedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
-    /**
-     * The number of bytes reserved for this reply, or {@link #RELEASED} once the reply has been
-     * sent or the client has disconnected.
-     */
-    private final AtomicLong replyBytes = new AtomicLong();
+    private final Reservation reservation = buffers.pool().newReservation();
+    private volatile boolean isWrite;
+    private volatile boolean isAbandoned;
 
-    private boolean rejected;
+    /** The reply that did not fit, until the service closes the call. */
+    private @Nullable R delayed;
 
     CountedCall(ServerCall<Q, R> call) {
       super(call);
     }
 
     @Override
-    public void sendMessage(R message) {
-      int bytes = message instanceof MessageLite reply ? reply.getSerializedSize() : 0;
-      if (bytes >= LARGE_REPLY_BYTES && !tryReserve(bytes)) {
-        rejected = true;
-        delegate().close(Statuses.asStatus(KvError.TOO_MANY_REQUESTS), new Metadata());
-        return;
+    public void sendMessage(R reply) {
+      if (tryReserve(reply)) {
+        super.sendMessage(reply);
+      } else {
+        delayed = reply;
       }
-      if (bytes >= LARGE_REPLY_BYTES && !replyBytes.compareAndSet(0, bytes)) {
-        reservedBytes.addAndGet(-bytes); // the client cancelled before there was a reply
-      }
-      super.sendMessage(message);
+    }
+
+    private boolean tryReserve(R reply) {
+      int bytes = ((Message) reply).getSerializedSize();
+      return bytes <= SendBuffers.FREE_BYTES || buffers.tryReserve(reservation, bytes);
     }
 
     @Override
-    public void close(io.grpc.Status status, Metadata trailers) {
-      if (!rejected) {
+    public void close(Status status, Metadata trailers) {
+      R reply = delayed;
+      delayed = null;
+      if (reply == null || !status.isOk()) {
         super.close(status, trailers);
+        return;
+      }
+      CallMemory.Hold hold = memory.hold(reason -> isAbandoned = true);
+      if (isAbandoned) {
+        super.close(Status.CANCELLED, trailers);
+      } else if (hold.tryKeep((Message) reply)) {
+        retry(reply, hold, clock.nanoTime() + (isWrite ? WRITE_TIMEOUT : READ_TIMEOUT).toNanos());
+      } else {
+        fail();
       }
     }
 
+    private void retry(R reply, CallMemory.Hold hold, long deadline) {
+      if (!isAbandoned && tryReserve(reply)) {
+        hold.close();
+        super.sendMessage(reply);
+        super.close(Status.OK, new Metadata());
+      } else if (isAbandoned || clock.nanoTime() - deadline >= 0) {
+        hold.close();
+        fail();
+      } else {
+        buffers.await(() -> retry(reply, hold, deadline));
+      }
+    }
+
+    private void fail() {
+      super.close(
+          (isWrite ? Statuses.RESPONSE_DISCARDED : memory.rejection(buffers.pool())).getStatus(),
+          new Metadata());
+    }
+
     void release() {
-      reservedBytes.addAndGet(-Math.max(0, replyBytes.getAndSet(RELEASED)));
+      isAbandoned = true;
+      boolean hadMemory = reservation.bytes() > 0;
+      reservation.close();
+      if (hadMemory) {
+        buffers.wake();
+      }
     }
   }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits the request and storage limits
  * @param members the members of the cluster
  * @param authorizer the permission checks
+ * @param memory the memory for calls and their responses
  */
 record ServiceContext(
     RaftNode node,
@@ -23,7 +24,8 @@ record ServiceContext(
     Proposer proposals,
     ApiLimits limits,
     EtcdMembers members,
-    Authorizer authorizer) {
+    Authorizer authorizer,
+    CallMemory memory) {
 
   /**
    * Returns {@link KvError#CORRUPT} if the CORRUPT alarm is active, and null otherwise. Callers

@@ -6,6 +6,7 @@ import dev.trimaran.raft.client.etcd.SnapshotResponse;
 import dev.trimaran.raft.kv.auth.Access;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.backup.EtcdSnapshotWriter;
+import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.kv.machine.StoreCapture;
 import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.Status;
@@ -15,10 +16,12 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * own, at the pace of the client, so it delays no write and needs no disk space.
  *
  * <p>A download keeps its versions in memory even if they are compacted meanwhile. The number of
- * downloads is therefore limited, and so is the time for which a client may stop reading.
+ * downloads is therefore limited, and so is the time for which a client may stop reading. A
+ * download is aborted if the compacted versions do not fit into the memory for calls.
  *
  * <p>The caller is checked again after the capture. {@link AuthGuard} admits anonymous callers at a
  * node that has not yet applied AuthEnable, and that node catches up before it captures the store.
@@ -87,6 +91,7 @@ final class SnapshotDownloads {
     private final Semaphore wakeUps = new Semaphore(0);
     private ResponseHeader header = ResponseHeader.getDefaultInstance();
     private long remainingBytes;
+    private volatile @Nullable Status aborted;
 
     Download(ServerCallStreamObserver<SnapshotResponse> observer) {
       this.observer = observer;
@@ -96,12 +101,22 @@ final class SnapshotDownloads {
 
     void run() {
       Status status = Status.INTERNAL.withDescription("trimaran: the snapshot failed; see the log");
-      try {
+      CallMemory memory = services.memory();
+      try (CallMemory.Hold hold = memory.hold(this::abort)) {
         catchUp();
-        status = sendIfPermitted(services.reader().capture());
+        KvReader reader = services.reader();
+        hold.retain(reader.sizeBytes());
+        // A capture has a few references for each version, and encodes the leases and the users.
+        long bytes = reader.sizeBytes() / 12 + reader.overheadBytes() / 2 + 4 * CHUNK_BYTES;
+        status =
+            hold.tryReserve(bytes)
+                ? sendIfPermitted(reader.capture())
+                : memory.rejection(memory.pool()).getStatus();
       } catch (IOException | InterruptedException e) {
         LOG.info("a snapshot was not sent completely: {}", e.getMessage());
-        status = Status.ABORTED.withDescription("trimaran: " + e.getMessage());
+        status =
+            Objects.requireNonNullElse(
+                aborted, Status.ABORTED.withDescription("trimaran: " + e.getMessage()));
       } finally {
         slots.release();
         if (status.isOk()) {
@@ -110,6 +125,11 @@ final class SnapshotDownloads {
           observer.onError(status.asRuntimeException());
         }
       }
+    }
+
+    private void abort(Status reason) {
+      aborted = reason;
+      wakeUps.release();
     }
 
     private Status sendIfPermitted(StoreCapture capture) throws IOException {
@@ -149,8 +169,11 @@ final class SnapshotDownloads {
     }
 
     private void send(ByteString blob) throws IOException {
-      while (!observer.isCancelled() && !observer.isReady()) {
+      while (aborted == null && !observer.isCancelled() && !observer.isReady()) {
         awaitClient();
+      }
+      if (aborted != null) {
+        throw new IOException("the node needs the memory of the download");
       }
       if (observer.isCancelled()) {
         throw new IOException("the client has canceled the download");

@@ -26,6 +26,14 @@ final class Statuses {
           nodeUnavailable(
               "the disk of this node is nearly full; use another node, or free space on the disk"));
 
+  /** Clients do not repeat a request after the code UNKNOWN. */
+  static final StatusRuntimeException RESPONSE_DISCARDED =
+      new Stackless(
+          Status.UNKNOWN.withDescription(
+              "trimaran: the request was applied, but the node has no memory for its response; do not"
+                  + " repeat it, and request fewer keys or previous values in a write, or give the"
+                  + " node a larger heap"));
+
   private Statuses() {}
 
   /**

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.kv.api;
 
+import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.port.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -15,8 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class TokenExpiry {
 
-  /** The maximum number of tokens whose last use is recorded. Each needs about 100 bytes. */
+  /** The maximum number of tokens whose last use is recorded. */
   static final int MAX_TOKENS = 100_000;
+
+  private static final int TOKEN_BYTES = 100;
 
   private final Clock clock;
   private final Duration ttl;
@@ -29,6 +32,11 @@ final class TokenExpiry {
     this.clock = clock;
     this.ttl = ttl;
     this.maxTokens = maxTokens;
+  }
+
+  /** Returns how many tokens fit into a thirty-second of the work share. */
+  static int maxTokens(MemoryPlan plan) {
+    return (int) Math.min(MAX_TOKENS, plan.workBytes() / 32 / TOKEN_BYTES);
   }
 
   /** Records a use of a verified token. Returns false if the token has expired. */

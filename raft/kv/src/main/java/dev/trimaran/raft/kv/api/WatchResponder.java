@@ -1,17 +1,25 @@
 package dev.trimaran.raft.kv.api;
 
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.kv.model.KvCounters.Counter;
+import dev.trimaran.raft.kv.txn.LazyMessage;
 import dev.trimaran.raft.kv.watch.WatchHub;
 import dev.trimaran.raft.kv.watch.WatchSink;
 import dev.trimaran.raft.kv.watch.Watcher;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the responses for one watch of a {@link WatchStream}. */
 final class WatchResponder implements WatchSink {
+
+  /** The maximum size of a response without its events. */
+  private static final int HEADER_BYTES = 64;
 
   private final WatchStream stream;
   private final long id;
@@ -25,7 +33,12 @@ final class WatchResponder implements WatchSink {
   WatchResponder(WatchStream stream, long id, WatchCreateRequest request) {
     this.stream = stream;
     this.id = id;
-    this.request = request;
+    // The filters and unknown fields of a request can be large.
+    this.request =
+        request.toBuilder()
+            .clearFilters()
+            .setUnknownFields(UnknownFieldSet.getDefaultInstance())
+            .build();
   }
 
   long id() {
@@ -89,50 +102,69 @@ final class WatchResponder implements WatchSink {
   }
 
   @Override
-  public boolean ready() {
-    return stream.ready();
+  public boolean hasRoom(long bytes) {
+    return stream.hasRoom(bytes + headerBytes(bytes));
   }
 
   @Override
-  public void events(Watcher watch, List<Event> events, long revision) {
-    idle = false;
-    stream.services().reader().counters().add(Counter.WATCH_EVENTS, events.size());
-    WatchResponse response =
+  public long maxBytes() {
+    long bytes = stream.services().memory().buffers().maxMessageBytes();
+    return bytes - headerBytes(bytes);
+  }
+
+  /** Any two consecutive fragments together exceed the limit for one fragment. */
+  private long headerBytes(long eventBytes) {
+    return HEADER_BYTES * (2 + 2 * eventBytes / stream.services().limits().maxMessageBytes());
+  }
+
+  @Override
+  public boolean events(Watcher watch, List<Event> events, long revision) {
+    var base =
         WatchResponse.newBuilder()
             .setHeader(stream.services().headers().at(revision))
-            .setWatchId(id)
-            .addAllEvents(events)
-            .build();
-    int limit = stream.services().limits().maxMessageBytes();
-    if (!request.getFragment() || events.size() < 2 || response.getSerializedSize() < limit) {
-      stream.send(this, response);
-    } else {
-      sendInFragments(response, limit);
+            .setWatchId(id);
+    if (!stream.trySend(
+        this,
+        request.getFragment()
+            ? fragments(base.build(), events)
+            : List.of(response(base, events)))) {
+      return false;
     }
+    idle = false;
+    stream.services().reader().counters().add(Counter.WATCH_EVENTS, events.size());
+    return true;
+  }
+
+  private static Message response(WatchResponse.Builder base, List<Event> events) {
+    return events.size() <= LazyMessage.MAX_EAGER_ITEMS
+        ? base.addAllEvents(events).build()
+        : LazyMessage.with(base.build(), WatchResponse.EVENTS_FIELD_NUMBER, events);
   }
 
   /**
    * Splits a response into fragments. Each fragment is below the size limit, unless it consists of
    * a single oversized event. Every fragment except the last has the {@code fragment} flag set.
    */
-  private void sendInFragments(WatchResponse response, int limit) {
-    WatchResponse base = response.toBuilder().clearEvents().setFragment(true).build();
+  private List<Message> fragments(WatchResponse base, List<Event> events) {
+    int limit = stream.services().limits().maxMessageBytes();
+    List<Message> fragments = new ArrayList<>();
     int from = 0;
-    while (from < response.getEventsCount()) {
+    while (from < events.size()) {
       int to = from;
-      long bytes = base.getSerializedSize();
-      while (to < response.getEventsCount()) {
-        bytes += 6L + response.getEvents(to).getSerializedSize();
+      long bytes = HEADER_BYTES;
+      while (to < events.size()) {
+        bytes +=
+            CodedOutputStream.computeMessageSize(WatchResponse.EVENTS_FIELD_NUMBER, events.get(to));
         if (to > from && bytes >= limit) {
           break;
         }
         to++;
       }
-      WatchResponse.Builder part =
-          base.toBuilder().addAllEvents(response.getEventsList().subList(from, to));
-      stream.send(this, part.setFragment(to < response.getEventsCount()).build());
+      fragments.add(
+          response(base.toBuilder().setFragment(to < events.size()), events.subList(from, to)));
       from = to;
     }
+    return fragments;
   }
 
   @Override

@@ -13,12 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The {@code Watch} service. */
 final class WatchService extends WatchGrpc.WatchImplBase {
 
-  /**
-   * The number of bytes that may be buffered in a stream. Above this limit, the stream's watches
-   * stop receiving new events and must catch up later.
-   */
-  private static final int MAX_BUFFERED_BYTES = 256 << 10;
-
   private final ServiceContext services;
   private final WatchHub hub;
   private final LeaderMonitor leader;
@@ -36,14 +30,13 @@ final class WatchService extends WatchGrpc.WatchImplBase {
   public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> observer) {
     ServerCallStreamObserver<WatchResponse> call =
         (ServerCallStreamObserver<WatchResponse>) observer;
-    call.setOnReadyThreshold(MAX_BUFFERED_BYTES);
+    call.disableAutoRequest();
     WatchStream stream =
         new WatchStream(services, hub, call, Authorizer.caller(), clock.nanoTime());
     Runnable onAuthChange = stream::recheckPermissions;
     Runnable onLeaderLost = stream::closeWithNoLeader;
     streams.add(stream);
     services.authorizer().watch(onAuthChange);
-    call.setOnReadyHandler(hub::wake);
     Runnable onClosed =
         () -> {
           streams.remove(stream);
@@ -56,6 +49,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     if (LeaderGuard.isLeaderRequired()) {
       leader.watch(onLeaderLost);
     }
+    call.request(1);
     return stream;
   }
 

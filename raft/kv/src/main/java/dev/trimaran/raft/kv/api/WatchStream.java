@@ -1,6 +1,7 @@
 package dev.trimaran.raft.kv.api;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest.FilterType;
 import dev.trimaran.raft.client.etcd.WatchRequest;
@@ -12,6 +13,7 @@ import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.watch.WatchHub;
 import dev.trimaran.raft.kv.watch.WatchSpec;
 import dev.trimaran.raft.kv.watch.Watcher;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
@@ -20,14 +22,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One gRPC stream that carries any number of watches. gRPC delivers the client's requests one at a
  * time. The {@link WatchHub} delivers events while holding its own lock, either on the thread that
- * applies log entries or on the thread of {@link WatchCatchUp}.
+ * applies log entries or on the thread of {@link WatchHub#catchUp}.
  *
  * <p>Responses are sent while holding this object's lock, which keeps them in order. To avoid
  * deadlock, a thread that needs both locks must acquire the hub's lock first.
@@ -38,7 +40,11 @@ import org.slf4j.LoggerFactory;
  */
 final class WatchStream implements StreamObserver<WatchRequest> {
 
-  private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
+  /** The heap of a watch in this stream and in the hub, without its keys. */
+  private static final int WATCH_BYTES = 640;
+
+  /** The number of requests that are answered while the client does not read. */
+  private static final int MAX_UNREAD_REPLIES = 1024;
 
   /** The watch ID in replies that do not belong to any watch. */
   private static final long NO_WATCH = -1;
@@ -52,6 +58,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
   private final ServerCallStreamObserver<WatchResponse> observer;
   private final Caller caller;
   private final Map<Long, WatchResponder> watches = new HashMap<>();
+  private final SendWindow window;
+  private final CallMemory.Hold hold;
+  private final AtomicInteger unreadReplies = new AtomicInteger();
+  private final AtomicBoolean isPaused = new AtomicBoolean();
   private long nextId;
   private final Set<Long> compacted = new HashSet<>();
   private boolean closed;
@@ -73,6 +83,8 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     this.observer = observer;
     this.caller = caller;
     this.lastNotified = now;
+    this.hold = services.memory().hold(reason -> close(reason.asRuntimeException()));
+    this.window = new SendWindow(observer, services.memory(), hold, this::onRoom);
   }
 
   ServiceContext services() {
@@ -94,6 +106,33 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       }
       case REQUESTUNION_NOT_SET -> {}
     }
+    unreadReplies.incrementAndGet();
+    isPaused.set(true);
+    requestNext();
+  }
+
+  private void requestNext() {
+    boolean hasRoom = window.hasRoom(0);
+    if (hasRoom) {
+      unreadReplies.set(0);
+    }
+    boolean mayRead =
+        hasRoom
+            || (unreadReplies.get() < MAX_UNREAD_REPLIES
+                && services.memory().pool().availableBytes() > 0);
+    if (mayRead && isPaused.getAndSet(false)) {
+      observer.request(1);
+    }
+  }
+
+  private void onRoom() {
+    requestNext();
+    hub.wake();
+  }
+
+  /** The request and the hub each have a copy of the keys, and large arrays are padded. */
+  private static long keyBytes(WatchCreateRequest request) {
+    return 4L * (request.getKey().size() + request.getRangeEnd().size());
   }
 
   /**
@@ -114,6 +153,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     WatchResponder watch;
     synchronized (this) {
       String rejectionReason = rejectionReason(request);
+      if (rejectionReason == null && !hold.tryReserve(WATCH_BYTES + keyBytes(request))) {
+        rejectionReason =
+            "trimaran: the watch was not created: " + services.memory().pool().describeLimit();
+      }
       long id = rejectionReason == null ? id(request.getWatchId()) : NO_WATCH;
       WatchResponse.Builder response =
           WatchResponse.newBuilder()
@@ -176,6 +219,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         KvError denied = checkRead(access, watch.request());
         if (denied != null) {
           watches.remove(watch.id());
+          hold.release(WATCH_BYTES + keyBytes(watch.request()));
           watch.revoke(cancelReason(denied));
           revoked.add(watch);
         }
@@ -223,6 +267,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
       if (watch == null && !compacted.remove(id)) {
         return;
       }
+      hold.release(WATCH_BYTES + (watch == null ? 0 : keyBytes(watch.request())));
     }
     if (watch != null) {
       watch.cancel(hub);
@@ -275,7 +320,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
    */
   void tick(long now) {
     respondToProgressRequest();
-    if (now - lastNotified >= services.limits().progressInterval().toNanos()) {
+    if (now - lastNotified >= services.limits().progressInterval().toNanos() && window.hasRoom(0)) {
       lastNotified = now;
       notifyProgress();
     }
@@ -312,8 +357,13 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   // ---- responses
 
-  boolean ready() {
-    return observer.isReady();
+  boolean hasRoom(long bytes) {
+    return window.hasRoom(bytes);
+  }
+
+  /** Sends the responses with a watch's events. Returns false if they must be offered again. */
+  synchronized boolean trySend(WatchResponder watch, List<Message> responses) {
+    return closed || watch.isRevoked() || window.trySend(responses);
   }
 
   /** Sends a response of a watch, unless the watch has lost its permission. */
@@ -323,25 +373,10 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     }
   }
 
-  /**
-   * Sends a response unless the stream is closed. If there is no memory for the message, gRPC
-   * closes this stream and the client opens a new one. Other streams are not affected.
-   */
+  /** Sends a response without events, unless the stream is closed. */
   synchronized void send(WatchResponse response) {
-    if (closed) {
-      return;
-    }
-    try {
-      observer.onNext(response);
-    } catch (OutOfMemoryError e) {
-      closed = true;
-      // Release the watches on another thread, because the hub's lock must not be acquired while
-      // this object's lock is held.
-      Thread.startVirtualThread(this::release);
-      LOG.warn(
-          "closing a watch stream: not enough memory to send a response of {} bytes",
-          response.getSerializedSize(),
-          e);
+    if (!closed) {
+      window.send(response);
     }
   }
 
@@ -350,8 +385,11 @@ final class WatchStream implements StreamObserver<WatchRequest> {
    * reserved until the client also cancels the watch.
    */
   synchronized void compacted(long id) {
-    watches.remove(id);
-    compacted.add(id);
+    WatchResponder watch = watches.remove(id);
+    if (watch != null) {
+      hold.release(keyBytes(watch.request()));
+      compacted.add(id);
+    }
   }
 
   private synchronized boolean isClosed() {
@@ -362,12 +400,16 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   /** Closes the stream because this node has had no leader for too long. */
   void closeWithNoLeader() {
+    close(Statuses.of(KvError.NO_LEADER));
+  }
+
+  private void close(StatusRuntimeException reason) {
     synchronized (this) {
       if (closed) {
         return;
       }
       closed = true;
-      observer.onError(Statuses.of(KvError.NO_LEADER));
+      observer.onError(reason);
     }
     release();
   }
@@ -377,6 +419,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     synchronized (this) {
       closed = true;
     }
+    window.close();
     release();
   }
 
@@ -385,7 +428,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     synchronized (this) {
       all = List.copyOf(watches.values());
       watches.clear();
+      compacted.clear();
     }
+    hold.close();
     all.forEach(watch -> watch.cancel(hub));
   }
 

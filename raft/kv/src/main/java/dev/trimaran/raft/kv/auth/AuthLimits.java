@@ -3,8 +3,8 @@ package dev.trimaran.raft.kv.auth;
 import dev.trimaran.raft.client.auth.Permission;
 
 /**
- * The limits of the auth state. They bound its memory, since it does not count against the store's
- * quota: an administrator must be able to log in and revoke a permission when the store is full.
+ * The limits of the auth state. A node also rejects growth for which its heap has no room, before
+ * it proposes the change.
  *
  * <p>The limits are not settings. They decide the result of a logged command, so every node must
  * use the same values, and a different value would need a new kind of command.

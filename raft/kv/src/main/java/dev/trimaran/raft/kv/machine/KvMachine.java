@@ -33,6 +33,7 @@ import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.txn.Outcome;
+import dev.trimaran.raft.kv.txn.ResultBudget;
 import dev.trimaran.raft.kv.txn.Writes;
 import dev.trimaran.raft.kv.watch.WatchHub;
 import dev.trimaran.raft.node.StateMachine;
@@ -43,6 +44,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The key-value state machine. A single thread applies commands to it in log order. */
@@ -61,6 +63,7 @@ public final class KvMachine implements StateMachine {
   private final MembersAndAlarms membersAndAlarms = new MembersAndAlarms();
   private final PublishedAuth auth;
   private final Writes writes;
+  private final LargeResults results;
   private final WatchHub watches;
   private final Captures captures;
   private final KvReader reader;
@@ -94,9 +97,10 @@ public final class KvMachine implements StateMachine {
     this.leases = leases;
     this.auth = new PublishedAuth(authState);
     this.writes = new Writes(store, leases);
+    this.results = new LargeResults(store, memory);
     this.watches = new WatchHub(store);
     this.captures = new Captures(store, leases, auth);
-    this.reader = new KvReader(store, leases, membersAndAlarms, auth, captures, limits);
+    this.reader = new KvReader(store, leases, membersAndAlarms, auth, captures);
     watches.onRestored();
   }
 
@@ -190,7 +194,7 @@ public final class KvMachine implements StateMachine {
     }
     return reader.hasNoSpaceAlarm()
         ? rejected(KvCommand.PUT, KvError.NO_SPACE)
-        : checkQuota(KvCommand.PUT, writes.put(put.request(), put.value()));
+        : grow(KvCommand.PUT, budget -> writes.put(put.request(), put.value(), budget));
   }
 
   private KvResult deleteRange(DeleteRangeRequest request, Access access) {
@@ -198,7 +202,7 @@ public final class KvMachine implements StateMachine {
     if (denied != null) {
       return rejected(KvCommand.DELETE_RANGE, denied);
     }
-    return result(KvCommand.DELETE_RANGE, writes.deleteRange(request));
+    return results.apply(KvCommand.DELETE_RANGE, budget -> writes.deleteRange(request, budget));
   }
 
   private KvResult txn(TxnRequest request, Access access) {
@@ -206,20 +210,25 @@ public final class KvMachine implements StateMachine {
     if (denied != null) {
       return rejected(KvCommand.TXN, denied);
     }
-    return reader.hasNoSpaceAlarm() && Writes.containsPut(request)
+    if (!Writes.containsPut(request)) {
+      return results.apply(KvCommand.TXN, budget -> writes.txn(request, budget));
+    }
+    return reader.hasNoSpaceAlarm()
         ? rejected(KvCommand.TXN, KvError.NO_SPACE)
-        : checkQuota(KvCommand.TXN, writes.txn(request));
+        : grow(KvCommand.TXN, budget -> writes.txn(request, budget));
   }
 
   /**
    * Returns the result of a write, or NO_SPACE if the store now exceeds its quota. As in etcd, such
    * a write still takes effect, even though the client receives an error.
    */
-  private KvResult checkQuota(byte kind, Outcome outcome) {
-    boolean overQuota = outcome.error() == null && store.sizeBytes() > limits.quotaBytes();
-    return overQuota
-        ? new KvResult(kind, outcome.revision(), null, KvError.NO_SPACE)
-        : result(kind, outcome);
+  private KvResult grow(byte kind, Function<ResultBudget, Outcome> write) {
+    KvResult result = results.apply(kind, write);
+    if (result.error() != null || store.sizeBytes() <= limits.quotaBytes()) {
+      return result;
+    }
+    result.discardIfLarge();
+    return rejected(kind, KvError.NO_SPACE);
   }
 
   private KvResult compact(long revision, Access access) {
@@ -336,8 +345,9 @@ public final class KvMachine implements StateMachine {
 
   // ---- results
 
-  private KvResult result(byte kind, Outcome outcome) {
-    return new KvResult(kind, outcome.revision(), outcome.response(), outcome.error());
+  /** Frees the large responses that no proposer has taken. Call this several times per second. */
+  public void expireResults() {
+    results.tick();
   }
 
   private KvResult ok(byte kind, MessageLite response) {
@@ -405,7 +415,10 @@ public final class KvMachine implements StateMachine {
       watches.onPublished();
     }
     store.compactSome(limits.compactedPerBatch());
+    results.batchApplied();
     long bytes = reader.sizeBytes() + reader.overheadBytes();
+    long share = memory.plan().kvBytes();
+    bytes += store.limitTombstones(Math.max(0, share - bytes) + share / 16);
     data.set(Math.ceilDiv(bytes, SIZE_STEP_BYTES) * SIZE_STEP_BYTES);
   }
 

@@ -16,6 +16,7 @@ import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.mvcc.Version;
 import dev.trimaran.raft.kv.txn.Ranges;
+import dev.trimaran.raft.kv.txn.ResultBudget;
 import dev.trimaran.raft.kv.txn.Writes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -44,21 +45,18 @@ public final class KvReader {
   private final MembersAndAlarms membersAndAlarms;
   private final PublishedAuth auth;
   private final Captures captures;
-  private final KvLimits limits;
 
   KvReader(
       MvccStore store,
       LeaseTable leases,
       MembersAndAlarms membersAndAlarms,
       PublishedAuth auth,
-      Captures captures,
-      KvLimits limits) {
+      Captures captures) {
     this.auth = auth;
     this.captures = captures;
     this.store = store;
     this.leases = leases;
     this.membersAndAlarms = membersAndAlarms;
-    this.limits = limits;
   }
 
   public long revision() {
@@ -116,14 +114,18 @@ public final class KvReader {
 
   /**
    * Reads a range without a permission check. The response in the result is a {@code
-   * RangeResponse}.
+   * RangeResponse}, or a {@link dev.trimaran.raft.kv.txn.LazyMessage} if it has many keys.
    */
   public KvResult range(RangeRequest request) {
+    return range(request, ResultBudget.unlimited());
+  }
+
+  private KvResult range(RangeRequest request, ResultBudget budget) {
     return store.read(now -> {
       KvError error = Ranges.revisionError(store, request, now);
       return error != null
           ? new KvResult((byte) 0, now, null, error)
-          : new KvResult((byte) 0, now, Ranges.read(store, request, now).build(), null);
+          : new KvResult((byte) 0, now, Ranges.read(store, request, now, budget), null);
     });
   }
 
@@ -164,13 +166,9 @@ public final class KvReader {
     });
   }
 
-  /**
-   * Executes a read-only transaction without a permission check. The response in the result is a
-   * {@code TxnResponse}.
-   */
-  public KvResult readTxn(TxnRequest request) {
+  private KvResult readTxn(TxnRequest request, ResultBudget budget) {
     return store.read(now -> {
-      var outcome = Writes.readTxn(store, request, now);
+      var outcome = Writes.readTxn(store, request, now, budget);
       return new KvResult(KvCommand.TXN, now, outcome.response(), outcome.error());
     });
   }
@@ -278,16 +276,16 @@ public final class KvReader {
   }
 
   /** Reads a range if the caller may read it. */
-  public KvResult range(Caller caller, RangeRequest request) {
+  public KvResult range(Caller caller, RangeRequest request, ResultBudget budget) {
     return readAs(
         caller,
         access -> access.checkRead(request.getKey(), request.getRangeEnd()),
-        () -> range(request));
+        () -> range(request, budget));
   }
 
-  /** Executes a read-only transaction if the caller may read all of its ranges. */
-  public KvResult readTxn(Caller caller, TxnRequest request) {
-    return readAs(caller, access -> access.checkTxn(request), () -> readTxn(request));
+  /** Executes the reads of a transaction if the caller may execute all of it. */
+  public KvResult readTxn(Caller caller, TxnRequest request, ResultBudget budget) {
+    return readAs(caller, access -> access.checkTxn(request), () -> readTxn(request, budget));
   }
 
   /**
@@ -331,6 +329,11 @@ public final class KvReader {
   }
 
   public List<AlarmMember> alarms() {
+    return activeAlarms().stream().map(Alarm::member).toList();
+  }
+
+  /** Returns the alarms with their causes. */
+  public List<Alarm> activeAlarms() {
     return membersAndAlarms.alarms();
   }
 
@@ -349,16 +352,17 @@ public final class KvReader {
 
   private boolean isRaised(AlarmType type) {
     // Uses a loop instead of a stream for speed, because every read calls this method.
-    for (AlarmMember alarm : membersAndAlarms.alarms()) {
-      if (alarm.getAlarm() == type) {
+    for (Alarm alarm : membersAndAlarms.alarms()) {
+      if (alarm.member().getAlarm() == type) {
         return true;
       }
     }
     return false;
   }
 
-  /** Returns whether adding {@code bytes} would exceed the quota. */
-  public boolean wouldExceedQuota(long bytes) {
-    return store.sizeBytes() + bytes > limits.quotaBytes();
+  /** Returns the length of a key's current value, or 0 if the key does not exist. */
+  public int valueBytes(ByteString key) {
+    Version newest = store.newest(key.toByteArray());
+    return newest == null ? 0 : newest.valueBytes();
   }
 }

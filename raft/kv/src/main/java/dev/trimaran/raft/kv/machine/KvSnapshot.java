@@ -1,7 +1,6 @@
 package dev.trimaran.raft.kv.machine;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.Member;
 import dev.trimaran.raft.kv.auth.AuthCodec;
 import dev.trimaran.raft.kv.auth.AuthState;
@@ -86,8 +85,8 @@ final class KvSnapshot implements StateMachine.Snapshot {
       writeBytes(member.toByteArray());
     }
     out.writeInt(membersAndAlarms.alarms().size());
-    for (AlarmMember alarm : membersAndAlarms.alarms()) {
-      writeBytes(alarm.toByteArray());
+    for (Alarm alarm : membersAndAlarms.alarms()) {
+      writeBytes(alarm.encode());
     }
   }
 
@@ -177,9 +176,9 @@ final class KvSnapshot implements StateMachine.Snapshot {
     for (int remaining = in.readInt(); remaining > 0; remaining--) {
       members.add(Member.parseFrom(readBytes(in, in.readInt())));
     }
-    List<AlarmMember> alarms = new ArrayList<>();
+    List<Alarm> alarms = new ArrayList<>();
     for (int remaining = in.readInt(); remaining > 0; remaining--) {
-      alarms.add(AlarmMember.parseFrom(readBytes(in, in.readInt())));
+      alarms.add(Alarm.decode(readBytes(in, in.readInt())));
     }
     membersAndAlarms.replace(members, alarms);
     for (int versions = in.readInt(); versions != END; versions = in.readInt()) {

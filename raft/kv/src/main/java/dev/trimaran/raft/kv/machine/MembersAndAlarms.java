@@ -6,7 +6,10 @@ import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The replicated lists of cluster members and active alarms. Both lists are copied on write, so any
@@ -15,13 +18,13 @@ import java.util.List;
 final class MembersAndAlarms {
 
   private volatile List<Member> members = List.of();
-  private volatile List<AlarmMember> alarms = List.of();
+  private volatile List<Alarm> alarms = List.of();
 
   List<Member> members() {
     return members;
   }
 
-  List<AlarmMember> alarms() {
+  List<Alarm> alarms() {
     return alarms;
   }
 
@@ -35,42 +38,43 @@ final class MembersAndAlarms {
 
   /** Raises, clears or lists alarms, and returns the alarms that were raised, cleared or listed. */
   List<AlarmMember> alarm(AlarmRequest request) {
+    Alarm named = Alarm.of(request);
     return switch (request.getAction()) {
-      case GET -> alarms.stream().filter(alarm -> matches(alarm, request.getAlarm())).toList();
+      case GET ->
+          alarms.stream()
+              .map(Alarm::member)
+              .filter(alarm -> matches(alarm, request.getAlarm()))
+              .toList();
       case ACTIVATE -> {
-        AlarmMember raised =
-            AlarmMember.newBuilder()
-                .setMemberID(request.getMemberID())
-                .setAlarm(request.getAlarm())
-                .build();
-        if (request.getAlarm() == AlarmType.NONE || alarms.contains(raised)) {
-          yield alarms.contains(raised) ? List.of(raised) : List.of();
+        if (request.getAlarm() == AlarmType.NONE || request.getAlarm() == AlarmType.UNRECOGNIZED) {
+          yield List.of();
         }
-        List<AlarmMember> next = new ArrayList<>(alarms);
-        next.add(raised);
-        alarms = List.copyOf(next);
-        yield List.of(raised);
+        alarms = merged(Stream.concat(alarms.stream(), Stream.of(named)));
+        yield List.of(named.member());
       }
       case DEACTIVATE -> {
-        List<AlarmMember> cleared =
-            alarms.stream()
-                .filter(alarm ->
-                    alarm.getMemberID() == request.getMemberID()
-                        && alarm.getAlarm() == request.getAlarm())
-                .toList();
-        alarms = alarms.stream().filter(alarm -> !cleared.contains(alarm)).toList();
-        yield cleared;
+        int before = alarms.size();
+        alarms = alarms.stream().filter(alarm -> !alarm.member().equals(named.member())).toList();
+        yield alarms.size() < before ? List.of(named.member()) : List.of();
       }
       case UNRECOGNIZED -> List.of();
     };
+  }
+
+  /** Of two causes for one alarm, the lower one stays, because it is harder to clear. */
+  private static List<Alarm> merged(Stream<Alarm> all) {
+    Map<AlarmMember, Alarm> distinct = new LinkedHashMap<>();
+    all.forEach(
+        alarm -> distinct.merge(alarm.member(), alarm, (a, b) -> a.cause() <= b.cause() ? a : b));
+    return List.copyOf(distinct.values());
   }
 
   private static boolean matches(AlarmMember alarm, AlarmType wanted) {
     return wanted == AlarmType.NONE || alarm.getAlarm() == wanted;
   }
 
-  void replace(List<Member> newMembers, List<AlarmMember> newAlarms) {
+  void replace(List<Member> newMembers, List<Alarm> newAlarms) {
     members = List.copyOf(newMembers);
-    alarms = List.copyOf(newAlarms);
+    alarms = merged(newAlarms.stream());
   }
 }

@@ -30,6 +30,11 @@ final class Compactor {
    */
   private long next;
 
+  /** The heap of the deletions at {@link #tombstoneRevision}, which only the log still contains. */
+  private long tombstoneBytes;
+
+  private long tombstoneRevision;
+
   Compactor(ConcurrentNavigableMap<byte[], Version> index, RevisionLog log, StoreSize size) {
     this.index = index;
     this.log = log;
@@ -38,6 +43,19 @@ final class Compactor {
 
   void reset() {
     completedRevision = -1;
+    tombstoneBytes = 0;
+    tombstoneRevision = 0;
+  }
+
+  long tombstoneBytes() {
+    return tombstoneBytes;
+  }
+
+  /** Discards the changes of the compacted revision too, and returns that revision. */
+  long dropTombstones() {
+    log.dropBefore(next);
+    tombstoneBytes = 0;
+    return tombstoneRevision;
   }
 
   boolean hasPendingWork(long upTo) {
@@ -45,6 +63,10 @@ final class Compactor {
   }
 
   void compact(long upTo, int limit) {
+    if (upTo > tombstoneRevision) {
+      tombstoneRevision = upTo;
+      tombstoneBytes = 0;
+    }
     long position = Math.max(log.start(), next);
     long stop = Math.min(log.end(), position + limit);
     // Compacting a key walks all its retained versions, of which a lock or a counter has many.
@@ -83,6 +105,9 @@ final class Compactor {
     }
     if (kept.isTombstone()) {
       size.free(kept);
+      if (kept.modRevision() == upTo) {
+        tombstoneBytes += kept.bytes() + StoreSize.paddingBytes(key);
+      }
       if (after == null) {
         index.remove(key, Objects.requireNonNull(newest));
         size.addOverhead(-StoreSize.paddingBytes(key));

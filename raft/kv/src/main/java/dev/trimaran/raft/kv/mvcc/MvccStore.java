@@ -58,6 +58,9 @@ public final class MvccStore {
   private volatile long publishedEnd;
   private volatile long compacted = -1;
 
+  /** The revision after the last one that {@link #limitTombstones} has discarded. */
+  private volatile long afterDropped = -1;
+
   /** The number of times that the store's contents have been replaced by a snapshot. */
   private volatile long restoreCount;
 
@@ -71,6 +74,11 @@ public final class MvccStore {
   /** Returns the oldest readable revision, or -1 before the first compaction. */
   public long compactedRevision() {
     return compacted;
+  }
+
+  /** Returns the oldest revision at which a watch can start. */
+  public long firstWatchableRevision() {
+    return Math.max(compacted, afterDropped);
   }
 
   /** Returns the size of the stored keys and values in bytes, including their overhead. */
@@ -283,6 +291,21 @@ public final class MvccStore {
     return !isCompacted();
   }
 
+  /**
+   * Returns the heap of the keys that the compacted revision has deleted. They no longer count
+   * toward the quota, but stay for watches, unless they need more than {@code maxBytes}.
+   */
+  public long limitTombstones(long maxBytes) {
+    if (compactor.tombstoneBytes() > maxBytes && isCompacted() && lockForCompaction()) {
+      try {
+        afterDropped = compactor.dropTombstones() + 1;
+      } finally {
+        compactionLock.writeLock().unlock();
+      }
+    }
+    return compactor.tombstoneBytes();
+  }
+
   private boolean lockForCompaction() {
     try {
       return compactionLock.writeLock().tryLock(MAX_WAIT_MS, TimeUnit.MILLISECONDS);
@@ -335,6 +358,7 @@ public final class MvccStore {
     log.dropBefore(log.end());
     compactor.reset();
     size.clear();
+    afterDropped = -1;
     liveKeys.set(0);
     current = FIRST_REVISION;
     compacted = -1;
@@ -369,7 +393,8 @@ public final class MvccStore {
     publish();
   }
 
-  @Nullable Version newest(byte[] key) {
+  /** Returns the newest version of a key, even if it is not published. This takes no lock. */
+  public @Nullable Version newest(byte[] key) {
     return index.get(key);
   }
 

@@ -1,14 +1,13 @@
 package dev.trimaran.raft.kv.mvcc;
 
+import dev.trimaran.base.memory.HeapSizes;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory of a store. Only the writer thread changes it, but any thread may read it. */
 final class StoreSize {
 
-  /** On a small heap, G1 gives an array of more than half this size whole regions of its own. */
-  private static final int REGION_BYTES = 1 << 20;
-
-  private static final int ARRAY_HEADER_BYTES = 16;
+  /** The header and alignment of an array, which {@link Version#OVERHEAD_BYTES} covers. */
+  private static final int ARRAY_OVERHEAD_BYTES = 32;
 
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong overheadBytes = new AtomicLong();
@@ -47,8 +46,7 @@ final class StoreSize {
   }
 
   /** Returns the unusable heap behind a key. Large values are split instead. */
-  static int paddingBytes(byte[] key) {
-    int size = key.length + ARRAY_HEADER_BYTES;
-    return size > REGION_BYTES / 2 ? Math.floorMod(-size, REGION_BYTES) : 0;
+  static long paddingBytes(byte[] key) {
+    return Math.max(0, HeapSizes.ofArray(key.length) - key.length - ARRAY_OVERHEAD_BYTES);
   }
 }

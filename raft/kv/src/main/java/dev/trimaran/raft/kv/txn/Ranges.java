@@ -1,6 +1,8 @@
 package dev.trimaran.raft.kv.txn;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest.SortOrder;
@@ -59,15 +61,16 @@ public final class Ranges {
    * Executes a range read for which {@link #revisionError} returned null.
    *
    * @param now the revision to read at if the request does not specify one
+   * @return a {@code RangeResponse}, or a {@link LazyMessage} in its place
    */
-  public static RangeResponse.Builder read(MvccStore store, RangeRequest request, long now) {
+  public static Message read(MvccStore store, RangeRequest request, long now, ResultBudget budget) {
     long at = request.getRevision() > 0 ? request.getRevision() : now;
     store.counters().add(Counter.RANGES, 1);
-    var found = new RangeCollector(request);
+    var found = new RangeCollector(request, budget);
     store.scan(span(request.getKey(), request.getRangeEnd()), at, found);
     var response = RangeResponse.newBuilder().setCount(found.count);
-    if (request.getCountOnly()) {
-      return response;
+    if (request.getCountOnly() || budget.isExceeded()) {
+      return response.build();
     }
     List<Version> versions = sorted(found.versions, request);
     long limit = request.getLimit();
@@ -75,10 +78,29 @@ public final class Ranges {
       versions = versions.subList(0, (int) limit);
       response.setMore(true);
     }
-    for (Version version : versions) {
-      response.addKvs(keyValue(version, !request.getKeysOnly()));
-    }
-    return response;
+    List<KeyValue> kvs = budget.keyValues(versions, !request.getKeysOnly());
+    return kvs.size() <= LazyMessage.MAX_EAGER_ITEMS
+        ? response.addAllKvs(kvs).build()
+        : LazyMessage.with(response.build(), RangeResponse.KVS_FIELD_NUMBER, kvs);
+  }
+
+  /** Returns the size of {@link #keyValue} as a field of another message. */
+  public static int encodedBytes(Version version, boolean withValue) {
+    return fieldBytes(
+        fieldBytes(version.key().length)
+            + fieldBytes(withValue ? version.valueBytes() : 0)
+            + numberBytes(version.modRevision())
+            + numberBytes(version.createRevision())
+            + numberBytes(version.count())
+            + numberBytes(version.lease()));
+  }
+
+  private static int fieldBytes(int length) {
+    return numberBytes(length) + length;
+  }
+
+  private static int numberBytes(long number) {
+    return number == 0 ? 0 : 1 + CodedOutputStream.computeInt64SizeNoTag(number);
   }
 
   /** Converts a version to the API's {@code KeyValue} message. */
@@ -149,12 +171,18 @@ public final class Ranges {
    */
   private static final class RangeCollector implements MvccStore.Visitor {
 
+    /** The minimum number of versions beyond the limit that are discarded together. */
+    private static final int MIN_SURPLUS = 32;
+
     private final RangeRequest request;
     private final List<Version> versions = new ArrayList<>();
     private final long atMost;
+    private final ResultBudget budget;
+    private int chargedVersions;
     private long count;
 
-    RangeCollector(RangeRequest request) {
+    RangeCollector(RangeRequest request, ResultBudget budget) {
+      this.budget = budget;
       this.request = request;
       boolean all =
           request.getSortOrder() != SortOrder.NONE
@@ -170,9 +198,22 @@ public final class Ranges {
     public boolean visit(Version version) {
       count++;
       if (!request.getCountOnly() && versions.size() < atMost && matchesFilters(version)) {
-        versions.add(version);
+        collect(version);
       }
-      return true;
+      return !budget.isExceeded();
+    }
+
+    /** The sort is stable, so discarding the surplus early does not change the result. */
+    private void collect(Version version) {
+      versions.add(version);
+      if (versions.size() > chargedVersions) {
+        chargedVersions++;
+        budget.addHeap(LazyMessage.REFERENCE_BYTES);
+      }
+      long limit = request.getLimit();
+      if (limit > 0 && (versions.size() - MIN_SURPLUS) / 2 > limit) {
+        sorted(versions, request).subList((int) limit + 1, versions.size()).clear();
+      }
     }
 
     private boolean matchesFilters(Version v) {

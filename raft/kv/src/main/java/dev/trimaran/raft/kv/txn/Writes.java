@@ -1,14 +1,14 @@
 package dev.trimaran.raft.kv.txn;
 
+import com.google.protobuf.Message;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.etcd.DeleteRangeResponse;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.RequestOp;
-import dev.trimaran.raft.client.etcd.ResponseHeader;
 import dev.trimaran.raft.client.etcd.ResponseOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
-import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.raft.client.mvcc.KeyValue;
 import dev.trimaran.raft.kv.lease.LeaseTable;
 import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.model.KvError;
@@ -19,7 +19,6 @@ import dev.trimaran.raft.kv.mvcc.WriteTransaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,7 @@ public final class Writes {
    *
    * @param value the bytes of the request's value, in an array that the store may keep
    */
-  public Outcome put(PutRequest request, ByteBuffer value) {
+  public Outcome put(PutRequest request, ByteBuffer value, ResultBudget budget) {
     try (WriteTransaction transaction = store.begin()) {
       // As in etcd, a standalone put checks its lease before its key. A put inside a transaction
       // checks its key first.
@@ -50,15 +49,15 @@ public final class Writes {
       if (rejection != null) {
         return Outcome.rejected(transaction.revision(), rejection);
       }
-      PutResponse.Builder response = put(transaction, request, value);
-      return new Outcome(transaction.revision(), response.build(), null);
+      PutResponse response = put(transaction, request, value, budget);
+      return new Outcome(transaction.revision(), response, null);
     }
   }
 
-  public Outcome deleteRange(DeleteRangeRequest request) {
+  public Outcome deleteRange(DeleteRangeRequest request, ResultBudget budget) {
     try (WriteTransaction transaction = store.begin()) {
-      DeleteRangeResponse.Builder response = deleteRange(transaction, request);
-      return new Outcome(transaction.revision(), response.build(), null);
+      Message response = deleteRange(transaction, request, budget);
+      return new Outcome(transaction.revision(), response, null);
     }
   }
 
@@ -76,7 +75,7 @@ public final class Writes {
     }
   }
 
-  public Outcome txn(TxnRequest request) {
+  public Outcome txn(TxnRequest request, ResultBudget budget) {
     try (WriteTransaction transaction = store.begin()) {
       List<Boolean> path = new ArrayList<>();
       choose(request, transaction.revision(), path);
@@ -85,42 +84,38 @@ public final class Writes {
       if (rejection != null) {
         return Outcome.rejected(transaction.revision(), rejection);
       }
-      TxnResponse response = run(transaction, request, new Path(path)).build();
+      Message response = run(transaction, request, new Path(path), budget);
       return new Outcome(transaction.revision(), response, null);
     }
   }
 
-  /** Executes a read-only transaction at {@code revision}. Any thread may call this method. */
-  public static Outcome readTxn(MvccStore store, TxnRequest request, long revision) {
+  /**
+   * Executes the reads of a transaction at {@code revision}, and skips its writes. Any thread may
+   * call this method.
+   */
+  public static Outcome readTxn(
+      MvccStore store, TxnRequest request, long revision, ResultBudget budget) {
     boolean succeeded = Compares.allHold(store, revision, request.getCompareList());
-    var response = TxnResponse.newBuilder().setSucceeded(succeeded);
+    List<Message> responses = new ArrayList<>();
     for (RequestOp op : succeeded ? request.getSuccessList() : request.getFailureList()) {
-      var opResponse = ResponseOp.newBuilder();
-      switch (op.getRequestCase()) {
-        case REQUEST_RANGE -> {
-          KvError rejection = Ranges.nestedRevisionError(store, op.getRequestRange(), revision);
-          if (rejection != null) {
-            return Outcome.rejected(revision, rejection);
-          }
-          opResponse.setResponseRange(
-              Ranges.read(store, op.getRequestRange(), revision).setHeader(header(revision)));
+      if (op.hasRequestRange()) {
+        KvError rejection = Ranges.nestedRevisionError(store, op.getRequestRange(), revision);
+        if (rejection != null) {
+          return Outcome.rejected(revision, rejection);
         }
-        case REQUEST_TXN -> {
-          Outcome nested = readTxn(store, op.getRequestTxn(), revision);
-          if (nested.error() != null) {
-            return nested;
-          }
-          TxnResponse inner = (TxnResponse) Objects.requireNonNull(nested.response());
-          opResponse.setResponseTxn(
-              inner.toBuilder().setHeader(ResponseHeader.getDefaultInstance()));
+        Message range = Ranges.read(store, op.getRequestRange(), revision, budget);
+        responses.add(Responses.operation(op, range, revision));
+      } else if (op.hasRequestTxn()) {
+        Outcome nested = readTxn(store, op.getRequestTxn(), revision, budget);
+        if (nested.response() == null) {
+          return nested;
         }
-        case REQUEST_PUT, REQUEST_DELETE_RANGE ->
-            throw new IllegalArgumentException("a read-only transaction must not contain writes");
-        case REQUEST_NOT_SET -> {}
+        responses.add(Responses.operation(op, nested.response(), revision));
+      } else {
+        responses.add(ResponseOp.getDefaultInstance());
       }
-      response.addResponses(opResponse);
     }
-    return new Outcome(revision, response.build(), null);
+    return new Outcome(revision, Responses.txn(succeeded, responses), null);
   }
 
   // ---- branch selection; all comparisons see the state from before the transaction
@@ -196,42 +191,36 @@ public final class Writes {
 
   // ---- changes
 
-  private TxnResponse.Builder run(WriteTransaction transaction, TxnRequest request, Path path) {
+  private Message run(
+      WriteTransaction transaction, TxnRequest request, Path path, ResultBudget budget) {
     List<RequestOp> ops = path.branch(request);
-    var response = TxnResponse.newBuilder().setSucceeded(path.advance());
+    boolean succeeded = path.advance();
+    List<Message> responses = new ArrayList<>(ops.size());
     for (RequestOp op : ops) {
-      response.addResponses(run(transaction, op, path));
+      budget.addOperation();
+      Message response =
+          switch (op.getRequestCase()) {
+            case REQUEST_PUT -> {
+              PutRequest put = op.getRequestPut();
+              yield put(transaction, put, ByteBuffer.wrap(put.getValue().toByteArray()), budget);
+            }
+            case REQUEST_DELETE_RANGE ->
+                deleteRange(transaction, op.getRequestDeleteRange(), budget);
+            case REQUEST_RANGE ->
+                Ranges.read(store, op.getRequestRange(), transaction.revision(), budget);
+            case REQUEST_TXN -> run(transaction, op.getRequestTxn(), path, budget);
+            case REQUEST_NOT_SET -> null;
+          };
+      responses.add(
+          response == null
+              ? ResponseOp.getDefaultInstance()
+              : Responses.operation(op, response, transaction.revision()));
     }
-    return response;
+    return Responses.txn(succeeded, responses);
   }
 
-  private ResponseOp.Builder run(WriteTransaction transaction, RequestOp op, Path path) {
-    var opResponse = ResponseOp.newBuilder();
-    return switch (op.getRequestCase()) {
-      case REQUEST_PUT ->
-          opResponse.setResponsePut(
-              put(transaction, op.getRequestPut()).setHeader(header(transaction.revision())));
-      case REQUEST_DELETE_RANGE ->
-          opResponse.setResponseDeleteRange(
-              deleteRange(transaction, op.getRequestDeleteRange())
-                  .setHeader(header(transaction.revision())));
-      case REQUEST_RANGE ->
-          opResponse.setResponseRange(
-              Ranges.read(store, op.getRequestRange(), transaction.revision())
-                  .setHeader(header(transaction.revision())));
-      case REQUEST_TXN ->
-          opResponse.setResponseTxn(
-              run(transaction, op.getRequestTxn(), path)
-                  .setHeader(ResponseHeader.getDefaultInstance()));
-      case REQUEST_NOT_SET -> opResponse;
-    };
-  }
-
-  private PutResponse.Builder put(WriteTransaction transaction, PutRequest put) {
-    return put(transaction, put, ByteBuffer.wrap(put.getValue().toByteArray()));
-  }
-
-  private PutResponse.Builder put(WriteTransaction transaction, PutRequest put, ByteBuffer given) {
+  private PutResponse put(
+      WriteTransaction transaction, PutRequest put, ByteBuffer given, ResultBudget budget) {
     byte[] key = put.getKey().toByteArray();
     Version before = transaction.get(key);
     long lease = put.getIgnoreLease() && before != null ? before.lease() : put.getLease();
@@ -244,13 +233,13 @@ public final class Writes {
     leases.moveKey(storedKey, before == null ? 0 : before.lease(), lease);
     var response = PutResponse.newBuilder();
     if (put.getPrevKv() && before != null) {
-      response.setPrevKv(Ranges.keyValue(before, true));
+      budget.keyValues(List.of(before), true).forEach(response::setPrevKv);
     }
-    return response;
+    return response.build();
   }
 
-  private DeleteRangeResponse.Builder deleteRange(
-      WriteTransaction transaction, DeleteRangeRequest request) {
+  private Message deleteRange(
+      WriteTransaction transaction, DeleteRangeRequest request, ResultBudget budget) {
     KeySpan span = Ranges.span(request.getKey(), request.getRangeEnd());
     store.counters().add(Counter.DELETES, 1);
     List<Version> victims = new ArrayList<>();
@@ -259,15 +248,15 @@ public final class Writes {
     for (Version victim : victims) {
       transaction.delete(victim);
       leases.moveKey(victim.key(), victim.lease(), 0);
-      if (request.getPrevKv()) {
-        response.addPrevKvs(Ranges.keyValue(victim, true));
-      }
     }
-    return response;
-  }
-
-  private static ResponseHeader header(long revision) {
-    return ResponseHeader.newBuilder().setRevision(revision).build();
+    if (!request.getPrevKv()) {
+      return response.build();
+    }
+    budget.addHeap((long) LazyMessage.REFERENCE_BYTES * victims.size());
+    List<KeyValue> kvs = budget.keyValues(victims, true);
+    return kvs.size() <= LazyMessage.MAX_EAGER_ITEMS
+        ? response.addAllPrevKvs(kvs).build()
+        : LazyMessage.with(response.build(), DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, kvs);
   }
 
   /**

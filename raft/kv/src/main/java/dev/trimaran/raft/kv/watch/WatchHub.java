@@ -1,6 +1,7 @@
 package dev.trimaran.raft.kv.watch;
 
 import dev.trimaran.raft.kv.mvcc.MvccStore;
+import dev.trimaran.raft.kv.mvcc.Version;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,10 +32,16 @@ public final class WatchHub {
   private static final long SLICE_BYTES = 1 << 20;
 
   /**
-   * The maximum number of bytes sent for one slice, as a multiple of {@link #SLICE_BYTES}. This
-   * limit matters when many watches need the same large revision.
+   * The number of bytes after which a batch or a slice sends no more, and the remaining watches
+   * wait for a later slice. This limit matters when many watches need the same large revision.
    */
-  private static final int MAX_SLICE_OVERSHOOT = 8;
+  private static final long MAX_SENT_BYTES = 8 * SLICE_BYTES;
+
+  /**
+   * The maximum number of changes that all watches of a batch or a slice collect together. A larger
+   * revision is read for one watch at a time.
+   */
+  private static final int MAX_GATHERED = 1 << 17;
 
   private final MvccStore store;
 
@@ -47,6 +54,7 @@ public final class WatchHub {
   private final WatchIndex synced = new WatchIndex();
   private final WatchIndex unsynced = new WatchIndex();
   private final List<Watcher> touched = new ArrayList<>();
+  private final List<Watcher> overflowed = new ArrayList<>();
   private volatile Runnable catchUpWanted = () -> {};
 
   /**
@@ -65,6 +73,9 @@ public final class WatchHub {
 
   /** The total number of bytes collected by the watches of the current slice. */
   private long sliceBytes;
+
+  /** The total number of changes collected by the watches of the current batch or slice. */
+  private int gatheredChanges;
 
   public WatchHub(MvccStore store) {
     this.store = store;
@@ -157,16 +168,17 @@ public final class WatchHub {
     lock.lock();
     try {
       long end = store.publishedEnd();
-      if (!synced.all().isEmpty()) {
-        long compacted = store.compactedRevision();
-        for (long at = sentPosition; at < end; at++) {
-          Change change = new Change(store.change(at), compacted);
-          synced.covering(change.version.key(), watch -> offer(watch, change));
-        }
+      long compacted = store.compactedRevision();
+      gatheredChanges = 0;
+      for (long at = sentPosition; at < end && !synced.all().isEmpty(); at++) {
+        Change change = Change.of(store.change(at), compacted);
+        synced.covering(change.version().key(), watch -> offer(watch, change));
+        overflowed.forEach(this::lag);
+        overflowed.clear();
       }
       sentPosition = end;
       sentRevision = store.revision();
-      touched.forEach(this::sendOrLag);
+      sendOrLag();
       touched.clear();
     } finally {
       lock.unlock();
@@ -174,8 +186,16 @@ public final class WatchHub {
   }
 
   private void offer(Watcher watch, Change change) {
-    if (watch.gather(change) && watch.gathered.size() == 1) {
+    if (!watch.gather(change)) {
+      return;
+    }
+    if (watch.gathered.size() == 1) {
       touched.add(watch);
+    }
+    gatheredChanges++;
+    if (gatheredChanges > MAX_GATHERED) {
+      gatheredChanges -= watch.gathered.size();
+      overflowed.add(watch);
     }
   }
 
@@ -183,13 +203,20 @@ public final class WatchHub {
    * Sends the collected events. If the sink is full, the events are discarded, and the watch
    * becomes unsynced so that it reads them from the revision log later.
    */
-  private void sendOrLag(Watcher watch) {
-    if (watch.sink.ready()) {
-      watch.send(sentRevision);
-      return;
+  private void sendOrLag() {
+    long sent = 0;
+    for (Watcher watch : touched) {
+      long bytes = watch.gatheredBytes;
+      if (sent < MAX_SENT_BYTES && bytes > 0 && watch.trySend(sentRevision)) {
+        sent += bytes;
+      } else {
+        lag(watch);
+      }
     }
-    watch.next = watch.gathered.getFirst().getKv().getModRevision();
-    watch.discardGathered();
+  }
+
+  private void lag(Watcher watch) {
+    watch.rewind();
     synced.remove(watch);
     unsynced.add(watch);
     catchUpWanted.run();
@@ -232,7 +259,13 @@ public final class WatchHub {
           return false; // a restore is in progress, and restored() will reposition the watches
         }
         for (Watcher watch : unsynced.all()) {
-          if (watch.sink.ready()) {
+          if (watch.neededBytes > watch.sink.maxBytes()) {
+            unsynced.remove(watch);
+            watch.sink.compacted(
+                watch, Math.max(watch.next + 1, store.compactedRevision()), sentRevision);
+            return true;
+          }
+          if (watch.sink.hasRoom(watch.neededBytes)) {
             catchUp(watch, limit);
             return true;
           }
@@ -246,9 +279,9 @@ public final class WatchHub {
 
   private void catchUp(Watcher first, int limit) {
     long compacted = store.compactedRevision();
-    if (first.next < compacted) {
+    if (first.next < store.firstWatchableRevision()) {
       unsynced.remove(first);
-      first.sink.compacted(first, compacted, sentRevision);
+      first.sink.compacted(first, store.firstWatchableRevision(), sentRevision);
       return;
     }
     if (first.next > sentRevision) {
@@ -261,22 +294,32 @@ public final class WatchHub {
     List<Watcher> slice =
         selectSlice(first, stop < sentPosition ? store.change(stop).modRevision() : sentRevision);
     long revision = first.next;
+    // After a denial, the slice ends with the first revision, which is known to fit.
+    long maxBytes = first.neededBytes > 0 ? 1 : SLICE_BYTES;
+    WatchIndex readers = WatchIndex.of(slice);
     sliceBytes = 0;
+    gatheredChanges = 0;
     while (at < sentPosition
-        && ((at < stop && sliceBytes < SLICE_BYTES)
-            || store.change(at).modRevision() == revision)) {
-      Change change = new Change(store.change(at++), compacted);
-      revision = change.version.modRevision();
-      unsynced.covering(
-          change.version.key(),
-          watch -> {
-            if (watch.inSlice && watch.gather(change)) {
-              sliceBytes += change.version.bytes();
-            }
-          });
+        && ((at < stop && sliceBytes < maxBytes) || store.change(at).modRevision() == revision)) {
+      Change change = Change.of(store.change(at++), compacted);
+      revision = change.version().modRevision();
+      readers.covering(change.version().key(), watch -> gather(watch, change));
+      while (gatheredChanges > MAX_GATHERED && slice.size() > 1) {
+        Watcher last = slice.removeLast();
+        gatheredChanges -= last.gathered.size();
+        last.rewind();
+        readers.remove(last);
+      }
     }
     boolean finished = at >= sentPosition;
     send(slice, finished ? sentRevision : revision, finished);
+  }
+
+  private void gather(Watcher watch, Change change) {
+    if (watch.gather(change)) {
+      gatheredChanges++;
+      sliceBytes += Version.OVERHEAD_BYTES + change.encodedBytes(watch.spec.prevKv());
+    }
   }
 
   /**
@@ -286,8 +329,7 @@ public final class WatchHub {
   private List<Watcher> selectSlice(Watcher first, long last) {
     List<Watcher> slice = new ArrayList<>();
     for (Watcher watch : unsynced.all()) {
-      if (watch.next >= first.next && watch.next <= last && watch.sink.ready()) {
-        watch.inSlice = true;
+      if (watch.next >= first.next && watch.next <= last && watch.sink.hasRoom(watch.neededBytes)) {
         slice.add(watch);
         if (slice.size() == MAX_WATCHES_PER_SLICE) {
           break;
@@ -299,22 +341,20 @@ public final class WatchHub {
 
   /**
    * Sends the events that the watches of a slice have collected. Once the limit set by {@link
-   * #MAX_SLICE_OVERSHOOT} is exceeded, the remaining watches discard their events. They keep their
-   * place in the queue and read those events again in a later slice.
+   * #MAX_SENT_BYTES} is exceeded, the remaining watches discard their events. They keep their place
+   * in the queue and read those events again in a later slice.
    */
   private void send(List<Watcher> slice, long upTo, boolean finished) {
     long sent = 0;
     for (Watcher watch : slice) {
-      watch.inSlice = false;
-      if (sent > SLICE_BYTES * MAX_SLICE_OVERSHOOT && watch.gatheredBytes > 0) {
-        watch.discardGathered();
+      long bytes = watch.gatheredBytes;
+      if (bytes > 0 && (sent >= MAX_SENT_BYTES || !watch.trySend(sentRevision))) {
+        watch.rewind();
         continue;
       }
-      sent += watch.gatheredBytes;
+      sent += bytes;
+      watch.neededBytes = 0;
       watch.next = Math.max(watch.next, upTo + 1);
-      if (!watch.gathered.isEmpty()) {
-        watch.send(sentRevision);
-      }
       if (finished) {
         unsynced.remove(watch);
         synced.add(watch);

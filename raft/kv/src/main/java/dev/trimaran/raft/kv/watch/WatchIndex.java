@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,6 +15,12 @@ final class WatchIndex {
   private final Set<Watcher> all = new LinkedHashSet<>();
   private final Map<ByteString, Set<Watcher>> byKey = new HashMap<>();
   private final SpanIndex bySpan = new SpanIndex();
+
+  static WatchIndex of(List<Watcher> watches) {
+    var index = new WatchIndex();
+    watches.forEach(index::add);
+    return index;
+  }
 
   Set<Watcher> all() {
     return all;

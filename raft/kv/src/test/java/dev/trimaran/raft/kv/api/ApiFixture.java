@@ -1,5 +1,8 @@
 package dev.trimaran.raft.kv.api;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPlan;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.raft.kv.machine.KvLimits;
@@ -15,6 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -54,10 +58,31 @@ final class ApiFixture implements AutoCloseable {
       HistoryRetention retention,
       Consumer<LocalNode> beforeStart)
       throws IOException {
+    this(limits, MemoryAccount.forRoles(Purpose.KV_DATA), rootPassword, retention, beforeStart);
+  }
+
+  /** Creates a node whose account divides a heap of the given size. */
+  static ApiFixture withHeap(long heapBytes) throws IOException {
+    MemoryPlan plan = MemoryPlan.of(heapBytes, Set.of(Purpose.KV_DATA));
+    return new ApiFixture(
+        new KvLimits(plan.kvBytes(), KvLimits.DEFAULT.maxLeases(), Integer.MAX_VALUE),
+        new MemoryAccount(plan),
+        Optional.empty(),
+        new HistoryRetention.All(),
+        unused -> {});
+  }
+
+  private ApiFixture(
+      KvLimits limits,
+      MemoryAccount memory,
+      Optional<String> rootPassword,
+      HistoryRetention retention,
+      Consumer<LocalNode> beforeStart)
+      throws IOException {
     var auth =
         new AuthConfig(
             AuthConfig.DEFAULT.tokenTtl(), AuthConfig.MIN_BCRYPT_COST, true, rootPassword);
-    machine = new KvMachine(limits);
+    machine = new KvMachine(limits, memory);
     node = new LocalNode(machine);
     beforeStart.accept(node);
     Clock clock =
@@ -92,6 +117,8 @@ final class ApiFixture implements AutoCloseable {
     channel =
         NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
             .usePlaintext()
+            .flowControlWindow(1 << 20)
+            .maxInboundMessageSize(Integer.MAX_VALUE)
             .directExecutor()
             .build();
   }

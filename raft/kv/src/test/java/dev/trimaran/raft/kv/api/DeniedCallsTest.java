@@ -40,7 +40,8 @@ class DeniedCallsTest {
           new BlockingCall.Starter(
               fixture.machine.watches(),
               new LeaderMonitor(fixture.node, limits, 0),
-              new Authorizer(fixture.node, fixture.machine.reader()));
+              new Authorizer(fixture.node, fixture.machine.reader()),
+              new CallMemory(fixture.machine.memory(), fixture.machine.reader()));
       var method =
           KVGrpc.getRangeMethod().toBuilder().setFullMethodName("etcdserverpb.KV/New").build();
       ServerCalls.UnaryMethod<RangeRequest, RangeResponse> handler =

@@ -35,6 +35,9 @@ final class LocalNode implements RaftNode {
   /** If set, receives the futures of reads, which the test then completes. */
   volatile @Nullable Queue<CompletableFuture<Long>> heldReads;
 
+  /** If set, proposals are applied only when this future completes. */
+  volatile @Nullable CompletableFuture<Void> commit;
+
   LocalNode(KvMachine machine) {
     this.machine = machine;
   }
@@ -51,6 +54,10 @@ final class LocalNode implements RaftNode {
 
   @Override
   public synchronized CompletableFuture<StateMachine.Result> propose(byte[] command) {
+    CompletableFuture<Void> held = commit;
+    if (held != null && !held.isDone()) {
+      return held.thenCompose(unused -> propose(command));
+    }
     RaftException.Reason reason = failure;
     if (reason != null) {
       return CompletableFuture.failedFuture(new RaftException(reason, "told to fail"));

@@ -11,7 +11,6 @@ import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.RangeStreamResponse;
 import dev.trimaran.raft.kv.model.KvError;
 import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -36,7 +35,7 @@ class RangeStreamTest {
   }
 
   private long putAll(String letter) {
-    ByteString value = bytes(letter.repeat(RangeStreams.CHUNK_BYTES / 2));
+    ByteString value = bytes(letter.repeat(RangeStream.CHUNK_BYTES / 2));
     long revision = 0;
     for (int i = 0; i < KEYS; i++) {
       var put = PutRequest.newBuilder().setKey(bytes("k" + i)).setValue(value).build();
@@ -100,68 +99,5 @@ class RangeStreamTest {
         Status.Code.OUT_OF_RANGE,
         KvError.COMPACTED.text(),
         () -> kv.rangeStream(ALL.toBuilder().setRevision(2).build()).next());
-  }
-
-  @Test
-  void aClientThatDoesNotReadHoldsReplyMemoryUntilItCancels() {
-    var streams = new RangeStreams(new ReplyMemory(1));
-    RangeResponse large = range(ALL);
-    List<StalledClient> clients =
-        List.of(new StalledClient(), new StalledClient(), new StalledClient());
-    streams.open(clients.get(0)).onNext(large);
-    streams.open(clients.get(1)).onNext(large);
-    clients.get(0).onCancel.run();
-    streams.open(clients.get(2)).onNext(large);
-    assertThat(clients.stream().map(client -> client.code))
-        .containsExactly(Status.Code.OK, Status.Code.RESOURCE_EXHAUSTED, Status.Code.OK);
-  }
-
-  private static final class StalledClient extends ServerCallStreamObserver<RangeStreamResponse> {
-
-    Runnable onCancel = () -> {};
-    Status.Code code = Status.Code.OK;
-
-    @Override
-    public boolean isCancelled() {
-      return false;
-    }
-
-    @Override
-    public void setOnCancelHandler(Runnable handler) {
-      onCancel = handler;
-    }
-
-    @Override
-    public void setCompression(String compression) {}
-
-    @Override
-    public boolean isReady() {
-      return false;
-    }
-
-    @Override
-    public void setOnReadyHandler(Runnable handler) {}
-
-    @Override
-    public void disableAutoInboundFlowControl() {}
-
-    @Override
-    public void request(int count) {}
-
-    @Override
-    public void setMessageCompression(boolean enable) {}
-
-    @Override
-    public void onNext(RangeStreamResponse chunk) {
-      throw new AssertionError("sent a chunk to a client that is not ready");
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-      code = Status.fromThrowable(failure).getCode();
-    }
-
-    @Override
-    public void onCompleted() {}
   }
 }

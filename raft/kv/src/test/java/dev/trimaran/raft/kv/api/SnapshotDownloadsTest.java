@@ -64,7 +64,8 @@ class SnapshotDownloadsTest {
             new Proposer(fixture.node, fixture.machine.reader(), limits),
             limits,
             fixture.api.members(),
-            new Authorizer(fixture.node, fixture.machine.reader())),
+            new Authorizer(fixture.node, fixture.machine.reader()),
+            new CallMemory(fixture.machine.memory(), fixture.machine.reader())),
         new EtcdVersion("3.6.14"),
         stallTimeout);
   }

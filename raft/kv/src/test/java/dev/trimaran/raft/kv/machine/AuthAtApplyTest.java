@@ -29,6 +29,7 @@ import dev.trimaran.raft.kv.auth.AuthChange.GrantRole;
 import dev.trimaran.raft.kv.auth.AuthChange.RevokePermission;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.txn.ResultBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,8 @@ class AuthAtApplyTest {
         nested = op(TxnRequest.newBuilder().addFailure(nested).build());
       }
     }
-    assertThat(reader.readTxn(alice, txn(op(txn(read)))).error()).isEqualTo(DENIED);
+    assertThat(reader.readTxn(alice, txn(op(txn(read))), ResultBudget.unlimited()).error())
+        .isEqualTo(DENIED);
     assertThat(store.as(alice, KvCommand.txn(txn(op(txn(op(Commands.put("a", "", 0)))))))).isNull();
   }
 
@@ -180,7 +182,10 @@ class AuthAtApplyTest {
             KvCommand.auth(new Disable()))) {
       assertRejected(Caller.ANONYMOUS, command, KvError.USER_EMPTY);
     }
-    assertThat(reader.range(Caller.ANONYMOUS, Commands.range("a", "", 0)).error())
+    assertThat(
+            reader
+                .range(Caller.ANONYMOUS, Commands.range("a", "", 0), ResultBudget.unlimited())
+                .error())
         .isEqualTo(KvError.USER_EMPTY);
   }
 

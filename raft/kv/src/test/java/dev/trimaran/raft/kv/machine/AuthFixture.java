@@ -61,7 +61,9 @@ final class AuthFixture {
   @Nullable KvError apply(byte[] command) {
     KvResult result = machine.apply(1, 1, command);
     machine.batchApplied(1);
-    assertThat(machine.decodeResult(result.encode())).isEqualTo(result);
+    assertThat(machine.decodeResult(result.encode()))
+        .extracting(KvResult::revision, KvResult::response, KvResult::error)
+        .containsExactly(result.revision(), result.response(), result.error());
     return result.error();
   }
 

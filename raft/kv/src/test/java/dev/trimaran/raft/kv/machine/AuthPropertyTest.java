@@ -22,6 +22,7 @@ import dev.trimaran.raft.kv.auth.AuthChange.RevokePermission;
 import dev.trimaran.raft.kv.auth.AuthChange.RevokeRole;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.txn.ResultBudget;
 import dev.trimaran.testsupport.Seeds;
 import java.io.IOException;
 import java.util.HashSet;
@@ -108,7 +109,12 @@ class AuthPropertyTest {
 
   private @Nullable KvError run(RequestOp op) {
     return switch (op.getRequestCase()) {
-      case REQUEST_RANGE -> store.machine.reader().range(USER, op.getRequestRange()).error();
+      case REQUEST_RANGE ->
+          store
+              .machine
+              .reader()
+              .range(USER, op.getRequestRange(), ResultBudget.unlimited())
+              .error();
       case REQUEST_PUT -> store.as(USER, KvCommand.put(op.getRequestPut()));
       case REQUEST_DELETE_RANGE ->
           store.as(USER, KvCommand.deleteRange(op.getRequestDeleteRange()));

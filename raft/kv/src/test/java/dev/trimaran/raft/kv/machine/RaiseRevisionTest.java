@@ -48,12 +48,14 @@ class RaiseRevisionTest {
     var sink =
         new WatchSink() {
           @Override
-          public boolean ready() {
+          public boolean hasRoom(long bytes) {
             return true;
           }
 
           @Override
-          public void events(Watcher watch, List<Event> events, long revision) {}
+          public boolean events(Watcher watch, List<Event> events, long revision) {
+            return true;
+          }
 
           @Override
           public void compacted(Watcher watch, long compactRevision, long revision) {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.lease.LeaseTable;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.txn.Ranges;
+import dev.trimaran.raft.kv.txn.ResultBudget;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -100,7 +102,9 @@ class SharedValueTest {
 
   private static ByteString read(MvccStore store) {
     RangeRequest request = RangeRequest.newBuilder().setKey(KEY).build();
-    return Ranges.read(store, request, store.revision()).getKvs(0).getValue();
+    return ((RangeResponse) Ranges.read(store, request, store.revision(), ResultBudget.unlimited()))
+        .getKvs(0)
+        .getValue();
   }
 
   private static PutRequest.Builder put(ByteString value) {

@@ -3,6 +3,7 @@ package dev.trimaran.raft.kv.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.watch.WatchSink;
@@ -31,21 +32,30 @@ class WatchPropertyTest {
     private final List<Event> told = new ArrayList<>();
     private boolean ready = true;
     private long compactedAt = -1;
+    private long roomBytes = Long.MAX_VALUE;
+    private int offers;
 
     @Override
-    public boolean ready() {
-      return ready;
+    public boolean hasRoom(long bytes) {
+      return ready && bytes <= roomBytes;
     }
 
     @Override
-    public void events(Watcher watch, List<Event> events, long revision) {
+    public boolean events(Watcher watch, List<Event> events, long revision) {
       assertThat(events).isNotEmpty();
       long first = events.getFirst().getKv().getModRevision();
       if (!told.isEmpty()) {
         assertThat(first).isGreaterThan(told.getLast().getKv().getModRevision());
       }
       assertThat(events.getLast().getKv().getModRevision()).isLessThanOrEqualTo(revision);
+      long bytes = WatchResponse.newBuilder().addAllEvents(events).build().getSerializedSize();
+      assertThat(bytes).isLessThanOrEqualTo(roomBytes);
+      offers++;
+      if (offers % 7 == 0) {
+        return false;
+      }
       told.addAll(events);
+      return true;
     }
 
     @Override
@@ -82,6 +92,7 @@ class WatchPropertyTest {
       if (random.nextInt(10) == 0 && !watchers.isEmpty()) {
         Sink sink = watchers.get(random.nextInt(watchers.size())).sink;
         sink.ready = !sink.ready;
+        sink.roomBytes = 60 + random.nextInt(300);
       }
       if (random.nextInt(5) == 0) {
         machine.watches().catchUp(1 + random.nextInt(20));

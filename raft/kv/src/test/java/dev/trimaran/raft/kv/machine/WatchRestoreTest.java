@@ -31,13 +31,14 @@ class WatchRestoreTest {
     private volatile boolean ready;
 
     @Override
-    public boolean ready() {
+    public boolean hasRoom(long bytes) {
       return ready;
     }
 
     @Override
-    public void events(Watcher watch, List<Event> events, long revision) {
+    public boolean events(Watcher watch, List<Event> events, long revision) {
       events.forEach(event -> told.add(event.getKv().getModRevision()));
+      return true;
     }
 
     @Override

@@ -1,0 +1,195 @@
+package dev.trimaran.raft.kv.api;
+
+import com.google.protobuf.Message;
+import dev.trimaran.base.memory.Reservation;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Counts the unsent messages of one stream. A transport reports only whether its queue is below a
+ * threshold, so the threshold is one byte, and the window opens again when the queue is empty.
+ *
+ * <p>The callers must send one message at a time. This object's lock is never held while the
+ * transport or the service is called.
+ */
+final class SendWindow implements AutoCloseable {
+
+  /** A stream with this many unsent bytes must wait until its client has read them. */
+  private static final int MAX_UNSENT_BYTES = 256 << 10;
+
+  /** The heap that a transport needs for each queued message. */
+  private static final int MESSAGE_OVERHEAD_BYTES = 256;
+
+  /** For how long a client may leave messages unread while other calls need their memory. */
+  static final Duration STALL_TIMEOUT = Duration.ofSeconds(15);
+
+  private final ServerCallStreamObserver<?> client;
+  private final CallMemory memory;
+  private final Runnable onRoom;
+  private final CallMemory.Hold hold;
+  private final Reservation buffers;
+  private final Reservation heap;
+  private final AtomicBoolean isWaiting = new AtomicBoolean();
+  private volatile boolean wasFull;
+  private volatile boolean isClosed;
+
+  private record Totals(long bytes, long messages) {}
+
+  /** What the transport has received, and what it has written: {@code written <= sent}. */
+  private volatile Totals sent = new Totals(0, 0);
+
+  private volatile Totals written = sent;
+
+  // Only the thread that calls abortIfStalled uses these fields.
+  private long checkedMessages = -1;
+  private long progressNanos;
+
+  /**
+   * Must be called on the gRPC handler's thread.
+   *
+   * @param hold is aborted if the client stalls
+   * @param onRoom runs after a denial, when another attempt may succeed, but never within a call of
+   *     this class
+   */
+  SendWindow(
+      ServerCallStreamObserver<?> client,
+      CallMemory memory,
+      CallMemory.Hold hold,
+      Runnable onRoom) {
+    this.hold = hold;
+    this.client = client;
+    this.memory = memory;
+    this.onRoom = onRoom;
+    this.buffers = memory.buffers().pool().newReservation();
+    this.heap = memory.pool().newReservation();
+    memory.windows().add(this);
+    client.setOnReadyThreshold(1);
+    client.setOnReadyHandler(() -> {
+      releaseWritten();
+      if (wasFull) {
+        wasFull = false;
+        onRoom.run();
+      }
+    });
+  }
+
+  boolean hasRoom(long bytes) {
+    if (!isOpen()) {
+      return false;
+    }
+    boolean hasRoom = isFree(bytes) || memory.buffers().hasRoom(bytes);
+    if (!hasRoom) {
+      awaitMemory();
+    }
+    return hasRoom;
+  }
+
+  private boolean isOpen() {
+    if (isFull()) {
+      wasFull = true; // First, so that either the check below or the handler sees an empty queue.
+      return !isClosed && !isFull();
+    }
+    return !isClosed;
+  }
+
+  private boolean isFull() {
+    long overhead = heap.bytes();
+    return overhead > 0
+        && (buffers.bytes() + overhead >= MAX_UNSENT_BYTES || memory.pool().availableBytes() == 0);
+  }
+
+  private boolean isFree(long bytes) {
+    return bytes <= SendBuffers.FREE_BYTES && heap.bytes() == 0;
+  }
+
+  private void awaitMemory() {
+    if (!isClosed && !isWaiting.getAndSet(true)) {
+      memory
+          .buffers()
+          .await(() -> {
+            isWaiting.set(false);
+            onRoom.run();
+          });
+    }
+  }
+
+  /** Sends all messages, or returns false and sends none. */
+  boolean trySend(List<? extends Message> messages) {
+    if (!isOpen()) {
+      return false;
+    }
+    long bytes = 0;
+    for (Message message : messages) {
+      bytes += message.getSerializedSize();
+    }
+    if (isFree(bytes)) {
+      buffers.add(bytes);
+    } else if (!memory.buffers().tryReserve(buffers, bytes)) {
+      awaitMemory();
+      return false;
+    }
+    messages.forEach(this::transmit);
+    return true;
+  }
+
+  /** Sends a small message even without room. The caller must limit the number of such messages. */
+  void send(Message message) {
+    buffers.add(message.getSerializedSize());
+    transmit(message);
+  }
+
+  private void transmit(Message message) {
+    heap.add(MESSAGE_OVERHEAD_BYTES);
+    Replies.send(client, message);
+    Totals before = sent;
+    sent = new Totals(before.bytes() + message.getSerializedSize(), before.messages() + 1);
+    if (releaseWritten() && wasFull) {
+      // The handler may have run before this message was counted.
+      wasFull = false;
+      awaitMemory();
+      memory.buffers().wake();
+    }
+  }
+
+  /** Releases the memory of the sent messages, and returns true, if the queue is empty. */
+  private boolean releaseWritten() {
+    Totals upTo = sent;
+    if (!client.isReady()) {
+      return false;
+    }
+    synchronized (this) {
+      if (upTo.messages() > written.messages()) {
+        buffers.release(upTo.bytes() - written.bytes());
+        heap.release(MESSAGE_OVERHEAD_BYTES * (upTo.messages() - written.messages()));
+        written = upTo;
+      }
+    }
+    memory.buffers().wake();
+    return true;
+  }
+
+  /**
+   * Called periodically. The transport discards the queue of an aborted stream that is not read.
+   */
+  void abortIfStalled(long now, boolean isMemoryShort) {
+    long messages = written.messages();
+    if (messages != checkedMessages || buffers.bytes() + heap.bytes() <= SendBuffers.FREE_BYTES) {
+      checkedMessages = messages;
+      progressNanos = now;
+    } else if (isMemoryShort && now - progressNanos >= STALL_TIMEOUT.toNanos()) {
+      hold.abort(memory.buffers().pool());
+    }
+  }
+
+  /** Call this when the transport has finished or canceled the stream. */
+  @Override
+  public void close() {
+    isClosed = true;
+    memory.windows().remove(this);
+    buffers.close();
+    heap.close();
+    memory.buffers().wake();
+  }
+}
