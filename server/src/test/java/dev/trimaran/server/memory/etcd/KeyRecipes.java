@@ -21,10 +21,12 @@ import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.raft.client.etcd.WatchRequest;
+import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.server.cluster.Concurrently;
 import dev.trimaran.server.memory.model.Recipe;
 import dev.trimaran.testsupport.Soak;
 import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -103,8 +105,7 @@ record KeyRecipes(Transport via, StoreData data) {
             .withClients(0)
             .before(() -> data.putTiny(OWN, 10_000, 0))
             .after(() -> data.remove(OWN)),
-        via.recipe(
-            "watches with large keys", client -> watchLargeKeys(), WatchGrpc.getWatchMethod()));
+        via.recipe("watches with large keys", this::watchLargeKeys, WatchGrpc.getWatchMethod()));
   }
 
   private void unreadRangeStreams(int client) {
@@ -167,18 +168,21 @@ record KeyRecipes(Transport via, StoreData data) {
         });
   }
 
-  private void watchLargeKeys() {
-    int count = 100;
+  private void watchLargeKeys(int client) {
     var request =
         WatchRequest.newBuilder()
             .setCreateRequest(WatchCreateRequest.newBuilder().setKey(VALUE.substring(0, 100_000)))
             .build();
-    try (var watches = via.open(WatchGrpc.getWatchMethod(), request, count)) {
-      for (int i = 0; i < count; i++) {
-        assertThat(watches.next().getCreated()).isTrue();
-      }
+    List<Transport.Call<WatchResponse>> watches = new ArrayList<>();
+    try {
+      do {
+        watches.add(via.open(WatchGrpc.getWatchMethod(), request));
+      } while (!watches.getLast().next().getCanceled() && watches.size() < 100);
     } catch (StatusRuntimeException e) {
       assertThat(e).hasMessageContaining("memory");
+    } finally {
+      watches.forEach(Transport.Call::close);
     }
+    assertThat(watches.size() > 1 || client > 0).isTrue();
   }
 }

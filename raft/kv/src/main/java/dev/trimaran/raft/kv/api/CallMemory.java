@@ -36,6 +36,7 @@ final class CallMemory {
   private final MemoryPlan plan;
   private final MemoryPool pool;
   private final SendBuffers buffers;
+  private final QueuedResponses queued;
   private final Set<Hold> holds = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
   private final Set<SendWindow> windows = ConcurrentHashMap.newKeySet();
@@ -48,6 +49,7 @@ final class CallMemory {
     this.plan = account.plan();
     this.pool = account.pool(Purpose.KV_CALLS);
     this.buffers = new SendBuffers(account);
+    this.queued = new QueuedResponses(reader, pool);
   }
 
   MemoryPlan plan() {
@@ -61,6 +63,10 @@ final class CallMemory {
   /** Returns the open windows, which add and remove themselves. */
   Set<SendWindow> windows() {
     return windows;
+  }
+
+  QueuedResponses queued() {
+    return queued;
   }
 
   SendBuffers buffers() {
@@ -96,6 +102,7 @@ final class CallMemory {
     if (ticks % TICKS_PER_WARNING == 0) {
       hasWarned.set(false);
     }
+    queued.tick();
     buffers.wake();
     long denials = buffers.pool().denials();
     boolean isMemoryShort = denials > seenDenials || pool.availableBytes() == 0;

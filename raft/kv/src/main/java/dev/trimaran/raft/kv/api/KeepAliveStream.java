@@ -62,11 +62,8 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
    */
   @Override
   public void onNext(LeaseKeepAliveRequest request) {
-    if (last.isCompletedExceptionally()) {
+    if (!admit()) {
       return;
-    }
-    synchronized (this) {
-      pending++;
     }
     ResponseHeader header = services.headers().at(services.reader().revision());
     CompletableFuture<Long> renewal =
@@ -92,6 +89,19 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
       isPaused = true;
     }
     requestNext();
+  }
+
+  /** The JSON gateway delivers all requests of a body, even while the stream is paused. */
+  private synchronized boolean admit() {
+    if (isPaused && !closed) {
+      if (heap.tryReserveEssential(RENEWAL_BYTES)) {
+        isPaused = false;
+      } else {
+        fail(Statuses.of(KvError.TOO_MANY_REQUESTS));
+      }
+    }
+    pending++;
+    return !closed;
   }
 
   private void requestNext() {

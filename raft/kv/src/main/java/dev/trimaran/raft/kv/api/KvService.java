@@ -104,26 +104,26 @@ final class KvService extends KVGrpc.KVImplBase {
 
   private void reply(
       StreamObserver<?> observer, long maxBytes, Function<ResultBudget, KvResult> read) {
-    try (Reservation heap = memory.pool().newReservation()) {
-      KvResult result;
-      try {
-        result = readWithin(heap, maxBytes, read);
-      } catch (RuntimeException e) {
-        observer.onError(Statuses.of(e));
-        return;
-      }
-      reply(observer, result);
+    KvResult result;
+    try {
+      result = readWithin(maxBytes, read);
+    } catch (RuntimeException e) {
+      observer.onError(Statuses.of(e));
+      return;
     }
+    reply(observer, result);
   }
 
-  private KvResult readWithin(
-      Reservation heap, long maxBytes, Function<ResultBudget, KvResult> read) {
-    var budget = new ResultBudget(heap::tryReserve, maxBytes);
-    KvResult result = read.apply(budget);
-    if (result.error() == null && budget.isExceeded()) {
-      throw budget.isTooLarge() ? memory.tooLarge() : memory.rejection(memory.pool());
+  /** Reserves heap while it reads. The observer reserves it again if it keeps the response. */
+  private KvResult readWithin(long maxBytes, Function<ResultBudget, KvResult> read) {
+    try (Reservation heap = memory.pool().newReservation()) {
+      var budget = new ResultBudget(heap::tryReserve, maxBytes);
+      KvResult result = read.apply(budget);
+      if (result.error() == null && budget.isExceeded()) {
+        throw budget.isTooLarge() ? memory.tooLarge() : memory.rejection(memory.pool());
+      }
+      return result;
     }
-    return result;
   }
 
   private void reply(StreamObserver<?> observer, KvResult result) {
@@ -216,9 +216,8 @@ final class KvService extends KVGrpc.KVImplBase {
   /** Executes the reads first, because a transaction cannot be rejected once it is in the log. */
   private void writeAfterTrial(
       Caller caller, TxnRequest request, long growth, StreamObserver<?> observer) {
-    try (Reservation heap = memory.pool().newReservation()) {
+    try {
       readWithin(
-          heap,
           memory.buffers().maxMessageBytes(),
           budget -> services.reader().readTxn(caller, request, budget));
     } catch (RuntimeException e) {

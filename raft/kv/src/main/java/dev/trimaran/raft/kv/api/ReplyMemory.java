@@ -12,6 +12,8 @@ import dev.trimaran.raft.client.etcd.MemberUpdateRequest;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.lock.LockRequest;
+import dev.trimaran.raft.kv.txn.LazyMessage;
+import dev.trimaran.raft.kv.txn.ResultBudget;
 import dev.trimaran.raft.kv.txn.Writes;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -22,6 +24,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * that the request had no effect, so a write waits longer and gets a different error.
  */
 final class ReplyMemory implements ServerInterceptor {
+
+  /** A reply of at most this size has too few objects to count them. */
+  private static final int TINY_BYTES = 256;
 
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
@@ -93,8 +99,12 @@ final class ReplyMemory implements ServerInterceptor {
   private final class CountedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     private final Reservation reservation = buffers.pool().newReservation();
+    private final Reservation heap = memory.pool().newReservation();
     private volatile boolean isWrite;
     private volatile boolean isAbandoned;
+
+    /** A separate object, so that {@link QueuedResponses} does not keep the call alive. */
+    private final AtomicBoolean isReleased = new AtomicBoolean();
 
     /** The reply that did not fit, until the service closes the call. */
     private @Nullable R delayed;
@@ -113,8 +123,26 @@ final class ReplyMemory implements ServerInterceptor {
     }
 
     private boolean tryReserve(R reply) {
-      int bytes = ((Message) reply).getSerializedSize();
-      return bytes <= SendBuffers.FREE_BYTES || buffers.tryReserve(reservation, bytes);
+      var message = (Message) reply;
+      int bytes = message.getSerializedSize();
+      if (bytes <= TINY_BYTES) {
+        return true;
+      }
+      long heapBytes = LazyMessage.heapBytes(message);
+      if (heapBytes > ResultBudget.FREE_BYTES
+          && !(isWrite ? heap.tryReserveEssential(heapBytes) : heap.tryReserve(heapBytes))) {
+        return false;
+      }
+      if (bytes > SendBuffers.FREE_BYTES && !buffers.tryReserve(reservation, bytes)) {
+        heap.release(heapBytes);
+        return false;
+      }
+      // A lazy response refers to whole versions, even if it contains only their keys.
+      long referencedBytes = message instanceof LazyMessage ? Long.MAX_VALUE : bytes;
+      if (referencedBytes > SendBuffers.FREE_BYTES) {
+        memory.queued().add(message, referencedBytes, isReleased::get);
+      }
+      return true;
     }
 
     @Override
@@ -158,6 +186,8 @@ final class ReplyMemory implements ServerInterceptor {
       isAbandoned = true;
       boolean hadMemory = reservation.bytes() > 0;
       reservation.close();
+      heap.close();
+      isReleased.set(true);
       if (hadMemory) {
         buffers.wake();
       }

@@ -2,6 +2,8 @@ package dev.trimaran.raft.kv.api;
 
 import com.google.protobuf.Message;
 import dev.trimaran.base.memory.Reservation;
+import dev.trimaran.raft.kv.txn.LazyMessage;
+import dev.trimaran.raft.kv.txn.ResultBudget;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +21,9 @@ final class SendWindow implements AutoCloseable {
   /** A stream with this many unsent bytes must wait until its client has read them. */
   private static final int MAX_UNSENT_BYTES = 256 << 10;
 
+  /** The same limit for the heap of the unsent messages, which matters for tiny messages. */
+  private static final int MAX_UNSENT_HEAP_BYTES = 1 << 20;
+
   /** The heap that a transport needs for each queued message. */
   private static final int MESSAGE_OVERHEAD_BYTES = 256;
 
@@ -35,7 +40,10 @@ final class SendWindow implements AutoCloseable {
   private volatile boolean wasFull;
   private volatile boolean isClosed;
 
-  private record Totals(long bytes, long messages) {}
+  /** The heap that was last denied, or 0. */
+  private volatile long neededHeapBytes;
+
+  private record Totals(long bytes, long heapBytes) {}
 
   /** What the transport has received, and what it has written: {@code written <= sent}. */
   private volatile Totals sent = new Totals(0, 0);
@@ -43,7 +51,7 @@ final class SendWindow implements AutoCloseable {
   private volatile Totals written = sent;
 
   // Only the thread that calls abortIfStalled uses these fields.
-  private long checkedMessages = -1;
+  private long checkedPosition = -1;
   private long progressNanos;
 
   /**
@@ -79,7 +87,11 @@ final class SendWindow implements AutoCloseable {
     if (!isOpen()) {
       return false;
     }
-    boolean hasRoom = isFree(bytes) || memory.buffers().hasRoom(bytes);
+    boolean hasRoom =
+        (isFree(bytes) || memory.buffers().hasRoom(bytes))
+            && (bytes == 0
+                || neededHeapBytes == 0
+                || neededHeapBytes <= memory.pool().availableBytes());
     if (!hasRoom) {
       awaitMemory();
     }
@@ -97,7 +109,9 @@ final class SendWindow implements AutoCloseable {
   private boolean isFull() {
     long overhead = heap.bytes();
     return overhead > 0
-        && (buffers.bytes() + overhead >= MAX_UNSENT_BYTES || memory.pool().availableBytes() == 0);
+        && (buffers.bytes() >= MAX_UNSENT_BYTES
+            || overhead >= MAX_UNSENT_HEAP_BYTES
+            || memory.pool().availableBytes() == 0);
   }
 
   private boolean isFree(long bytes) {
@@ -121,30 +135,53 @@ final class SendWindow implements AutoCloseable {
       return false;
     }
     long bytes = 0;
+    long heapBytes = 0;
     for (Message message : messages) {
       bytes += message.getSerializedSize();
+      heapBytes += MESSAGE_OVERHEAD_BYTES + LazyMessage.heapBytes(message);
     }
-    if (isFree(bytes)) {
-      buffers.add(bytes);
-    } else if (!memory.buffers().tryReserve(buffers, bytes)) {
+    if (!tryReserve(bytes, heapBytes)) {
       awaitMemory();
       return false;
     }
-    messages.forEach(this::transmit);
+    if (bytes > SendBuffers.FREE_BYTES) {
+      long position = sent.heapBytes();
+      memory
+          .queued()
+          .add(messages.getLast(), bytes, () -> isClosed || written.heapBytes() > position);
+    }
+    transmit(messages, bytes, heapBytes);
+    return true;
+  }
+
+  private boolean tryReserve(long bytes, long heapBytes) {
+    if (isFree(bytes)) {
+      buffers.add(bytes);
+    } else if (!memory.buffers().tryReserve(buffers, bytes)) {
+      return false;
+    }
+    if (heapBytes <= ResultBudget.FREE_BYTES) {
+      heap.add(heapBytes);
+    } else if (!heap.tryReserve(heapBytes)) {
+      buffers.release(bytes);
+      neededHeapBytes = heapBytes;
+      return false;
+    }
+    neededHeapBytes = 0;
     return true;
   }
 
   /** Sends a small message even without room. The caller must limit the number of such messages. */
   void send(Message message) {
     buffers.add(message.getSerializedSize());
-    transmit(message);
+    heap.add(MESSAGE_OVERHEAD_BYTES);
+    transmit(List.of(message), message.getSerializedSize(), MESSAGE_OVERHEAD_BYTES);
   }
 
-  private void transmit(Message message) {
-    heap.add(MESSAGE_OVERHEAD_BYTES);
-    Replies.send(client, message);
+  private void transmit(List<? extends Message> messages, long bytes, long heapBytes) {
+    messages.forEach(message -> Replies.send(client, message));
     Totals before = sent;
-    sent = new Totals(before.bytes() + message.getSerializedSize(), before.messages() + 1);
+    sent = new Totals(before.bytes() + bytes, before.heapBytes() + heapBytes);
     if (releaseWritten() && wasFull) {
       // The handler may have run before this message was counted.
       wasFull = false;
@@ -160,9 +197,9 @@ final class SendWindow implements AutoCloseable {
       return false;
     }
     synchronized (this) {
-      if (upTo.messages() > written.messages()) {
+      if (upTo.heapBytes() > written.heapBytes()) {
         buffers.release(upTo.bytes() - written.bytes());
-        heap.release(MESSAGE_OVERHEAD_BYTES * (upTo.messages() - written.messages()));
+        heap.release(upTo.heapBytes() - written.heapBytes());
         written = upTo;
       }
     }
@@ -174,9 +211,9 @@ final class SendWindow implements AutoCloseable {
    * Called periodically. The transport discards the queue of an aborted stream that is not read.
    */
   void abortIfStalled(long now, boolean isMemoryShort) {
-    long messages = written.messages();
-    if (messages != checkedMessages || buffers.bytes() + heap.bytes() <= SendBuffers.FREE_BYTES) {
-      checkedMessages = messages;
+    long position = written.heapBytes();
+    if (position != checkedPosition || buffers.bytes() + heap.bytes() <= SendBuffers.FREE_BYTES) {
+      checkedPosition = position;
       progressNanos = now;
     } else if (isMemoryShort && now - progressNanos >= STALL_TIMEOUT.toNanos()) {
       hold.abort(memory.buffers().pool());

@@ -95,6 +95,11 @@ final class WatchStream implements StreamObserver<WatchRequest> {
 
   @Override
   public void onNext(WatchRequest request) {
+    // The JSON gateway delivers all requests of a body, even while the stream is paused.
+    if (isPaused.get() && services.memory().pool().availableBytes() == 0) {
+      close(Statuses.of(KvError.TOO_MANY_REQUESTS));
+      return;
+    }
     switch (request.getRequestUnionCase()) {
       case CREATE_REQUEST -> create(request.getCreateRequest());
       case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());

@@ -6,6 +6,12 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnknownFieldSet;
+import dev.trimaran.raft.client.etcd.LeaseKeepAliveResponse;
+import dev.trimaran.raft.client.etcd.PutResponse;
+import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.etcd.ResponseOp;
+import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.AbstractList;
 import java.util.Collection;
@@ -70,6 +76,14 @@ public final class LazyMessage extends AbstractMessage {
     return switch (value) {
       case LazyList<?> lazy -> (long) REFERENCE_BYTES * lazy.size();
       case Collection<?> items -> items.stream().mapToLong(LazyMessage::heapBytes).sum();
+      // The frequent responses avoid reflection.
+      case RangeResponse range -> (long) MESSAGE_BYTES * range.getKvsCount();
+      case WatchResponse watch -> 2L * MESSAGE_BYTES * watch.getEventsCount();
+      case TxnResponse txn -> heapBytes(txn.getResponsesList());
+      case ResponseOp op when op.hasResponsePut() || op.hasResponseRange() ->
+          MESSAGE_BYTES + heapBytes(op.getResponseRange());
+      case PutResponse ignored -> MESSAGE_BYTES;
+      case LeaseKeepAliveResponse ignored -> 0;
       case KeyValue ignored -> MESSAGE_BYTES;
       case Message message -> MESSAGE_BYTES / 4 + heapBytes(message.getAllFields().values());
       default -> MESSAGE_BYTES / 4;
@@ -150,6 +164,11 @@ public final class LazyMessage extends AbstractMessage {
     @Override
     public int size() {
       return size;
+    }
+
+    @Override
+    public List<T> subList(int from, int to) {
+      return new LazyList<>(to - from, at -> get(from + at));
     }
   }
 }

@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -275,9 +276,31 @@ class CallMemoryTest {
     fill(10, VALUE);
     kv.compact(
         CompactionRequest.newBuilder().setRevision(fixture.machine.reader().revision()).build());
-    Await.until("both calls are aborted", () -> calls.denials() >= 2 && calls.usedBytes() < 1000);
+    Await.until(
+        "both calls are aborted",
+        () -> {
+          System.gc(); // Until then, the chunks that gRPC has encoded count as retained.
+          return calls.denials() >= 2 && calls.usedBytes() < 100_000;
+        });
     assertThat(range.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     assertThat(snapshot.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+  }
+
+  @Test
+  void aCompactedValueInManyUnreadResponsesIsCountedOnce() {
+    fill(1, VALUE);
+    var queued = new QueuedResponses(fixture.machine.reader(), calls);
+    var isWritten = new AtomicBoolean();
+    for (int i = 0; i < 10; i++) {
+      queued.add(RangeResponse.getDefaultInstance(), VALUE.size(), isWritten::get);
+    }
+    fill(1, VALUE);
+    kv.compact(
+        CompactionRequest.newBuilder().setRevision(fixture.machine.reader().revision()).build());
+    queued.tick();
+    assertThat(calls.usedBytes()).isBetween(1_000_000L, 1_001_000L);
+    isWritten.set(true);
+    queued.tick();
   }
 
   @Test
