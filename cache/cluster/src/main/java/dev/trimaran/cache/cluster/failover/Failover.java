@@ -368,9 +368,10 @@ final class Failover {
       outcome = Outcome.EMPTY;
     } else {
       // A restarted primary warns if its own files lagged. One that kept running knows of no loss,
-      // but may have lagged behind the members that have restarted.
+      // but may have lagged behind the members that have restarted. A former replica knows of no
+      // loss either, although it has missed every write since it left the set.
       boolean isRestored =
-          row.inSync().contains(best)
+          row.inSync().contains(best) || !wasInSync(best)
               ? evidence(List.of()) == Evidence.CERTAIN
               : complete.stream().filter(this::wasInSync).count() >= row.toFence();
       outcome = isRestored ? Outcome.RESTORED : Outcome.OUTDATED;

@@ -154,4 +154,19 @@ final class MovedShardsTest {
     losePower(story);
     assertThat(story.cluster.warnings()).anyMatch(line -> line.endsWith("may be lost"));
   }
+
+  @Test
+  void aShardThatReopensFromAFormerReplicaWarnsOfLostWrites() {
+    Scenario story = saved(1, 1);
+    String primary = story.primary("k0");
+    String replica = story.copy("k0");
+    story.ask(story.at(primary), "SET k0 newer");
+    story.cluster.stop(replica);
+    story.ask(story.at(primary), "SET k0 newest");
+    story.cluster.powerLoss(primary);
+    List.of(primary, replica).forEach(name -> story.cluster.start(name, 0));
+    story.cluster.settle();
+    assertThat(story.ask(story.at(primary), "GET k0")).isEqualTo("newer");
+    assertThat(story.cluster.warnings()).anyMatch(line -> line.endsWith("may be lost"));
+  }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,12 +24,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plays the {@link RecoverySequence}s. {@code -Drecovery.sequence=N} selects one by its number, and
- * {@code -Dcluster.print=true} prints its events.
+ * {@code -Dcluster.print=true} prints its events. {@code -Drecovery.match=REGEX} skips the
+ * sequences whose description does not contain a match.
  */
 final class RecoveriesTest {
 
   private static final List<RecoverySequence> ALL = RecoverySequence.all();
   private static final int MAX_PRINTED_FAILURES = Integer.getInteger("recovery.printed", 10);
+  private static final Pattern MATCH = Pattern.compile(System.getProperty("recovery.match", ""));
   private static final String REPLAY =
       "Replay: .ci/tests cache/node RecoveriesTest#aSampleKeepsTheGuarantees -Drecovery.sequence=";
 
@@ -115,6 +118,9 @@ final class RecoveriesTest {
     Map<RecoveryRun.Outcome, Integer> outcomes = new TreeMap<>();
     int failures = 0;
     for (int number = first; number < ALL.size(); number += step) {
+      if (!MATCH.matcher(ALL.get(number).toString()).find()) {
+        continue;
+      }
       try {
         outcomes.merge(RecoveryRun.play(ALL.get(number), Set.of()), 1, Integer::sum);
       } catch (AssertionError e) {

@@ -41,6 +41,9 @@ final class RecoveryObserver {
     long last;
     boolean keptData = true;
 
+    /** When the node was last seen running with a complete replica. */
+    long backMs = -1;
+
     /** Whether the node had the write when the shard continued without it. */
     boolean wasHolder;
 
@@ -49,6 +52,10 @@ final class RecoveryObserver {
 
     Node(String name) {
       this.name = name;
+    }
+
+    boolean isBack() {
+      return presence == Presence.RUNNING && isComplete;
     }
   }
 
@@ -77,7 +84,8 @@ final class RecoveryObserver {
     cluster.simulation.afterEveryEvent(() -> {
       boolean hasNews = cluster.table.now.row(0) != row;
       for (Node node : nodes.values()) {
-        hasNews |= node.presence == Presence.LOADING && cluster.cache(node.name).isServing();
+        SimulatedCache cache = cluster.running.get(node.name);
+        hasNews |= node.presence == Presence.LOADING && cache != null && cache.isServing();
       }
       if (hasNews) {
         observe();
@@ -112,17 +120,18 @@ final class RecoveryObserver {
     decidedMs = next.epoch() > row.epoch() ? cluster.nowMs() : decidedMs;
     halfBackSinceMs = next.equals(row) ? halfBackSinceMs : -1;
     row = next;
-    long back =
-        row.inSync().stream()
-            .map(member -> requireNonNull(nodes.get(member.node())))
-            .filter(node -> node.presence == Presence.RUNNING && node.isComplete)
-            .count();
     if (isOpen()) {
       openMs = cluster.nowMs();
     } else {
       closedMs = cluster.nowMs();
     }
     // A replica that was back when the shard was closed still counts if it fails again.
+    long back =
+        row.inSync().stream()
+            .map(member -> requireNonNull(nodes.get(member.node())))
+            .filter(node -> node.isBack() || node.backMs > openMs)
+            .count();
+
     if (halfBackSinceMs <= openMs) {
       halfBackSinceMs = 2 * back >= row.inSync().size() ? cluster.nowMs() : -1;
     }
@@ -159,6 +168,9 @@ final class RecoveryObserver {
       node.presence = next;
       node.sinceMs = cluster.nowMs();
       changedMs = cluster.nowMs();
+    }
+    if (node.isBack()) {
+      node.backMs = cluster.nowMs();
     }
   }
 

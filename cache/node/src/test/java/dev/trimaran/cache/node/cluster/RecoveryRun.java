@@ -201,7 +201,15 @@ final class RecoveryRun {
         cluster.pause(name);
         observer.paused(name, true);
       }
-      case STOP -> cluster.stop(name);
+      case STOP -> {
+        cluster.cache(name).stop();
+        cluster.await(
+            name + " exits",
+            () -> {
+              observer.observe();
+              return !cluster.running.containsKey(name);
+            });
+      }
       case DAMAGE, DAMAGED_LOG, DAMAGED_LOG_END, OLD_DIRECTORY -> {
         cluster.kill(name);
         damage(name, fault);
