@@ -188,12 +188,15 @@ final class RecoveryObserver {
         cluster.nowMs() - node.sinceMs < noticeMs
             && node.presence != Presence.DOWN
             && node.presence != Presence.PAUSED;
+    // A replica that outlasted the primary may have been fenced. That permits a decision, but does
+    // not require one, because a new controller must fence it again.
+    boolean mayBeFenced = noticeMs > 0 && node.backMs > openMs;
     return new Guarantees.Node(
         node.name,
         isUnnoticed ? node.earlier : node.presence,
         cluster.nowMs() - (isUnnoticed ? node.earlierSinceMs : node.sinceMs),
         member != null,
-        member != null && isLatestIncarnation(member),
+        member != null && isLatestIncarnation(member) && !mayBeFenced,
         node.isComplete && node.keptData && !hasOnlyOldSnapshot(node));
   }
 
