@@ -119,8 +119,9 @@ final class ReplicationMemoryTest {
 
   @Test
   void aWriteDuringASnapshotDoesNotCopyAWholeKey() {
-    shrink(primary);
     String length = write("RPUSH", 9);
+    assertThat(story.ask(story.at(primary), "SAVE")).isEqualTo("OK");
+    shrink(primary);
     story.run(2000);
     peakBytes = 0;
     writeTime(primary, 20_000_000);
@@ -128,7 +129,9 @@ final class ReplicationMemoryTest {
     writeTime(primary, 1000);
     story.run(2000);
     assertThat(peakBytes).isBetween((long) MIB, 6L * MIB);
-    assertThat(cluster.disk(primary).paths()).anyMatch(path -> path.endsWith(".snapshot"));
+    assertThat(cluster.logLines())
+        .filteredOn(line -> line.startsWith("snapshot of generation"))
+        .hasSize(2);
     cluster.loseDirectory(replica);
     cluster.kill(primary);
     List.of(primary, replica).forEach(name -> cluster.start(name, 0));
