@@ -6,6 +6,7 @@ import dev.trimaran.server.memory.model.Recipe;
 import dev.trimaran.server.memory.model.Target;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 
 /** State that connections keep between their requests, in amounts that would exceed the heap. */
@@ -13,6 +14,7 @@ final class RetainedState {
 
   private static final int CLIENTS = 100;
   private static final int NAMES = 5000;
+  private static final int NAME_BYTES = 300_000;
 
   private RetainedState() {}
 
@@ -34,7 +36,8 @@ final class RetainedState {
             "CLIENT|SETINFO",
             (crowd, name) ->
                 untilRejected(
-                    crowd, i -> RawClient.request("CLIENT SETINFO LIB-NAME", "n".repeat(1 << 20)))),
+                    crowd,
+                    i -> RawClient.request("CLIENT SETINFO LIB-NAME", "n".repeat(NAME_BYTES)))),
         Crowd.recipe(
             target,
             "client names",
@@ -110,9 +113,9 @@ final class RetainedState {
 
   private static void clientNames(Crowd crowd, String name) throws IOException {
     RawClient first =
-        untilRejected(crowd, i -> RawClient.request("CLIENT SETNAME", "n".repeat(1 << 20)));
-    assertThat(first.call("CLIENT GETNAME")).isEqualTo("$" + (1 << 20));
-    assertThat(first.call("CLIENT INFO")).matches("\\$\\d{7}");
+        untilRejected(crowd, i -> RawClient.request("CLIENT SETNAME", "n".repeat(NAME_BYTES)));
+    assertThat(first.call("CLIENT GETNAME")).isEqualTo("$" + NAME_BYTES);
+    assertThat(first.call("CLIENT INFO")).matches("\\$\\d{6}");
   }
 
   private static void list(Crowd crowd, String name) throws IOException {
@@ -131,23 +134,30 @@ final class RetainedState {
     RawClient first =
         untilRejected(
             crowd,
-            i -> RawClient.request("CLIENT TRACKING ON BCAST PREFIX", i + "p".repeat(1 << 20)));
-    assertThat(first.call("CLIENT TRACKINGINFO")).matches(".* prefixes \\$\\d{7}");
+            i -> RawClient.request("CLIENT TRACKING ON BCAST PREFIX", i + "p".repeat(NAME_BYTES)));
+    assertThat(first.call("CLIENT TRACKINGINFO")).matches(".* prefixes \\$\\d{6}");
   }
 
-  private static void trackedKeys(Crowd crowd, String name) throws IOException {
+  private static void trackedKeys(Crowd crowd, String name) throws Exception {
     RawClient listener = crowd.open();
     RawClient reader = crowd.open();
     assertThat(reader.call("CLIENT TRACKING ON REDIRECT", listener.call("CLIENT ID")))
         .isEqualTo("OK");
     listener.call("SUBSCRIBE __redis__:invalidate");
     reader.call("GET", name);
+    FutureTask<String> oldest =
+        new FutureTask<>(() -> {
+          try (listener) {
+            return listener.read();
+          }
+        });
+    Thread.startVirtualThread(oldest);
     String padding = "k".repeat(10_000);
     for (int batch = 0; batch < 1500; batch++) {
       String prefix = "{tracked}" + batch + padding;
       assertThat(reader.call("EXISTS", RawClient.times(10, i -> prefix + i))).isEqualTo("0");
     }
-    assertThat(listener.read()).endsWith(name);
+    assertThat(oldest.get()).endsWith(name);
   }
 
   private static void awaitedKeys(Crowd crowd, String name) throws IOException {
