@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * A core decides and does nothing else: no IO, thread, lock, clock, logger, unseeded randomness or
- * reflection. {@code MessageDigest} is allowed, because a hash depends only on its input.
+ * reflection. {@code MessageDigest} is allowed, because a hash depends only on its input. So is
+ * {@code HeapSizes}, which depends only on its input and the constant size of the heap.
  */
 final class Purity {
 
@@ -95,6 +96,7 @@ final class Purity {
                         || name.equals(base + ".codec")
                         || name.equals(base + ".random")
                         || element.getName().equals(base + ".port.Randomness")
+                        || element.getName().equals(base + ".memory.HeapSizes")
                         || (name + ".").startsWith(core + ".")
                         || Stream.of(otherCores).anyMatch(other -> name.startsWith(other + "."));
                 boolean allowed =
