@@ -131,7 +131,6 @@ public final class EventServer implements AutoCloseable {
       throws IOException {
     this.config = config.events();
     this.calls = new CallMemory(host.memory(), host.world().clock());
-    PortTls tls = new PortTls(host.tls().events());
     HostPort advertised = config.events().advertise();
     this.node =
         EventNode.start(
@@ -171,21 +170,10 @@ public final class EventServer implements AutoCloseable {
     this.writer = services.writer();
     Access access = access(host);
     try {
-      boolean ownsMetricsPort = !config.roles().contains(ServerConfig.Role.KV);
       this.ports =
           Ports.open(
               loops,
-              new Ports.PortOptions(
-                  host.memory(),
-                  "--events-listen",
-                  List.of(new Ports.Address(config.events().listen(), tls)),
-                  ownsMetricsPort ? Ports.Address.ofMetrics(config, host.tls()) : Optional.empty(),
-                  config.events().authentication() || vault != null,
-                  config.events().limits().appendBytes() + MESSAGE_MARGIN_BYTES,
-                  MAX_CALLS,
-                  Optional.of(kurrent.calls()),
-                  KEEPALIVE_TIME,
-                  Optional.empty()),
+              portOptions(host, config),
               host.instrument(
                   access.guard(
                       services.definitions(others(host, services, access), this::statistics))),
@@ -196,6 +184,22 @@ public final class EventServer implements AutoCloseable {
     }
     new AdminPassword(access, config.events(), this::ready, () -> node.raft().stopped().isDone())
         .start();
+  }
+
+  private Ports.PortOptions portOptions(RaftHost host, ServerConfig config) {
+    PortTls tls = new PortTls(host.tls().events());
+    boolean ownsMetricsPort = !config.roles().contains(ServerConfig.Role.KV);
+    return new Ports.PortOptions(
+        host.memory(),
+        "--events-listen",
+        List.of(new Ports.Address(config.events().listen(), tls)),
+        ownsMetricsPort ? Ports.Address.ofMetrics(config, host.tls()) : Optional.empty(),
+        config.events().authentication() || vault != null,
+        config.events().limits().appendBytes() + MESSAGE_MARGIN_BYTES,
+        MAX_CALLS,
+        Optional.of(kurrent.calls()),
+        KEEPALIVE_TIME,
+        Optional.empty());
   }
 
   private Access access(RaftHost host) {

@@ -1,5 +1,6 @@
 package dev.trimaran.server.memory;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -17,7 +18,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Drecipes=REGEX} selects recipes by their title, {@code book: name}. {@code
  * -Dtest.launcher=PATH} tests another build; add {@code -Daccount=false} if it has no account.
  */
+@Tag("soak")
 class MemoryOracleIT {
 
   /** These purposes retain recent writes up to a limit, so they do not return to their start. */
@@ -40,8 +44,8 @@ class MemoryOracleIT {
 
   @TempDir private static Path directory;
 
-  private static FullNode node;
-  private static Map<String, Long> initialBytes;
+  private static @Nullable FullNode node;
+  private static Map<String, Long> initialBytes = Map.of();
 
   static List<Arguments> recipes() {
     Pattern selection = Pattern.compile(System.getProperty("recipes", ""));
@@ -68,14 +72,16 @@ class MemoryOracleIT {
         initialBytes = node.workBytes();
       }
       List<Recipe> named =
-          node.books().get(book).recipes().stream().filter(r -> r.name().equals(name)).toList();
+          requireNonNull(node.books().get(book)).recipes().stream()
+              .filter(r -> r.name().equals(name))
+              .toList();
       assertThat(named).hasSize(1);
       title += " " + named.getFirst().operations();
       long start = System.nanoTime();
-      run(named.getFirst());
+      run(node, named.getFirst());
       System.out.println("survived " + (System.nanoTime() - start) / 1_000_000 + " ms " + title);
     } catch (Exception | AssertionError e) {
-      try (FullNode failed = node) {
+      try (FullNode failed = requireNonNull(node)) {
         node = null;
         Await.pause(Duration.ofMillis(500)); // A client can notice an exit before this process.
         String outcome = (failed.process().isAlive() ? "FAILED " : "EXITED ") + title;
@@ -96,7 +102,7 @@ class MemoryOracleIT {
     }
   }
 
-  private static void run(Recipe recipe) throws Exception {
+  private static void run(FullNode node, Recipe recipe) throws Exception {
     recipe.prepare().run();
     recipe.request().send(0);
     Concurrently.forEach(
@@ -105,16 +111,18 @@ class MemoryOracleIT {
     if (Boolean.parseBoolean(System.getProperty("account", "true"))) {
       Await.that("the memory is released")
           .failFast(() -> !node.process().isAlive())
-          .untilAsserted(MemoryOracleIT::checkAccount);
+          .untilAsserted(() -> checkAccount(node));
     }
     node.checkSmallRequests();
   }
 
-  private static void checkAccount() throws IOException {
+  private static void checkAccount(FullNode node) throws IOException {
     Map<String, Long> used = node.workBytes();
     assertThat(used).isNotEmpty();
     used.keySet().removeAll(RETAINED);
     used.forEach((purpose, bytes) ->
-        assertThat(bytes).as(purpose).isBetween(0L, initialBytes.get(purpose) + IDLE_BYTES));
+        assertThat(bytes)
+            .as(purpose)
+            .isBetween(0L, initialBytes.getOrDefault(purpose, 0L) + IDLE_BYTES));
   }
 }

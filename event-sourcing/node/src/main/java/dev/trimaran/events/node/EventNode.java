@@ -95,18 +95,13 @@ public final class EventNode implements AutoCloseable {
       Set<PlantedBug> bugs)
       throws IOException {
     CompletableFuture<IOException> storageFailure = new CompletableFuture<>();
-    SipHash hash =
-        NameKey.of(indexEnvironment(world).disk(), config.hash(), storageFailure::complete);
+    var environment = indexEnvironment(world);
+    SipHash hash = NameKey.of(environment.disk(), config.hash(), storageFailure::complete);
     Supplier<EventState> emptyState =
         () -> new EventState(hash, config.limits().deduplicationEvents(), bugs);
     TableMemory tables = new TableMemory(memory);
     EventIndex index =
-        new EventIndex(
-            indexEnvironment(world),
-            config.index(),
-            secret(hash),
-            tables,
-            storageFailure::complete);
+        new EventIndex(environment, config.index(), secret(hash), tables, storageFailure::complete);
     EventMachine machine = new EventMachine(emptyState, index, tables);
     RaftNode raft;
     try {
@@ -133,7 +128,7 @@ public final class EventNode implements AutoCloseable {
       scavenger =
           Scavenger.start(
               new Scavenger.ScavengerContext(
-                  indexEnvironment(world),
+                  environment,
                   machine::scavenge,
                   index,
                   raft.rewriter(),

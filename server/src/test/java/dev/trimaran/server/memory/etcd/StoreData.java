@@ -15,6 +15,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** The data of the full store: many tiny keys, and large values up to 90% of the quota. */
 final class StoreData implements AutoCloseable {
@@ -31,7 +32,7 @@ final class StoreData implements AutoCloseable {
   static final ByteString VALUE = bytes("v".repeat(500_000));
 
   private final int port;
-  private ManagedChannel channel;
+  private @Nullable ManagedChannel channel;
 
   StoreData(int port) {
     this.port = port;

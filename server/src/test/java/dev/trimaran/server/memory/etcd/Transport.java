@@ -1,6 +1,7 @@
 package dev.trimaran.server.memory.etcd;
 
 import static dev.trimaran.server.memory.etcd.StoreData.isAccepted;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -25,6 +26,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sends calls without retries, over gRPC or plain frames, and reads responses only on demand. */
 record Transport(String name, StoreData data, int port) {
@@ -34,7 +36,11 @@ record Transport(String name, StoreData data, int port) {
 
   interface Call<R> extends AutoCloseable {
     /** Returns the next response, or null at the end. Throws the status of a failed call. */
-    R next();
+    @Nullable R poll();
+
+    default R next() {
+      return requireNonNull(poll(), "the call has ended");
+    }
 
     @Override
     void close();
@@ -72,7 +78,7 @@ record Transport(String name, StoreData data, int port) {
   <Q extends Message, R> R call(MethodDescriptor<Q, R> method, Q request) {
     try (Call<R> call = open(method, request)) {
       R response = call.next();
-      assertThat(call.next()).isNull();
+      assertThat(call.poll()).isNull();
       return response;
     }
   }
@@ -87,7 +93,7 @@ record Transport(String name, StoreData data, int port) {
   }
 
   private <Q, R> Call<R> grpc(MethodDescriptor<Q, R> method, Q request, int times) {
-    BlockingQueue<Supplier<R>> received = new LinkedBlockingQueue<>();
+    BlockingQueue<Supplier<@Nullable R>> received = new LinkedBlockingQueue<>();
     ClientCall<Q, R> call =
         data.channel().newCall(method, CallOptions.DEFAULT.withDeadlineAfter(Await.TIMEOUT));
     call.start(
@@ -109,7 +115,7 @@ record Transport(String name, StoreData data, int port) {
     call.halfClose();
     return new Call<>() {
       @Override
-      public R next() {
+      public @Nullable R poll() {
         call.request(1);
         try {
           return received.take().get();
@@ -125,7 +131,7 @@ record Transport(String name, StoreData data, int port) {
     };
   }
 
-  private static <R> R end(Status status) {
+  private static <R> @Nullable R end(Status status) {
     if (!status.isOk()) {
       throw status.asRuntimeException();
     }
@@ -156,7 +162,7 @@ record Transport(String name, StoreData data, int port) {
       implements Call<R> {
 
     @Override
-    public R next() {
+    public @Nullable R poll() {
       try {
         byte[] body = new byte[in.readInt()];
         byte type = in.readByte();

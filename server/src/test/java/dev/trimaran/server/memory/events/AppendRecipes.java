@@ -161,7 +161,7 @@ final class AppendRecipes {
       for (int i = 0; i < 400; i++) {
         call.send(first.setCorrelationId(id()).build());
       }
-      Wire.unlessLimited(() -> assertThat(call.finish().next()).isNull());
+      Wire.unlessLimited(() -> assertThat(call.finish().poll()).isNull());
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.trimaran.server.memory.events;
 
+import static java.util.Objects.requireNonNull;
+
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -7,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** One gRPC call, which reads a response only when it is asked to. */
 final class Exchange<Q, R> extends ClientCall.Listener<R> implements AutoCloseable {
@@ -41,8 +44,12 @@ final class Exchange<Q, R> extends ClientCall.Listener<R> implements AutoCloseab
     return this;
   }
 
-  /** Returns the next response, or null at the end. Throws if the call has failed. */
   R next() throws InterruptedException {
+    return requireNonNull(poll(), "the call has ended");
+  }
+
+  /** Returns the next response, or null at the end. Throws if the call has failed. */
+  @Nullable R poll() throws InterruptedException {
     call.request(1);
     Optional<R> response = responses.take();
     if (response.isEmpty() && !status.isOk()) {
@@ -54,7 +61,7 @@ final class Exchange<Q, R> extends ClientCall.Listener<R> implements AutoCloseab
   /** Reads all responses, and adds up a number for each. */
   long sum(ToLongFunction<R> number) throws InterruptedException {
     long sum = 0;
-    for (R response = next(); response != null; response = next()) {
+    for (R response = poll(); response != null; response = poll()) {
       sum += number.applyAsLong(response);
     }
     return sum;

@@ -1,5 +1,6 @@
 package dev.trimaran.server.memory.events;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -51,7 +52,7 @@ final class Wire implements AutoCloseable {
   static <Q extends Message> Q request(MethodDescriptor<Q, ?> method, String text)
       throws IOException {
     var marshaller = (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
-    Message.Builder builder = marshaller.getMessagePrototype().newBuilderForType();
+    Message.Builder builder = requireNonNull(marshaller.getMessagePrototype()).newBuilderForType();
     TextFormat.merge(text, builder);
     return (Q) builder.build();
   }

@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Requests to one port. A body is JSON with single quotes, and a null body means GET. */
 record Http(int port) {
@@ -65,7 +66,7 @@ record Http(int port) {
     return "'key':'%s','range_end':'%s'".formatted(base64(prefix), base64(prefix + "~"));
   }
 
-  HttpURLConnection open(String path, String body) throws IOException {
+  HttpURLConnection open(String path, @Nullable String body) throws IOException {
     var url = URI.create("http://" + Target.address(port) + path).toURL();
     var connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
     connection.setReadTimeout((int) Await.TIMEOUT.toMillis());
@@ -80,7 +81,7 @@ record Http(int port) {
     return post(path, null);
   }
 
-  Response post(String path, String body) throws IOException {
+  Response post(String path, @Nullable String body) throws IOException {
     HttpURLConnection connection = open(path, body);
     int status = connection.getResponseCode();
     try (InputStream in =
@@ -108,7 +109,7 @@ record Http(int port) {
   }
 
   /** Sends a request on many connections, and reads one byte from each before it closes any. */
-  void stall(int connections, String path, String body) throws IOException {
+  void stall(int connections, String path, @Nullable String body) throws IOException {
     String content = body == null ? "" : body;
     byte[] request =
         json(
