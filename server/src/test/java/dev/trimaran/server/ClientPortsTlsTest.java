@@ -136,9 +136,16 @@ class ClientPortsTlsTest {
     var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
     String first = String.valueOf(in.readLine());
     int length = 0;
+    boolean isChunked = false;
     for (String line = first; first.startsWith("HTTP") && !line.isEmpty(); line = in.readLine()) {
       length =
           line.matches("(?i)content-length: .*") ? Integer.parseInt(line.substring(16)) : length;
+      isChunked |= line.equalsIgnoreCase("transfer-encoding: chunked");
+    }
+    while (isChunked) {
+      int size = Integer.parseInt(in.readLine(), 16);
+      assertThat(in.skip(size + 2L)).isEqualTo(size + 2L);
+      isChunked = size > 0;
     }
     assertThat(in.skip(length)).isEqualTo(length);
     return first;

@@ -253,7 +253,7 @@ public final class Ports implements AutoCloseable {
     builder
         .bossEventLoopGroup(loops.acceptor())
         .workerEventLoopGroup(loops.group())
-        .channelType(loops.type())
+        .channelFactory(AcceptBackpressure.listeners(loops.type()))
         .handshakeTimeout(HANDSHAKE_TIMEOUT_DAYS, TimeUnit.DAYS)
         .keepAliveTime(options.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
         .permitKeepAliveTime(MIN_PING_INTERVAL_SECONDS, TimeUnit.SECONDS)
