@@ -10,7 +10,8 @@ name: trimaran
 x-node: &node
   image: ${TRIMARAN_IMAGE:-trimaran:0.6.0}
   restart: unless-stopped
-  mem_limit: 1g
+  # The heap takes 70 % of this limit, and a node can use 1.25 times its heap plus 250 MB.
+  mem_limit: 2g
   # Before it exits, a node transfers leadership, hands over its keys and saves the cache.
   stop_grace_period: 60s
   healthcheck:

@@ -141,9 +141,10 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
-            requests: { cpu: 500m, memory: 1Gi }
-            # The heap takes 70 % of this limit.
-            limits: { memory: 1Gi }
+            requests: { cpu: 500m, memory: 2Gi }
+            # The heap takes 70 % of this limit. A node can use 1.25 times its heap plus 250 MB, so
+            # a lower limit needs a smaller heap, such as TRIMARAN_JAVA_OPTS=-Xmx600m for 1Gi.
+            limits: { memory: 2Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
