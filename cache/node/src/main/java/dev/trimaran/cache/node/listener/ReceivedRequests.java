@@ -119,8 +119,14 @@ final class ReceivedRequests {
     return length <= ClientBudget.SMALL_BYTES ? heap.hasRoomForSmall(1) : heap.hasRoom(1);
   }
 
+  /**
+   * The input of a paused client may start with a short request such as {@code SELECT} or {@code
+   * MULTI}. Skipping it would free nothing, and would change the meaning of the following requests.
+   */
   private void discard(Input from) {
-    parser.discard(from);
+    if (parser.incompleteBytes() > MIN_BYTES / 2) {
+      parser.discard(from);
+    }
     from.shrink();
   }
 

@@ -99,6 +99,11 @@ public final class RequestParser {
     return arguments.count() + remainingArgs > arguments.capacity() ? 2 * heldBytes() : 0;
   }
 
+  /** Returns how many bytes the incomplete request is known to need, or 0 if there is none. */
+  public long incompleteBytes() {
+    return remainingArgs > 0 ? (long) position + Math.max(0, bulk) : 0;
+  }
+
   /** Invalidates the last complete request, and drops all references to earlier input arrays. */
   public void release(Input input) {
     if (remainingArgs > 0 && !discards && !input.isEmpty()) {
