@@ -397,7 +397,7 @@ public final class ClusterNode {
     for (int pass = 0; pass < MAX_PASSES && hasMore; pass++) {
       receiver.flush();
       if (receiver.saves().pollNewUnsaved()) {
-        lifecycle.step(true); // Proposes the mark before a primary can propose a new set.
+        lifecycle.step(true); // Proposes the mark at once, because replicas wait for it.
       }
       primaries.flush();
       hasMore = router.flush();

@@ -18,16 +18,17 @@ import java.util.function.BooleanSupplier;
  * <pre>{@code
  *       probed or resynced            caught up          saved           in sync
  * NONE -------------------> RECEIVING --------> WITHHELD -----> SAVED ---------> NONE
- *                                                  |              ^
- *                              the shard needs it  +--> UNSAVED --+
+ *                                                  |                ^
+ *                              the shard needs it  +-> MARKING -> UNSAVED
  * }</pre>
  *
  * <ol>
  *   <li>During a move, a replica reports itself as incomplete until it is saved. The primary,
  *       whatever its release, therefore keeps the old replica.
- *   <li>A replica that restores redundancy is never withheld, or a slow or broken disk could block
- *       a failover. The node marks itself as {@link Mark#UNSAVED} instead, which keeps old replicas
- *       from being dropped.
+ *   <li>A replica that restores redundancy does not wait for the disk, or a slow or broken disk
+ *       could block a failover. The node marks itself as {@link Mark#UNSAVED} instead, which keeps
+ *       old replicas from being dropped. The replica is withheld until the table has the mark, but
+ *       for at most one failure timeout.
  *   <li>A snapshot interrupts resyncs and covers all shards, so it starts when the resyncs have
  *       ended. If they continue for long, further moves wait for it.
  *   <li>A resync that restores redundancy cancels that snapshot instead of waiting for it.
@@ -44,6 +45,7 @@ public final class ReplicaSaves {
   private enum State {
     RECEIVING,
     WITHHELD,
+    MARKING,
     UNSAVED,
     SAVED
   }
@@ -52,9 +54,14 @@ public final class ReplicaSaves {
     private State state = State.RECEIVING;
     private BooleanSupplier isSaved = () -> false;
     private long caughtUpMs;
+    private long markProposedMs;
 
     boolean awaitsSave() {
-      return state == State.WITHHELD || state == State.UNSAVED;
+      return state == State.WITHHELD || needsMark();
+    }
+
+    boolean needsMark() {
+      return state == State.MARKING || state == State.UNSAVED;
     }
   }
 
@@ -79,7 +86,7 @@ public final class ReplicaSaves {
 
   /** Returns whether this node must have the mark of rule 2. */
   public boolean hasUnsaved() {
-    return arriving.values().stream().anyMatch(each -> each.state == State.UNSAVED);
+    return arriving.values().stream().anyMatch(Progress::needsMark);
   }
 
   /** Returns whether {@link #hasUnsaved} has become true since the last call. */
@@ -129,7 +136,7 @@ public final class ReplicaSaves {
         ack.epoch(),
         ack.promised(),
         ack.last(),
-        progress.state != State.WITHHELD,
+        progress.state != State.WITHHELD && progress.state != State.MARKING,
         ack.stamp(),
         true);
   }
@@ -149,6 +156,13 @@ public final class ReplicaSaves {
       progress.state = State.SAVED;
     } else if (progress.state == State.WITHHELD && !isMove(replica.vnode())) {
       hasNewUnsaved |= !hasUnsaved();
+      progress.state = State.MARKING;
+      progress.markProposedMs = peers.now();
+    }
+    if (progress.state == State.MARKING
+        && (Mark.UNSAVED.isOn(peers.table(), peers.self())
+            || peers.isInSync(replica.vnode())
+            || peers.now() - progress.markProposedMs >= peers.rules().timeoutMs())) {
       progress.state = State.UNSAVED;
     }
   }

@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.simulation.DiskSettings;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -129,6 +130,30 @@ final class MovedShardsTest {
     story.cluster.kill(story.primary("k0"));
     story.run(3000);
     assertThat(story.ask(story.at(replica), "GET k0")).isEqualTo("old");
+  }
+
+  @Test
+  void anUnsavedReplicaWaitsForItsMarkButNotIndefinitely() {
+    Scenario story = saved(1, 1);
+    String full = story.other("k0");
+    story.ask(story.at(full), "CONFIG SET stop-writes-on-bgsave-error no");
+    story.cluster.fillDisk(full, 0);
+    story.ask(story.at(full), "RING REMOVE " + story.copy("k0"));
+    story.run(3000);
+    boolean[] isProposed = {false};
+    story.cluster.table.loses =
+        command -> {
+          boolean isMark =
+              new String(command, StandardCharsets.ISO_8859_1).contains("failover unsaved");
+          isProposed[0] |= isMark;
+          return isMark;
+        };
+    story.cluster.kill(story.copy("k0"));
+    story.cluster.await("the mark is proposed", () -> isProposed[0]);
+    story.run(700);
+    assertThat(inSync(story)).doesNotContain(full);
+    story.run(2000);
+    assertThat(inSync(story)).contains(full);
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,9 @@ final class SimulatedTable {
 
   /** The probability that a command is lost, and also that it is delayed by seconds. */
   double mishaps;
+
+  /** Selects further commands that are lost. */
+  Predicate<byte[]> loses = command -> false;
 
   OwnershipTable now = OwnershipTable.EMPTY;
   private final Map<SimulatedCache, Long> told = new HashMap<>();
@@ -114,7 +118,8 @@ final class SimulatedTable {
   }
 
   void propose(String voter, byte[] bytes) {
-    if (leader != null
+    if (!loses.test(bytes)
+        && leader != null
         && majority().contains(leader)
         && !away.contains(voter)
         && !full.contains(voter)
