@@ -2,8 +2,10 @@ package dev.trimaran.cache.cluster.routing;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.reply.Reply;
@@ -48,6 +50,7 @@ final class MultiSlotCommands {
           .computeIfAbsent(slots.vnode(RequestSlots.of(request, i)), unused -> new ArrayList<>())
           .add(i);
     }
+    Map<Integer, Arguments> parts = new LinkedHashMap<>();
     byVnode.forEach((vnode, keys) -> {
       Arguments part = new Arguments();
       part.begin(request.array());
@@ -55,8 +58,13 @@ final class MultiSlotCommands {
       keys.forEach(key ->
           IntStream.range(key, key + step)
               .forEach(i -> part.add(request.offset(i), request.length(i))));
-      scatter.part(vnode, part);
+      parts.put(vnode, part);
     });
+    if (!parts.entrySet().stream().allMatch(part -> canReceive(part.getKey(), part.getValue()))) {
+      scatter.merge(unused -> reply.refused(ClientMemoryErrors.REQUEST), false);
+      return;
+    }
+    parts.forEach(scatter::part);
     scatter.merge(
         replies -> {
           switch (spec.name()) {
@@ -66,6 +74,11 @@ final class MultiSlotCommands {
           }
         },
         false);
+  }
+
+  private boolean canReceive(int vnode, Arguments part) {
+    Peer owner = client.router.owner(vnode);
+    return owner == null || LinkLimits.canReceive(owner, LinkLimits.bytes(part));
   }
 
   private void inKeyOrder(List<List<Integer>> keys, List<byte[]> replies) {

@@ -153,6 +153,23 @@ final class ReplicationMemoryTest {
   }
 
   @Test
+  void noPartOfASplitRequestRunsIfAPrimaryCannotReceiveItsPart() {
+    Scenario sharded = new Scenario(16);
+    String small = sharded.primary("k");
+    sharded.cluster.heaps.put(small, 32L * MIB);
+    sharded.cluster.stop(small);
+    sharded.cluster.start(small, 0);
+    sharded.cluster.settle();
+    sharded.run(500);
+    assertThat(sharded.cluster.vnode("other")).isNotEqualTo(sharded.cluster.vnode("k"));
+    SimulatedClient client = sharded.at(sharded.copy("k"));
+    assertThat(
+            sharded.cluster.ask(client, List.of("MSET", "other", "v", "k", "x".repeat(20 * MIB))))
+        .startsWith("-OOM");
+    assertThat(sharded.ask(client, "EXISTS other k")).isEqualTo("0");
+  }
+
+  @Test
   void aReplicaThatHasLostItsRoomSinceItsReportCatchesUpLater() {
     shrink(replica);
     MemoryPool others = cluster.cache(replica).memory.pool(Purpose.KV_CALLS);
