@@ -23,6 +23,9 @@ public final class Wire extends Encoder implements EntryRequests.Sink {
   /** The space for the numbers that follow a value, which would otherwise double a large array. */
   private static final int SLACK_BYTES = 128;
 
+  /** A longer request is measured first, so that the array grows only once. */
+  private static final int SMALL_REQUEST_BYTES = 4096;
+
   private static final int MAX_VARINT_BYTES = 5;
   private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
@@ -103,11 +106,13 @@ public final class Wire extends Encoder implements EntryRequests.Sink {
   }
 
   public Wire request(int database, Arguments request) {
-    long total = 0;
-    for (int i = 0; i < request.count(); i++) {
-      total += MAX_VARINT_BYTES + request.length(i);
+    if (request.span() > SMALL_REQUEST_BYTES) {
+      long total = 0;
+      for (int i = 0; i < request.count(); i++) {
+        total += MAX_VARINT_BYTES + request.length(i);
+      }
+      makeRoom(total);
     }
-    makeRoom(total);
     begin(database, request.count());
     for (int i = 0; i < request.count(); i++) {
       bytes(request.array(), request.offset(i), request.length(i));

@@ -186,6 +186,9 @@ public final class HeapShare implements ClientBudget {
 
   @Override
   public boolean hasRoom(long additionalBytes) {
+    if (additionalBytes <= SMALL_BYTES && availableBytes() > account.plan().workBytes() / 4) {
+      return true; // The estimate suffices, because add() renews it long before this much is used.
+    }
     publish();
     if (additionalBytes <= availableBytes) {
       return true;

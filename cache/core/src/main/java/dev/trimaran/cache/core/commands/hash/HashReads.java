@@ -15,7 +15,7 @@ final class HashReads {
   }
 
   private static boolean find(Call call, @Nullable HashValue hash, int index, View value) {
-    return hash != null && hash.find(new View().of(call.arguments(), index), value);
+    return hash != null && hash.find(call.element(index), value);
   }
 
   private static void bulk(Reply reply, View view) {

@@ -29,8 +29,6 @@ final class HashWrites {
   }
 
   private int setPairs(Call call, String name) {
-    View value = new View();
-    View field = new View();
     if (call.count() % 2 != 0) {
       throw CommandErrors.wrongNumberOfArguments(name);
     }
@@ -38,8 +36,8 @@ final class HashWrites {
     HashValue hash = Hashes.atOrNew(call, handle);
     int created = 0;
     for (int i = 2; i < call.count(); i += 2) {
-      field.of(call.arguments(), i);
-      value.of(call.arguments(), i + 1);
+      View field = call.element(i);
+      View value = call.elementValue(i + 1);
       created += hash.put(field, value, limits) ? 1 : 0;
       hash.persist(field);
     }
@@ -72,7 +70,7 @@ final class HashWrites {
     HashValue hash = Hashes.at(call, handle);
     int removed = 0;
     for (int i = 2; i < call.count() && hash.size() > 0; i++) {
-      removed += hash.remove(new View().of(call.arguments(), i)) ? 1 : 0;
+      removed += hash.remove(call.element(i)) ? 1 : 0;
     }
     if (removed > 0) {
       call.changed(KeyEvent.HASH, "hdel", 1);

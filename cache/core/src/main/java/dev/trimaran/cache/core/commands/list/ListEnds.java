@@ -31,7 +31,7 @@ final class ListEnds {
   private void push(Call call, boolean left, long handle) {
     ListValue list = (ListValue) call.keys().collection(handle);
     for (int i = 2; i < call.count(); i++) {
-      list.push(left, new View().of(call.arguments(), i));
+      list.push(left, call.element(i));
     }
     call.dirty(call.count() - 3L);
     call.changed(KeyEvent.LIST, Lists.pushEvent(left), 1);

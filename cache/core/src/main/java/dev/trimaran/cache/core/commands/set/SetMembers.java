@@ -33,7 +33,7 @@ final class SetMembers {
             : (SetValue) call.keys().collection(handle);
     int added = 0;
     for (int i = 2; i < call.count(); i++) {
-      added += set.add(new View().of(call.arguments(), i), limits) ? 1 : 0;
+      added += set.add(call.element(i), limits) ? 1 : 0;
     }
     if (added > 0) {
       store(call, 1, handle, set);
@@ -60,7 +60,7 @@ final class SetMembers {
     SetValue set = (SetValue) call.keys().collection(handle);
     int removed = 0;
     for (int i = 2; i < call.count() && set.size() > 0; i++) {
-      removed += set.remove(new View().of(call.arguments(), i)) ? 1 : 0;
+      removed += set.remove(call.element(i)) ? 1 : 0;
     }
     if (removed > 0) {
       call.changed(KeyEvent.SET, "srem", 1);
@@ -106,7 +106,7 @@ final class SetMembers {
 
   void has(Call call) {
     SetValue set = set(call, 1, Access.READ);
-    boolean found = set != null && set.has(new View().of(call.arguments(), 2));
+    boolean found = set != null && set.has(call.element(2));
     call.reply().integer(found ? 1 : 0);
   }
 
@@ -114,7 +114,7 @@ final class SetMembers {
     SetValue set = set(call, 1, Access.READ);
     call.reply().array(call.count() - 2);
     for (int i = 2; i < call.count(); i++) {
-      boolean found = set != null && set.has(new View().of(call.arguments(), i));
+      boolean found = set != null && set.has(call.element(i));
       call.reply().integer(found ? 1 : 0);
     }
   }

@@ -22,14 +22,14 @@ final class SortedSetReads {
 
   void score(Call call) {
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
-    replyScore(call, set == null ? Double.NaN : set.score(new View().of(call.arguments(), 2)));
+    replyScore(call, set == null ? Double.NaN : set.score(call.element(2)));
   }
 
   void scores(Call call) {
     SortedSetValue set = SortedSets.find(call, 1, Access.READ);
     call.reply().array(call.count() - 2);
     for (int i = 2; i < call.count(); i++) {
-      replyScore(call, set == null ? Double.NaN : set.score(new View().of(call.arguments(), i)));
+      replyScore(call, set == null ? Double.NaN : set.score(call.element(i)));
     }
   }
 

@@ -106,7 +106,7 @@ final class SortedSetWrites {
     updated = 0;
     double last = Double.NaN;
     for (int i = 0; i < pairs; i++) {
-      last = put(set, new View().of(call.arguments(), first + 2 * i + 1), scores[i]);
+      last = put(set, call.element(first + 2 * i + 1), scores[i]);
     }
     if (added + updated > 0) {
       store(call, handle, set);
@@ -198,7 +198,7 @@ final class SortedSetWrites {
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     int removed = 0;
     for (int i = 2; i < call.count() && set.size() > 0; i++) {
-      removed += set.remove(new View().of(call.arguments(), i)) ? 1 : 0;
+      removed += set.remove(call.element(i)) ? 1 : 0;
     }
     if (removed > 0) {
       call.changed(KeyEvent.SORTED_SET, "zrem", 1);

@@ -42,6 +42,9 @@ public final class Call {
 
   private final ValueLimits limits;
   private final CommandMemory memory;
+  private final Arguments noArguments = new Arguments();
+  private final View element = new View();
+  private final View elementValue = new View();
   private final Databases databases;
   private final Randomness randomness;
   private final Effects effects;
@@ -107,10 +110,22 @@ public final class Call {
     memory.release();
     mayInsert = false;
     if (arguments.array().length > SMALL_BYTES) {
-      arguments = new Arguments();
+      arguments = noArguments;
+      element.of(arguments.array());
+      elementValue.of(arguments.array());
       value.of(arguments.array(), 0, 0);
       eventKey.of(arguments.array());
     }
+  }
+
+  /** Returns a view of an argument without allocating. The next call of this method reuses it. */
+  public View element(int index) {
+    return element.of(arguments, index);
+  }
+
+  /** Like {@link #element}, but with a separate view for the element's value. */
+  public View elementValue(int index) {
+    return elementValue.of(arguments, index);
   }
 
   public CommandMemory memory() {
