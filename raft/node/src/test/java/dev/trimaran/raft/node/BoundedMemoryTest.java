@@ -63,6 +63,22 @@ class BoundedMemoryTest {
   }
 
   @Test
+  void theLeaderOfAKeptLogAppliesItsOwnProposalsInOrderUnderOverload() throws IOException {
+    cluster.config = cluster.config.withRetention(Retention.KEEP);
+    NodeId leader = startAll(WORK_BYTES);
+    List<Integer> applied = new ArrayList<>();
+    for (int i = 0; i < 600; i++) {
+      int number = i;
+      propose(leader, i % 2 == 0 ? COMMAND_BYTES : 100).thenRun(() -> applied.add(number));
+      cluster.simulation.run(Duration.ofNanos(300_000));
+    }
+    cluster.run(6);
+
+    assertThat(pool(leader, Purpose.RAFT).denials()).isPositive();
+    assertThat(applied).hasSizeGreaterThan(100).isSorted();
+  }
+
+  @Test
   void anIdleLogShrinksWhenOtherWorkNeedsTheMemory() throws IOException {
     NodeId leader = startAll(10 * WORK_BYTES);
     for (int i = 0; i < 70; i++) {

@@ -12,6 +12,7 @@ import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.Refusal;
+import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.model.View;
@@ -317,6 +318,14 @@ public final class Driver implements Poller {
     }
     LogMemory.Admitted admitted = components.logMemory().admit(view, proposals);
     List<Long> ids = admitted.refusedIds();
+    if (origin.equals(self)
+        && keepsOrder()
+        && (!ids.isEmpty() || context.proposals().hasDelayed())) {
+      context
+          .proposals()
+          .onRejected(proposals.stream().map(Proposal::id).toList(), Refusal.OVERLOADED);
+      return List.of();
+    }
     if (origin.equals(self)) {
       context.proposals().onRejected(ids, Refusal.OVERLOADED);
     } else if (!ids.isEmpty()) {
@@ -324,6 +333,14 @@ public final class Driver implements Poller {
       components.outbound().add(origin, refusal);
     }
     return admitted.accepted();
+  }
+
+  /**
+   * Returns whether this node's proposals must not overtake a delayed proposal. The writers of a
+   * kept log pipeline their appends to the leader, and their order is visible to readers.
+   */
+  private boolean keepsOrder() {
+    return context.config().retention() == Retention.KEEP && view.self().equals(knownLeader);
   }
 
   private void repair(NodeId from, Frame frame) {
@@ -380,7 +397,7 @@ public final class Driver implements Poller {
     if (components.admission().participates()) {
       step(new Input.Tick());
     }
-    context.proposals().tick(knownLeader != null);
+    context.proposals().tick(knownLeader != null, keepsOrder());
     context.reads().tick();
     freeMemory();
     memberChanges.expire(context.world().clock().nanoTime());
