@@ -219,10 +219,27 @@ public final class Group {
         deadlines.removeFirst();
       } else if (first.at() <= now) {
         deadlines.removeFirst();
-        retry(first.message(), "it was not acknowledged in time");
+        timeOut(first.message());
       } else {
         return;
       }
+    }
+  }
+
+  /** A consumer's unsent messages time out together, so that they keep their order. */
+  private void timeOut(Message message) {
+    Consumer consumer = message.consumer;
+    if (!message.unsent || consumer == null) {
+      retry(message, "it was not acknowledged in time");
+      return;
+    }
+    List<Message> unsent = consumer.unacknowledged.stream().filter(each -> each.unsent).toList();
+    // The last is recalled first, because the sender may take the next message at any time.
+    for (Message each : unsent.reversed()) {
+      release(each);
+      each.phase = Message.Phase.RETRYING;
+      retries.addFirst(each);
+      retrying++;
     }
   }
 

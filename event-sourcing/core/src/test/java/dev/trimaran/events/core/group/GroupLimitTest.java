@@ -65,4 +65,16 @@ final class GroupLimitTest {
     shell.pass(1);
     assertThat(shell.delivered).extracting(GroupEffect.Deliver::retries).containsExactly(0, 1);
   }
+
+  @Test
+  void unsentMessagesKeepTheirOrderWhenTheFirstTimesOut() {
+    shell.connect(1, 10);
+    for (int place = 0; place < 2; place++) {
+      shell.append(1);
+      shell.step(new GroupInput.Deferred(List.of(GroupHarness.id(place))));
+      shell.pass(TIMEOUT_MS / 2);
+    }
+    assertThat(shell.recalled).containsExactly(GroupHarness.id(1), GroupHarness.id(0));
+    assertThat(shell.placesOf(1)).containsExactly(0L, 1L, 0L, 1L);
+  }
 }
