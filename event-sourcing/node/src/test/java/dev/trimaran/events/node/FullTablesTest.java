@@ -245,4 +245,16 @@ class FullTablesTest {
       assertThat(running.node().reader().callMemory().usedBytes()).isZero();
     }
   }
+
+  @Test
+  void farBeyondTheLimitItRejectsPlainAppendsButAcceptsDeletions() throws IOException {
+    try (NodeOnFiles running = start(SHARE)) {
+      EventNode node = running.node();
+      write(node, append("a", event("t", DATA)));
+      node.tables().newGauge().set(node.memory().plan().workBytes(), 0);
+
+      assertFull(node, append("a", event("t", DATA)));
+      write(node, new EventCommand.Tombstone(0, "a", ExpectedRevision.ANY, new EventId(2, 1)));
+    }
+  }
 }

@@ -29,12 +29,12 @@ final class Authenticator {
   private static final int CACHE_SIZE = 1_024;
 
   /** A call waits for its hash even after it has been canceled, so the line needs a limit. */
-  private static final int MAX_WAITING_HASHES = 1_024;
+  static final int MAX_WAITING_HASHES = 1_024;
 
   private static final String BASIC = "basic ";
 
   private final Users users;
-  private final Semaphore hashing = new Semaphore(MAX_CONCURRENT_HASHES, true);
+  private final Semaphore hashing;
   private final SecretKeySpec key;
 
   /** Password hashes, keyed by an HMAC of their verified credentials. */
@@ -47,6 +47,11 @@ final class Authenticator {
       };
 
   Authenticator(Users users) {
+    this(users, new Semaphore(MAX_CONCURRENT_HASHES, true));
+  }
+
+  Authenticator(Users users, Semaphore hashing) {
+    this.hashing = hashing;
     this.users = users;
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);

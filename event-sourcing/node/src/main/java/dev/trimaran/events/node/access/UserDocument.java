@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
@@ -52,7 +54,10 @@ final class UserDocument {
    */
   static @Nullable User read(byte[] document, long updated) {
     try {
-      JsonNode object = JSON.readTree(document);
+      JsonNode object =
+          document.length <= MAX_STRING_LENGTH
+              ? JSON.readTree(document)
+              : withoutFullName(document);
       List<String> groups = new ArrayList<>();
       object.path("groups").forEach(group -> groups.add(group.asString()));
       int iterations = object.path("iterations").asInt(0);
@@ -71,5 +76,25 @@ final class UserDocument {
     } catch (JacksonException e) {
       return null;
     }
+  }
+
+  /**
+   * Releases before 0.6.0 stored a full name of any length. Its user must still be able to log in.
+   */
+  private static JsonNode withoutFullName(byte[] document) {
+    ObjectNode object = JSON.createObjectNode();
+    try (JsonParser parser = JSON.createParser(document)) {
+      boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+      while (isObject && parser.nextToken() == JsonToken.PROPERTY_NAME) {
+        String name = parser.currentName();
+        parser.nextToken();
+        if (name.equals("fullName")) {
+          parser.skipChildren();
+        } else {
+          object.set(name, parser.<JsonNode>readValueAsTree());
+        }
+      }
+    }
+    return object;
   }
 }

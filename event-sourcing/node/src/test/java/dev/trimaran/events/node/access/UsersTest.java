@@ -1,21 +1,31 @@
 package dev.trimaran.events.node.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.events.client.users.CreateReq;
+import dev.trimaran.events.client.users.CreateResp;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.NodeOnFiles;
+import dev.trimaran.events.node.api.SilentObserver;
+import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.testsupport.Await;
+import io.grpc.Context;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -90,5 +100,56 @@ final class UsersTest {
     assertThat(password(plain, "ops")).isEqualTo(PasswordHash.DUMMY);
     users(Map.of("ops", "later")).storeReplacedPasswords();
     assertThat(password(plain, "ops")).isNotEqualTo(PasswordHash.DUMMY);
+  }
+
+  @Test
+  void anAccountWithAHugeFullNameIsReadWithoutTheName() {
+    var user = new User("ann", "x".repeat(2 << 20), List.of("a"), true, PasswordHash.DUMMY, 0);
+    assertThat(UserDocument.read(UserDocument.write(user), 0))
+        .isEqualTo(user.with("", user.groups()));
+  }
+
+  @Test
+  void rejectsAFullNameAboveTheLimit() {
+    var memory = new CallMemory(running.node().memory(), running.real().world().clock());
+    var service = new UsersService(users(Map.of()), memory);
+    var request = CreateReq.newBuilder();
+    request
+        .getOptionsBuilder()
+        .setLoginName("ann")
+        .setPassword("secret")
+        .setFullName("x".repeat(UsersService.MAX_FULL_NAME_LENGTH + 1));
+    var failure = new CompletableFuture<Throwable>();
+    var client =
+        new SilentObserver<CreateResp>() {
+          @Override
+          public void onError(Throwable error) {
+            failure.complete(error);
+          }
+        };
+    Identity.of(new User("root", "", List.of(Identity.ADMINS), false, PasswordHash.DUMMY, 0))
+        .attachTo(Context.ROOT)
+        .run(() -> service.create(request.build(), client));
+
+    Await.until("the call fails", failure::isDone);
+    assertThat(failure.join()).hasMessageContainingAll("INVALID_ARGUMENT", "full name");
+  }
+
+  @Test
+  void rejectsAPasswordCheckWhileTooManyAreWaiting() {
+    var hashing = new Semaphore(0);
+    for (int i = 0; i < Authenticator.MAX_WAITING_HASHES; i++) {
+      Thread.startVirtualThread(hashing::acquireUninterruptibly);
+    }
+    try {
+      Await.until(
+          "all threads wait", () -> hashing.getQueueLength() == Authenticator.MAX_WAITING_HASHES);
+      var authenticator = new Authenticator(users(Map.of()), hashing);
+      String header = "Basic " + Base64.getEncoder().encodeToString("ann:secret".getBytes(UTF_8));
+      assertThatThrownBy(() -> authenticator.identify(header))
+          .hasMessageContainingAll("UNAVAILABLE", "waiting to be checked");
+    } finally {
+      hashing.release(Authenticator.MAX_WAITING_HASHES);
+    }
   }
 }
