@@ -59,6 +59,9 @@ public final class EventCursor<X extends Exception> {
   /** The name at {@link #streamOffset}, once it has been decoded. */
   private @Nullable String stream;
 
+  /** The type of the last decoded event, which the next event often shares. */
+  private String type = "";
+
   // The current event. Invariant: start <= payloadStart <= end.
   private long created;
   private int flags;
@@ -184,20 +187,45 @@ public final class EventCursor<X extends Exception> {
     if (isTombstone()) {
       return new StoredEvent(name, created, CommandCodec.tombstoneEvent(id), false);
     }
-    String type = string();
-    String[] tagNames = new String[(flags & EventBytes.TAGS) == 0 ? 0 : count()];
-    for (int i = 0; i < tagNames.length; i++) {
-      tagNames[i] = string();
-    }
+    readType();
+    List<String> tagNames = (flags & EventBytes.TAGS) == 0 ? List.of() : tagNames();
     var event =
         new ProposedEvent(
-            id,
-            type,
-            EventBytes.contentType(flags),
-            array(maxBytes),
-            array(maxBytes),
-            List.of(tagNames));
+            id, type, EventBytes.contentType(flags), array(maxBytes), array(maxBytes), tagNames);
     return new StoredEvent(name, created, event, isScavenged());
+  }
+
+  private void readType() throws X, DecodeException {
+    int typeOffset = offset;
+    int length = count();
+    if (length == type.length() && isNext(type)) {
+      offset += length;
+    } else {
+      offset = typeOffset;
+      type = string();
+    }
+  }
+
+  /** Returns whether the text is ASCII and the window continues with it. */
+  private boolean isNext(String text) throws X, DecodeException {
+    int at = load();
+    if (window.limit() - at < text.length()) {
+      return false;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      if (window.get(at + i) != text.charAt(i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private List<String> tagNames() throws X, DecodeException {
+    String[] names = new String[count()];
+    for (int i = 0; i < names.length; i++) {
+      names[i] = string();
+    }
+    return List.of(names);
   }
 
   String stream() throws X, DecodeException {

@@ -1,5 +1,6 @@
 package dev.trimaran.events.core.group;
 
+import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import java.util.Collection;
@@ -9,11 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Estimates the heap that events occupy. */
 public final class EventSizes {
 
-  private static final int EVENT_BYTES = 200;
+  private static final int EVENT_BYTES = 168;
   private static final int STRING_BYTES = 48;
-
-  /** G1 rounds an array above half of this size up to a multiple of it, on heaps up to 2 GiB. */
-  private static final int REGION_BYTES = 1 << 20;
 
   private EventSizes() {}
 
@@ -24,8 +22,8 @@ public final class EventSizes {
     ProposedEvent event = recorded.event();
     return EVENT_BYTES
         + 2L * (recorded.stream().length() + event.type().length())
-        + array(event.data())
-        + array(event.metadata())
+        + HeapSizes.ofArray(event.data().length)
+        + HeapSizes.ofArray(event.metadata().length)
         + ofStrings(event.tags());
   }
 
@@ -43,11 +41,5 @@ public final class EventSizes {
       bytes += STRING_BYTES + 2L * string.length();
     }
     return bytes;
-  }
-
-  private static long array(byte[] bytes) {
-    return bytes.length < REGION_BYTES / 2
-        ? bytes.length
-        : (bytes.length / REGION_BYTES + 1L) * REGION_BYTES;
   }
 }

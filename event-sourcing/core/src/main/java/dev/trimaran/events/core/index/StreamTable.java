@@ -1,7 +1,6 @@
 package dev.trimaran.events.core.index;
 
 import java.util.Arrays;
-import java.util.Comparator;
 
 /**
  * A chained hash table that finds the events of a stream in an {@link OpenSegment}. Its key is the
@@ -80,14 +79,21 @@ final class StreamTable {
     Arrays.sort(keys);
     int[] offsets = new int[keys.length];
     Arrays.setAll(offsets, i -> (char) keys[i]);
-    Comparator<Integer> order =
-        Comparator.comparingLong(this::hash).thenComparingLong(this::revision);
     for (int i = 1; i < offsets.length; i++) {
-      if (order.compare(offsets[i - 1], offsets[i]) > 0) {
-        return Arrays.stream(offsets).boxed().sorted(order).mapToInt(offset -> offset).toArray();
+      if (compare(offsets[i - 1], offsets[i]) > 0) {
+        return Arrays.stream(offsets)
+            .boxed()
+            .sorted(this::compare)
+            .mapToInt(offset -> offset)
+            .toArray();
       }
     }
     return offsets;
+  }
+
+  private int compare(int offset, int other) {
+    int byHash = Long.compare(hash(offset), hash(other));
+    return byHash != 0 ? byHash : Long.compare(revision(offset), revision(other));
   }
 
   /**

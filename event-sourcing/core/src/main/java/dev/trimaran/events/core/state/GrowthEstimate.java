@@ -49,8 +49,10 @@ public final class GrowthEstimate {
     long bytes = 0;
     for (StreamAppend write : writes(command)) {
       bytes += upperBound(write.stream());
+      String type = "";
       for (ProposedEvent event : write.events()) {
-        bytes += upperBound(event.type());
+        bytes += event.type().equals(type) ? 0 : upperBound(event.type());
+        type = event.type();
         for (String tag : event.tags()) {
           bytes += upperBound(tag);
         }

@@ -108,9 +108,13 @@ final class ReadCall implements ReadThreads.ReadTask {
     } catch (ReadMeter.Exhausted e) {
       return false;
     }
-    if (!stream.isLast(page)
-        || page.events().stream().anyMatch(event -> EventEncoder.insertedBytes(event) > 0)) {
+    if (!stream.isLast(page)) {
       return false;
+    }
+    for (RecordedEvent event : page.events()) {
+      if (EventEncoder.insertedBytes(event) > 0) {
+        return false;
+      }
     }
     stream.send(page);
     if (!replies.trySend()) {
@@ -190,6 +194,9 @@ final class ReadCall implements ReadThreads.ReadTask {
           replies.nextPage(
               bytes -> streams.all(options.filter(), start, options.direction(), max, bytes),
               EventReader.AllPage::events);
+      if (filter.equals(EventFilter.ALL)) {
+        replies.reserveFor(page.events());
+      }
       for (RecordedEvent event : page.events()) {
         if (remaining > 0 && filter.matches(event) && replies.event(event)) {
           remaining--;

@@ -2,6 +2,7 @@ package dev.trimaran.events.node.api;
 
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.core.group.EventSizes;
+import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.budget.Claim;
@@ -29,6 +30,9 @@ final class ReadReplies implements AutoCloseable {
 
   /** The typical size of an event message, excluding data and metadata. */
   private static final int OVERHEAD_BYTES = 256;
+
+  /** The room for the event that takes the buffer beyond its flush size. */
+  private static final int LAST_EVENT_BYTES = 2 << 10;
 
   private final EventReader reader;
   private final LinkReader links;
@@ -90,10 +94,12 @@ final class ReadReplies implements AutoCloseable {
   /** Reserves buffer space for the given events, to avoid repeated resizing. */
   void reserveFor(List<RecordedEvent> events) {
     long bytes = 0;
-    for (RecordedEvent event : events) {
-      bytes += OVERHEAD_BYTES + event.event().data().length + event.event().metadata().length;
+
+    for (int i = 0; i < events.size() && bytes < flushBytes; i++) {
+      ProposedEvent event = events.get(i).event();
+      bytes += OVERHEAD_BYTES + event.data().length + event.metadata().length;
     }
-    buffer.reserve((int) Math.min(bytes, flushBytes));
+    buffer.reserve((int) (bytes < flushBytes ? bytes : flushBytes + LAST_EVENT_BYTES));
   }
 
   /**
@@ -113,7 +119,7 @@ final class ReadReplies implements AutoCloseable {
       encoder.write(event, null, buffer);
     }
     sendWhenFull();
-    if (resolve) {
+    if (linked.bytes() > 0) {
       linked.set(0);
     }
     return true;

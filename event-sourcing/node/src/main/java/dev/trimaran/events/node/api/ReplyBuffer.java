@@ -154,12 +154,15 @@ final class ReplyBuffer {
   }
 
   void varint(long value) {
+    byte[] out = bytes;
+    int at = size;
     long rest = value;
     while ((rest & ~0x7fL) != 0) {
-      bytes[size++] = (byte) (rest | 0x80);
+      out[at++] = (byte) (rest | 0x80);
       rest >>>= 7;
     }
-    bytes[size++] = (byte) rest;
+    out[at] = (byte) rest;
+    size = at + 1;
   }
 
   static int insertedBytes(byte[] payload) {

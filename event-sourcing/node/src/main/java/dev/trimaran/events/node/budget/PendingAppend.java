@@ -23,10 +23,17 @@ public final class PendingAppend {
 
   private static final int ENCODED_ITEM_BYTES = 32;
 
+  /** Memory is reserved in advance, so that most small events do not touch the account. */
+  private static final int MAX_SPARE_BYTES = 8 << 10;
+
   private final Budget received;
   private final Budget writes;
   private final Claim events;
   private long encodedBytes;
+
+  /** The part of {@link #events} that is reserved for events that have not arrived yet. */
+  private long spareBytes;
+
   private volatile boolean isWriting;
   private CompletableFuture<?> submitted = DONE;
 
@@ -49,11 +56,17 @@ public final class PendingAppend {
   /** Reserves memory for objects that add {@code commandBytes} to the command, or throws. */
   public void reserve(long heapBytes, long commandBytes) {
     encodedBytes += commandBytes;
+    if (heapBytes <= spareBytes) {
+      spareBytes -= heapBytes;
+      return;
+    }
     long needed = heapBytes + 2 * HeapSizes.ofArray(encodedBytes);
     if (encodedBytes > MemoryPool.SMALL_BYTES && needed > received.obtainableBytes()) {
       throw received.busy(events.bytes() + needed);
     }
-    events.reserve(heapBytes);
+    long spare = Math.min(MAX_SPARE_BYTES, events.bytes() / 2);
+    events.reserve(heapBytes - spareBytes + spare);
+    spareBytes = spare;
   }
 
   /** Records that the client has yet to finish the append. See {@link Claim#awaitClient}. */

@@ -57,10 +57,6 @@ public final class ReadMeter implements AutoCloseable {
     return meter;
   }
 
-  public static boolean isBound() {
-    return BOUND.get() != null;
-  }
-
   /**
    * Counts bytes before they are allocated. Never blocks.
    *

@@ -302,7 +302,7 @@ final class StreamReads {
 
     private long[] published(long revision) {
       long[] found = search.positionsOf(revision);
-      boolean all = found.length == 0 || Arrays.stream(found).max().getAsLong() < view.next();
+      boolean all = found.length == 0 || (found.length == 1 && found[0] < view.next());
       return all ? found : Arrays.stream(found).filter(item -> item < view.next()).toArray();
     }
 

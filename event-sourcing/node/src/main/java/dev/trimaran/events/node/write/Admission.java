@@ -83,14 +83,15 @@ public final class Admission {
     long bytes = 0;
     for (StreamAppend write : GrowthEstimate.writes(command)) {
       bytes += APPLIED_WRITE_BYTES + TextSizes.of(write.stream());
+      boolean isMetadata = StreamNames.isMetadata(write.stream());
       String type = "";
       for (ProposedEvent event : write.events()) {
         bytes +=
             APPLIED_EVENT_BYTES
                 + (event.type().equals(type) ? 0 : TextSizes.of(event.type()))
-                + textBytes(event.tags());
+                + (event.tags().isEmpty() ? 0 : textBytes(event.tags()));
         type = event.type();
-        if (StreamNames.isMetadata(write.stream())) {
+        if (isMetadata) {
           bytes += 3L * event.data().length + event.metadata().length; // also decoded as a string
         }
       }
