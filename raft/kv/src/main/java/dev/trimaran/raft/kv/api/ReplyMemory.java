@@ -96,15 +96,16 @@ final class ReplyMemory implements ServerInterceptor {
         : WRITES.contains(request.getClass());
   }
 
+  /** A separate object, so that {@link QueuedResponses} does not keep the call alive. */
+  private record Held(Reservation buffers, Reservation heap, AtomicBoolean isReleased) {}
+
   private final class CountedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
-    private final Reservation reservation = buffers.pool().newReservation();
-    private final Reservation heap = memory.pool().newReservation();
     private volatile boolean isWrite;
     private volatile boolean isAbandoned;
 
-    /** A separate object, so that {@link QueuedResponses} does not keep the call alive. */
-    private final AtomicBoolean isReleased = new AtomicBoolean();
+    /** Null until a reply needs a reservation, which most replies do not. */
+    private volatile @Nullable Held held;
 
     /** The reply that did not fit, until the service closes the call. */
     private @Nullable R delayed;
@@ -129,20 +130,43 @@ final class ReplyMemory implements ServerInterceptor {
         return true;
       }
       long heapBytes = LazyMessage.heapBytes(message);
+      if (heapBytes <= ResultBudget.FREE_BYTES
+          && bytes <= SendBuffers.FREE_BYTES
+          && !(message instanceof LazyMessage)) {
+        return true;
+      }
+      Held current = held();
+      Reservation heap = current.heap();
       if (heapBytes > ResultBudget.FREE_BYTES
           && !(isWrite ? heap.tryReserveEssential(heapBytes) : heap.tryReserve(heapBytes))) {
         return false;
       }
-      if (bytes > SendBuffers.FREE_BYTES && !buffers.tryReserve(reservation, bytes)) {
+      if (bytes > SendBuffers.FREE_BYTES && !buffers.tryReserve(current.buffers(), bytes)) {
         heap.release(heapBytes);
         return false;
       }
       // A lazy response refers to whole versions, even if it contains only their keys.
       long referencedBytes = message instanceof LazyMessage ? Long.MAX_VALUE : bytes;
       if (referencedBytes > SendBuffers.FREE_BYTES) {
-        memory.queued().add(message, referencedBytes, isReleased::get);
+        memory.queued().add(message, referencedBytes, current.isReleased()::get);
       }
       return true;
+    }
+
+    private Held held() {
+      Held current = held;
+      if (current == null) {
+        current =
+            new Held(
+                buffers.pool().newReservation(),
+                memory.pool().newReservation(),
+                new AtomicBoolean());
+        held = current;
+        if (isAbandoned) {
+          release(); // The cancellation may have missed these reservations.
+        }
+      }
+      return current;
     }
 
     @Override
@@ -184,10 +208,14 @@ final class ReplyMemory implements ServerInterceptor {
 
     void release() {
       isAbandoned = true;
-      boolean hadMemory = reservation.bytes() > 0;
-      reservation.close();
-      heap.close();
-      isReleased.set(true);
+      Held current = held;
+      if (current == null) {
+        return;
+      }
+      boolean hadMemory = current.buffers().bytes() > 0;
+      current.buffers().close();
+      current.heap().close();
+      current.isReleased().set(true);
       if (hadMemory) {
         buffers.wake();
       }

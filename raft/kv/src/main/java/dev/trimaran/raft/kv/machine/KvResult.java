@@ -8,6 +8,7 @@ import dev.trimaran.raft.kv.txn.Outcome;
 import dev.trimaran.raft.kv.txn.ResultBudget;
 import dev.trimaran.raft.node.StateMachine;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,9 @@ public final class KvResult implements StateMachine.Result {
   /** The memory of a large response, or null if the response is small. */
   private final @Nullable Reservation memory;
 
+  /** The encoding of a large response if that is short. It survives {@link #discardIfLarge}. */
+  private final byte @Nullable [] shortEncoding;
+
   KvResult(byte kind, long revision, @Nullable MessageLite response, @Nullable KvError error) {
     this(kind, new Outcome(revision, response, error), null);
   }
@@ -36,6 +40,13 @@ public final class KvResult implements StateMachine.Result {
     this.response = outcome.response();
     this.error = outcome.error();
     this.memory = memory;
+    MessageLite whole = outcome.response();
+    boolean isShort =
+        memory != null
+            && whole != null
+            && !(whole instanceof LazyMessage)
+            && whole.getSerializedSize() <= ResultBudget.FREE_BYTES;
+    this.shortEncoding = isShort ? Objects.requireNonNull(whole).toByteArray() : null;
   }
 
   /** Returns the revision for the response header. */
@@ -62,20 +73,21 @@ public final class KvResult implements StateMachine.Result {
 
   /**
    * A large response is stored as a timeout, which means that the outcome is unknown. Only a node
-   * that installs a snapshot while its own proposal is pending returns a stored result.
+   * that installs a snapshot while its own proposal is pending returns a stored result. The
+   * encoding never changes, so two snapshots that a node takes at the same index are identical.
    */
   @Override
   public byte[] encode() {
     MessageLite stored = response;
     KvError failure = error;
-    if (memory != null
-        && (stored == null
-            || stored instanceof LazyMessage
-            || stored.getSerializedSize() > ResultBudget.FREE_BYTES)) {
-      stored = null;
+    byte[] body = new byte[0];
+    if (shortEncoding != null) {
+      body = shortEncoding;
+    } else if (memory != null) {
       failure = KvError.TIMEOUT;
+    } else if (stored != null) {
+      body = stored.toByteArray();
     }
-    byte[] body = stored == null ? new byte[0] : stored.toByteArray();
     return ByteBuffer.allocate(11 + body.length)
         .put(kind)
         .putShort((short) (failure == null ? -1 : failure.ordinal()))

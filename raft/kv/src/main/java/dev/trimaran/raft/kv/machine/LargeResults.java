@@ -66,13 +66,13 @@ final class LargeResults {
     pool.release(commandBytes);
     commandBytes = 0;
     Reservation memory = pool.newReservation();
-    var result = new KvResult(kind, outcome, memory);
     if (budget.isExceeded()) {
-      result.discardIfLarge();
-    } else {
-      memory.add(budget.heapBytes());
-      add(new Entry(new WeakReference<>(result), memory, memory.bytes(), store.freedBytes()));
+      // The response lacks keys, and must never be returned.
+      return new KvResult(kind, new Outcome(outcome.revision(), null, outcome.error()), memory);
     }
+    var result = new KvResult(kind, outcome, memory);
+    memory.add(budget.heapBytes());
+    add(new Entry(new WeakReference<>(result), memory, memory.bytes(), store.freedBytes()));
     return result;
   }
 

@@ -83,8 +83,11 @@ public final class ResultBudget {
     for (Version version : versions) {
       encodedBytes += Ranges.encodedBytes(version, withValues);
     }
-    return isExceeded()
-        ? List.of()
+    if (isExceeded()) {
+      return List.of();
+    }
+    return versions.size() == 1
+        ? List.of(Ranges.keyValue(versions.getFirst(), withValues))
         : LazyMessage.list(versions.size(), at -> Ranges.keyValue(versions.get(at), withValues));
   }
 }

@@ -32,8 +32,8 @@ public final class WatchHub {
   private static final long SLICE_BYTES = 1 << 20;
 
   /**
-   * The number of bytes after which a batch or a slice sends no more, and the remaining watches
-   * wait for a later slice. This limit matters when many watches need the same large revision.
+   * The number of bytes after which a slice sends no more, and the remaining watches wait for a
+   * later slice. This limit matters when many watches need the same large revision.
    */
   private static final long MAX_SENT_BYTES = 8 * SLICE_BYTES;
 
@@ -201,15 +201,12 @@ public final class WatchHub {
 
   /**
    * Sends the collected events. If the sink is full, the events are discarded, and the watch
-   * becomes unsynced so that it reads them from the revision log later.
+   * becomes unsynced so that it reads them from the revision log later. A sink with room is never
+   * delayed, because a compaction could then cancel its watch.
    */
   private void sendOrLag() {
-    long sent = 0;
     for (Watcher watch : touched) {
-      long bytes = watch.gatheredBytes;
-      if (sent < MAX_SENT_BYTES && bytes > 0 && watch.trySend(sentRevision)) {
-        sent += bytes;
-      } else {
+      if (watch.gathered.isEmpty() || !watch.trySend(sentRevision)) {
         lag(watch);
       }
     }

@@ -13,15 +13,21 @@ import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
+import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.kv.mvcc.KeySpan;
 import dev.trimaran.raft.kv.mvcc.Version;
 import dev.trimaran.raft.kv.txn.ResultBudget;
+import dev.trimaran.raft.kv.watch.WatchSink;
+import dev.trimaran.raft.kv.watch.WatchSpec;
+import dev.trimaran.raft.kv.watch.Watcher;
 import dev.trimaran.testsupport.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -61,6 +67,7 @@ class MachineMemoryTest {
     KvResult result = apply(KvCommand.txn(txn.build()));
     assertThat(result.error()).isNull();
     assertThat(result.response() == null).isTrue();
+    assertThat(machine.decodeResult(result.encode()).error()).isEqualTo(KvError.TIMEOUT);
     assertThat(machine.reader().keyCount()).isEqualTo(101);
     assertThat(memory.pool(Purpose.KV_CALLS).usedBytes()).isZero();
   }
@@ -78,6 +85,43 @@ class MachineMemoryTest {
     }
     assertThat(results.getLast().response() == null).isTrue();
     assertThat(memory.pool(Purpose.KV_CALLS).usedBytes()).isZero();
+  }
+
+  @Test
+  void discardingAResponseDoesNotChangeItsStoredResult() {
+    KvResult result = apply(KvCommand.txn(ranges(50).build()));
+    var response = result.response();
+    byte[] stored = result.encode();
+    result.discardIfLarge();
+    assertThat(result.response()).isNull();
+    assertThat(result.encode()).isEqualTo(stored);
+    assertThat(machine.decodeResult(stored).response()).isEqualTo(response);
+  }
+
+  @Test
+  void allWatchesWithRoomReceiveALargeEventBeforeACompactionCanRemoveIt() {
+    List<Event> received = new ArrayList<>();
+    var sink =
+        new WatchSink() {
+          @Override
+          public boolean hasRoom(long bytes) {
+            return true;
+          }
+
+          @Override
+          public boolean events(Watcher watch, List<Event> events, long revision) {
+            return received.addAll(events);
+          }
+
+          @Override
+          public void compacted(Watcher watch, long compactRevision, long revision) {}
+        };
+    var all = KeySpan.of(new byte[1], new byte[1]);
+    for (int i = 0; i < 20; i++) {
+      machine.watches().register(new WatchSpec(all, 0, false, false, true), sink);
+    }
+    fill(1, "v".repeat(1 << 20));
+    assertThat(received.size()).isEqualTo(20);
   }
 
   @Test
