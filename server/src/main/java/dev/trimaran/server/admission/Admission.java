@@ -117,6 +117,7 @@ public final class Admission {
     long limit = memory.limitBytes(Purpose.Kind.WORK);
     boolean isCrowded = clients.size() >= memory.plan().heapBytes() / HEAP_BYTES_PER_CONNECTION;
     if (pool.usedBytes() + bytes > (isCrowded ? limit / 2 : maxConnectionBytes())
+        || (hasManyCalls() && heap.pool.availableEssentialBytes() < 3 * halfReserveBytes())
         || !pool.tryReserve(bytes)) {
       return false;
     }
@@ -131,10 +132,29 @@ public final class Admission {
   }
 
   /**
-   * Returns the bytes of open calls and small requests. Large requests have a limit of their own.
+   * Returns the bytes of open calls and small requests on all ports. Large requests have a limit of
+   * their own.
    */
   private long callBytes() {
-    return heap.pool.usedBytes() - heap.largeBytes();
+    return heap.pool.smallBytes();
+  }
+
+  /** Returns whether requests use so little that even their guaranteed minimum has room. */
+  boolean isQuiet() {
+    return heap.pool.usedBytes() < memory.plan().workBytes() / 64;
+  }
+
+  /**
+   * While this is true, new streams leave all memory for small reservations to short calls, and new
+   * connections leave half of it.
+   */
+  boolean hasManyCalls() {
+    return callBytes() > memory.plan().workBytes() / 8;
+  }
+
+  /** The reserves for small and for essential reservations each have twice this size. */
+  long halfReserveBytes() {
+    return memory.plan().workBytes() / 32;
   }
 
   boolean hasTooManyCalls() {

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.EventExecutor;
@@ -116,6 +117,28 @@ public final class ClientConnection extends ChannelDuplexHandler {
     return admission.hasTooManyCalls();
   }
 
+  /**
+   * Returns whether a small request may use the reserve. A transaction may use half of the reserve,
+   * because clients release locks and resign with conditional deletions.
+   */
+  public boolean mayUseReserve(RequestType type) {
+    return type.isEssential()
+        || (type.isTransaction()
+            && admission.heap.pool.availableEssentialBytes() > admission.halfReserveBytes());
+  }
+
+  /** Like {@link #tryOpenCall(int, boolean)}, but streams leave some memory to short calls. */
+  public boolean tryOpenCall(int bytes, RequestType type) {
+    if (!type.method().getType().serverSendsOneMessage()
+        && !type.isEssential()
+        && admission.hasManyCalls()
+        && admission.heap.pool.availableBytes() < bytes) {
+      admission.heap.pool.countDenial();
+      return false;
+    }
+    return tryOpenCall(bytes, mayUseReserve(type));
+  }
+
   /** Reserves the heap of a call. Returns false if the call must be rejected. */
   public boolean tryOpenCall(int bytes, boolean isEssential) {
     if ((openCalls >= FEW_CALLS && admission.hasTooManyCalls())
@@ -130,6 +153,11 @@ public final class ClientConnection extends ChannelDuplexHandler {
     }
     openCalls++;
     return true;
+  }
+
+  /** Counts more heap for an open call. {@link #closeCall} must include it. */
+  void growCall(int bytes) {
+    calls.add(bytes);
   }
 
   public void closeCall(int bytes) {
@@ -167,6 +195,11 @@ public final class ClientConnection extends ChannelDuplexHandler {
       input.set(input.bytes() + deltaBytes);
       stalls.update();
     }
+  }
+
+  /** Counts the input of the TLS handshake. Call this method after TLS has been installed. */
+  public void countHandshake() {
+    channel.pipeline().addFirst(new HandshakeInput(admission));
   }
 
   private void countBacklog() {
@@ -225,12 +258,21 @@ public final class ClientConnection extends ChannelDuplexHandler {
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
-    ChannelHandlerContext tls = readBytes == 0 ? ctx.pipeline().context(SslHandler.class) : null;
-    if (tls != null && ((ByteBuf) message).isReadable()) {
-      PartialInput.install(tls);
+    if (readBytes == 0 && ((ByteBuf) message).isReadable()) {
+      endHandshake(ctx.pipeline());
     }
     readBytes += ((ByteBuf) message).readableBytes();
     ctx.fireChannelRead(message);
+  }
+
+  private static void endHandshake(ChannelPipeline pipeline) {
+    if (pipeline.get(HandshakeInput.class) != null) {
+      pipeline.remove(HandshakeInput.class);
+    }
+    ChannelHandlerContext tls = pipeline.context(SslHandler.class);
+    if (tls != null) {
+      PartialInput.install(tls);
+    }
   }
 
   @Override
@@ -272,6 +314,12 @@ public final class ClientConnection extends ChannelDuplexHandler {
         usefulReadBytes = readBytes;
       }
       return sentBytes() + usefulReadBytes;
+    }
+
+    /** A trickle of bytes must not keep a large reply for hours. */
+    @Override
+    public long minProgress() {
+      return Math.max(StallTimer.Holder.super.minProgress(), unsentBytes / 64);
     }
 
     @Override

@@ -34,6 +34,9 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
   /** The sum of the client's window updates for the response. */
   long grantedBytes;
 
+  /** The heap that {@link #tryForwardTiny} has added to the call. */
+  int tinyBytes;
+
   @Nullable StallTimer responseStalls;
 
   private final Http2Admission transport;
@@ -68,13 +71,46 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
     stalls = new StallTimer(transport.connection(), this);
   }
 
+  /** Watches for a client that sends only headers. A node with few calls saves the timer. */
+  void awaitRequest() {
+    if (transport.connection().admission.hasManyCalls()) {
+      stalls.update();
+    }
+  }
+
   void receive(ByteBuf data, boolean end) {
     hasReceivedEnd |= end;
+    if (end && tryForwardTiny(data)) {
+      return;
+    }
     consume(data);
     if (!isFinished && !held.tryAdd(data)) {
       reject(held.describeLimit());
     }
     finishIfComplete();
+  }
+
+  /** The usual call has one tiny, uncompressed message in one frame, which needs no queue. */
+  private boolean tryForwardTiny(ByteBuf data) {
+    int bytes = data.readableBytes();
+    boolean isFirstData = admittedBytes == 0 && !prefix.isReadable() && !isFinished;
+    boolean isOneTinyMessage =
+        bytes >= PREFIX_BYTES
+            && bytes <= IncomingMessage.TINY_BYTES
+            && data.getByte(data.readerIndex()) == 0
+            && data.getInt(data.readerIndex() + 1) == bytes - PREFIX_BYTES;
+    if (!isFirstData
+        || !isOneTinyMessage
+        || type.isBidirectional()
+        || !transport.connection().admission.isQuiet()) {
+      return false;
+    }
+    isFinished = true;
+    tinyBytes = IncomingMessage.maxParsedBytes(bytes);
+    transport.connection().growCall(tinyBytes);
+    // A slice would pin the read buffer while the call waits for an executor.
+    transport.forward(stream, Unpooled.wrappedBuffer(ByteBufUtil.getBytes(data)), true);
+    return true;
   }
 
   @Override
@@ -143,7 +179,10 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
       forwardedChunks = 0;
       message =
           new IncomingMessage(
-              transport.connection(), PREFIX_BYTES + length, type.isEssential(), this);
+              transport.connection(),
+              PREFIX_BYTES + length,
+              transport.connection().mayUseReserve(type),
+              this);
     }
   }
 
@@ -220,7 +259,11 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
     if (isClosed || (isFinished && !type.isBidirectional())) {
       return false;
     }
-    return !held.isEmpty() || unparsed.get() > 0 || onlyRequest != null;
+    // A larger message has a timer of its own.
+    boolean awaitsRequest =
+        type.method().getType().clientSendsOneMessage()
+            && admittedBytes <= IncomingMessage.TINY_BYTES;
+    return awaitsRequest || !held.isEmpty() || unparsed.get() > 0 || onlyRequest != null;
   }
 
   @Override

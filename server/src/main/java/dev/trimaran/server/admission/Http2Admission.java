@@ -77,7 +77,8 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
               public void onStreamClosed(Http2Stream stream) {
                 OpenStream open = stream.removeProperty(key);
                 if (open != null) {
-                  connection().closeCall(open.bytes);
+                  connection()
+                      .closeCall(open.bytes + (open.request == null ? 0 : open.request.tinyBytes));
                   if (open.request != null) {
                     open.request.close();
                   }
@@ -157,11 +158,12 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
     for (Map.Entry<CharSequence, CharSequence> header : headers) {
       bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
     }
-    boolean isEssential =
+    boolean isAdmitted =
         type == null
-            ? HttpMethod.GET.asciiName().contentEquals(headers.method())
-            : type.isEssential();
-    if (!connection().tryOpenCall(bytes, isEssential)) {
+            ? connection()
+                .tryOpenCall(bytes, HttpMethod.GET.asciiName().contentEquals(headers.method()))
+            : connection().tryOpenCall(bytes, type);
+    if (!isAdmitted) {
       if (type == null) {
         end(stream, new DefaultHttp2Headers().status("429"));
       } else {
@@ -173,6 +175,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
     GrpcRequest request = null;
     if (type != null) {
       request = new GrpcRequest(this, stream, type);
+      request.awaitRequest();
       UnreadResponse.label(headers, stream);
     }
     stream.setProperty(key, new OpenStream(bytes, request));

@@ -41,7 +41,7 @@ public final class IncomingMessage {
   public static final int CHUNK_BYTES = 16 << 10;
 
   /** The cost of its call covers the buffer of a message up to this size. */
-  private static final int TINY_BYTES = 480;
+  static final int TINY_BYTES = 480;
 
   /** The objects that carry a message to its service. */
   private static final int MESSAGE_BYTES = 384;
@@ -135,11 +135,9 @@ public final class IncomingMessage {
     Admission admission = connection.admission;
     if (heap == null) {
       long copiedBytes = 0;
-      if (length <= TINY_BYTES
-          && !isCompressed
-          && admission.heap.pool.usedBytes() < admission.memory.plan().workBytes() / 64) {
+      if (length <= TINY_BYTES && !isCompressed && admission.isQuiet()) {
         // Assuming the worst is faster, and a quiet node never has to load the descriptors.
-        parsedBytes = MESSAGE_BYTES + (long) length * ParsedSize.MAX_EXPANSION;
+        parsedBytes = maxParsedBytes(length);
       } else {
         ParsedSize size = measure(type, offset, isCompressed);
         if (size == null) {
@@ -153,6 +151,11 @@ public final class IncomingMessage {
       heap = claim(admission.heap, parsedBytes + HeapSizes.ofArray(copiedBytes));
     }
     return isGranted(heap, admission.heap);
+  }
+
+  /** Returns the most heap that a tiny message can need. */
+  static int maxParsedBytes(int length) {
+    return MESSAGE_BYTES + length * ParsedSize.MAX_EXPANSION;
   }
 
   private @Nullable ParsedSize measure(RequestType type, int offset, boolean isCompressed) {

@@ -46,8 +46,9 @@ final class MemoryQueue {
     this.kind = purpose.kind();
   }
 
-  long largeBytes() {
-    return largeBytes.get();
+  private void addLarge(long change) {
+    largeBytes.addAndGet(change);
+    pool.markLarge(change);
   }
 
   synchronized boolean hasWaiters() {
@@ -132,7 +133,7 @@ final class MemoryQueue {
         return false;
       }
       if (isLarge) {
-        largeBytes.addAndGet(bytes);
+        addLarge(bytes);
       }
       state = State.GRANTED;
       return true;
@@ -173,7 +174,7 @@ final class MemoryQueue {
       if (state == State.GRANTED && keptBytes < bytes) {
         pool.release(bytes - keptBytes);
         if (isLarge) {
-          largeBytes.addAndGet(keptBytes - bytes);
+          addLarge(keptBytes - bytes);
         }
         bytes = keptBytes;
       }

@@ -73,6 +73,10 @@ public record RequestType(MethodDescriptor<?, ?> method, int maxBytes, boolean i
         "gRPC message exceeds maximum size " + maxBytes + ": " + bytes);
   }
 
+  boolean isTransaction() {
+    return method.getFullMethodName().equals("etcdserverpb.KV/Txn");
+  }
+
   public boolean isBidirectional() {
     return method.getType() == MethodDescriptor.MethodType.BIDI_STREAMING;
   }

@@ -28,7 +28,10 @@ final class JsonResponse {
   private static final int MAX_LINE_PIECE_BYTES = 4 << 20;
 
   /** A client has made progress when it has read this much, or everything. */
-  private static final int PROGRESS_BYTES = 64 << 10;
+  private static final int MIN_PROGRESS_BYTES = 64 << 10;
+
+  /** Progress also takes this fraction of a message, so a trickle cannot keep it for hours. */
+  private static final int PROGRESS_DIVISOR = 16;
 
   /** The heap that a queued message takes in addition to its data, which the service counts. */
   private static final int MESSAGE_BYTES = 256;
@@ -49,6 +52,7 @@ final class JsonResponse {
 
   private long textBytes;
   private long progressBytes;
+  private volatile int currentMessageBytes;
   private int stalledTicks;
   private boolean isWriting;
   private boolean isDone;
@@ -109,6 +113,7 @@ final class JsonResponse {
     if (next == null) {
       return;
     }
+    currentMessageBytes = next.message().getSerializedSize();
     if (next.isLine()) {
       var text = new JsonText("{\"result\":", next.message(), "}\n");
       write(print(text, MAX_LINE_PIECE_BYTES), text, this::lineWritten);
@@ -203,7 +208,7 @@ final class JsonResponse {
 
   /** Counts one tick, and returns the number of ticks since the client last made progress. */
   synchronized int countTick() {
-    if (progressBytes >= PROGRESS_BYTES) {
+    if (progressBytes >= Math.max(MIN_PROGRESS_BYTES, currentMessageBytes / PROGRESS_DIVISOR)) {
       progressBytes = 0;
       stalledTicks = 0;
     }

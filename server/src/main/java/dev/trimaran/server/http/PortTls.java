@@ -2,6 +2,7 @@ package dev.trimaran.server.http;
 
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.io.tls.TlsAcceptor;
+import dev.trimaran.server.admission.ClientConnection;
 import io.netty.channel.Channel;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public record PortTls(Optional<ListenerTls> listener) {
     if (listener.isPresent()) {
       var protocol = new TlsAcceptor.Protocol(alpnNames, PortTls::replyToClearText);
       TlsAcceptor.install(channel, listener.get(), protocol, limits.firstBytes());
+      ClientConnection.of(channel).countHandshake();
     }
   }
 

@@ -175,7 +175,7 @@ public final class FrameHandler extends ByteToMessageDecoder {
       rejectCall(id, length, PlainCalls.notFound(method));
     } else if (length > type.maxBytes()) {
       rejectCall(id, length, RequestType.tooLarge(type.maxBytes(), length));
-    } else if (!connection.tryOpenCall(callBytes(token), type.isEssential())) {
+    } else if (!connection.tryOpenCall(callBytes(token), type)) {
       rejectCall(id, length, type.rejection(connection.describeCallLimit()));
     } else {
       incoming = new Caller(ctx, id, type, token, length);
@@ -244,7 +244,8 @@ public final class FrameHandler extends ByteToMessageDecoder {
       this.id = id;
       this.type = type;
       this.token = token;
-      request = new IncomingMessage(parts().connection, length, type.isEssential(), this);
+      ClientConnection connection = parts().connection;
+      request = new IncomingMessage(connection, length, connection.mayUseReserve(type), this);
     }
 
     void receive(ByteBuf in) {

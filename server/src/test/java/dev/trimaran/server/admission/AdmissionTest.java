@@ -39,6 +39,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -285,6 +286,74 @@ class AdmissionTest {
     frames.send(Frames.call(1, RENEW, "", new byte[0]));
     assertThat(frames.readFrame().type()).isEqualTo(Frames.MESSAGE);
     assertThat(RawClient.get(port, "/livez")).endsWith("ok");
+  }
+
+  @Test
+  void transactionsMayUseHalfOfTheReserve() throws IOException {
+    RawHttp2 grpc = keep(new RawHttp2(port));
+    RawClient frames = keep(RawClient.withFrames(port));
+    Reservation taken = exhaust(Purpose.REQUESTS);
+    taken.add(memory.plan().workBytes() / 16);
+    assertThat(grpc.call(TXN, EMPTY).getCode()).isEqualTo(Code.OK);
+    frames.send(Frames.call(1, TXN, "", new byte[0]));
+    assertThat(frames.readStatus()).isEqualTo(Code.OK);
+
+    taken.add(memory.plan().workBytes() / 32);
+    assertThat(grpc.call(TXN, EMPTY).getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
+    assertThat(grpc.call("etcdserverpb.KV/DeleteRange", EMPTY).getCode()).isEqualTo(Code.OK);
+  }
+
+  @Test
+  void manyConnectionsWithAFewStreamsEachLeaveMemoryForShortCalls() throws IOException {
+    RawHttp2 healthy = keep(new RawHttp2(port));
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 500; i++) {
+                RawHttp2 idle = keep(new RawHttp2(port));
+                for (int call = 0; call < ClientConnection.FEW_CALLS; call++) {
+                  idle.open(WATCH);
+                }
+                idle.sync();
+              }
+            })
+        .isInstanceOf(IOException.class);
+    byte[] put =
+        PutRequest.newBuilder()
+            .setValue(ByteString.copyFrom(new byte[20_000]))
+            .build()
+            .toByteArray();
+    assertThat(healthy.call(PUT, RawHttp2.message(put)).getCode()).isEqualTo(Code.OK);
+  }
+
+  @Test
+  void evictsACallWithoutARequestWhileMemoryIsShort() throws IOException {
+    RawHttp2 grpc = keep(new RawHttp2(port));
+    exhaust(Purpose.REQUESTS);
+    assertThat(grpc.awaitEnd(grpc.open(PUT)).getDescription()).contains("no progress");
+  }
+
+  @Test
+  void aRequestInOneFrameIsServedAndReleasedWithItsCall() throws IOException {
+    RawHttp2 grpc = keep(new RawHttp2(port));
+    for (byte[] request : List.of(EMPTY, RawHttp2.compressed(new byte[0]))) {
+      int call = grpc.open(PUT);
+      grpc.finishAtOnce(call, request);
+      assertThat(grpc.awaitEnd(call).getCode()).isEqualTo(Code.OK);
+    }
+    assertThat(requests).hasValue(2);
+    Await.until("the calls have ended", () -> used(Purpose.REQUESTS) == 0);
+  }
+
+  @Test
+  void aLargeRequestOnAnotherPortDoesNotCountAsOpenCalls() throws IOException {
+    var large =
+        new Admission(memory).heap.claim(5 << 20, false, ImmediateEventExecutor.INSTANCE, () -> {});
+    opened.add(large::close);
+    RawHttp2 grpc = keep(new RawHttp2(port));
+    for (int i = 0; i < ClientConnection.FEW_CALLS; i++) {
+      grpc.open(WATCH);
+    }
+    assertThat(grpc.call(PUT, EMPTY).getCode()).isEqualTo(Code.OK);
   }
 
   @Test

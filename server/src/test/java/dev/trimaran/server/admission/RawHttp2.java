@@ -139,6 +139,12 @@ public final class RawHttp2 implements AutoCloseable {
     socket.send(frame(Http2FrameTypes.DATA, Http2Flags.END_STREAM, id, new byte[0]));
   }
 
+  /** Sends a small request and its end in one frame, as gRPC's clients do. */
+  public void finishAtOnce(int id, byte[] data) throws IOException {
+    credit.merge(0, -data.length, Integer::sum);
+    socket.send(frame(Http2FrameTypes.DATA, Http2Flags.END_STREAM, id, data));
+  }
+
   public Status awaitEnd(int id) throws IOException {
     while (!ends.containsKey(id)) {
       read();

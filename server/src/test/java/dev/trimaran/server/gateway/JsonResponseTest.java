@@ -184,6 +184,20 @@ class JsonResponseTest {
   }
 
   @Test
+  void aTrickleDoesNotKeepALargeResponseWhileMemoryIsDenied() {
+    var client = new Client();
+    client.response.sendUnary(events(100, 100_000));
+    tick(Backlog.MAX_STALLED_TICKS / 2);
+    client.unread.remove().complete(null);
+    tick(Backlog.MAX_STALLED_TICKS / 2);
+
+    memory.pool(Purpose.KV_CALLS).countDenial();
+    tick(1);
+
+    assertThat(client.done).isCompletedWithValue("aborted");
+  }
+
+  @Test
   void piecesShrinkAsMoreClientsStall() {
     WatchResponse message = events(1, 1 << 20);
     for (int i = 0; i < 200; i++) {

@@ -28,6 +28,7 @@ public final class MemoryPool {
   private final Purpose purpose;
   private final AtomicLong kindBytes;
   private final AtomicLong usedBytes = new AtomicLong();
+  private final AtomicLong largeBytes = new AtomicLong();
   private final AtomicLong denials = new AtomicLong();
 
   MemoryPool(MemoryAccount account, Purpose purpose, AtomicLong kindBytes) {
@@ -65,9 +66,24 @@ public final class MemoryPool {
     return usedBytes.get();
   }
 
+  /** Marks used bytes as part of a large message, or unmarks them if the number is negative. */
+  public void markLarge(long bytes) {
+    largeBytes.addAndGet(bytes);
+  }
+
+  /** Returns the used bytes that no holder has {@linkplain #markLarge marked as large}. */
+  public long smallBytes() {
+    return usedBytes() - largeBytes.get();
+  }
+
   /** Returns the size of the largest reservation that would succeed now. */
   public long availableBytes() {
     return Math.max(0, room(kindBytes.get(), LARGE_MARGIN));
+  }
+
+  /** Returns the size of the largest essential reservation that would succeed now. */
+  public long availableEssentialBytes() {
+    return Math.max(0, room(kindBytes.get(), ESSENTIAL_MARGIN));
   }
 
   /** Returns the size that this pool may have now. It is constant only for stored data. */
