@@ -273,7 +273,10 @@ class CallMemoryTest {
         new Client<>(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
     range.next();
     snapshot.next();
-    fill(10, VALUE);
+    // These puts exceed the quota. The lock delays the NOSPACE alarm, which would reject some.
+    synchronized (fixture.node) {
+      fill(10, VALUE);
+    }
     kv.compact(
         CompactionRequest.newBuilder().setRevision(fixture.machine.reader().revision()).build());
     Await.until(
