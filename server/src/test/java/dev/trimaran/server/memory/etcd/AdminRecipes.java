@@ -47,7 +47,7 @@ record AdminRecipes(Transport via) {
       assertThat(remaining).isGreaterThan((long) LARGE_KEYS * VALUE.size());
       if (readsAll) {
         assertThat(
-                Stream.generate(download::next)
+                Stream.generate(download::poll)
                     .takeWhile(Objects::nonNull)
                     .mapToLong(chunk -> chunk.getBlob().size())
                     .sum())

@@ -118,7 +118,7 @@ record SessionRecipes(Transport via, StoreData data) {
             LeaseKeepAliveRequest.newBuilder().setID(LEASE).build(),
             count)) {
       assertThat(
-              Stream.generate(renewals::next)
+              Stream.generate(renewals::poll)
                   .filter(Objects::nonNull)
                   .limit(count)
                   .allMatch(renewal -> renewal.getTTL() == 3600))
