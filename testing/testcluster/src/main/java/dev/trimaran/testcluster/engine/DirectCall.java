@@ -1,5 +1,6 @@
 package dev.trimaran.testcluster.engine;
 
+import com.google.protobuf.Message;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -24,6 +25,8 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> {
     Listener<Q> listener = definition.getServerCallHandler().startCall(call, new Metadata());
     listener.onMessage(request);
     listener.onHalfClose();
+    // The service holds the memory of its response until the call is complete.
+    call.response.whenComplete((result, failure) -> listener.onComplete());
     return call.response;
   }
 
@@ -35,7 +38,8 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> {
 
   @Override
   public void sendMessage(R message) {
-    response.complete(message);
+    // A large response has the encoding of its generated class, but not that class.
+    response.complete(method.parseResponse(((Message) message).toByteString().newInput()));
   }
 
   @Override
