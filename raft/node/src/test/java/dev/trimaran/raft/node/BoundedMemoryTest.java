@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group stays within its node's memory account, whatever its snapshot policy says. */
 class BoundedMemoryTest {
@@ -62,20 +63,24 @@ class BoundedMemoryTest {
     }
   }
 
-  @Test
-  void theLeaderOfAKeptLogAppliesItsOwnProposalsInOrderUnderOverload() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aKeptLogKeepsTheOrderOfProposalsThatWaitForRoom(boolean isAtLeader) throws IOException {
     cluster.config = cluster.config.withRetention(Retention.KEEP);
     NodeId leader = startAll(WORK_BYTES);
+    NodeId origin = isAtLeader ? leader : cluster.other(leader);
+    long before = cluster.node(leader).view().lastIndex();
     List<Integer> applied = new ArrayList<>();
-    for (int i = 0; i < 600; i++) {
+    for (int i = 0; i < 50; i++) {
       int number = i;
-      propose(leader, i % 2 == 0 ? COMMAND_BYTES : 100).thenRun(() -> applied.add(number));
-      cluster.simulation.run(Duration.ofNanos(300_000));
+      propose(origin, i % 2 == 0 ? COMMAND_BYTES : 100).thenRun(() -> applied.add(number));
+      cluster.simulation.run(Duration.ofNanos(100_000));
     }
+    cluster.await(() -> !applied.isEmpty());
+    assertThat(cluster.node(leader).view().lastIndex() - before).isLessThan(50);
     cluster.run(6);
 
-    assertThat(pool(leader, Purpose.RAFT).denials()).isPositive();
-    assertThat(applied).hasSizeGreaterThan(100).isSorted();
+    assertThat(applied).hasSize(50).isSorted();
   }
 
   @Test

@@ -68,7 +68,8 @@ public final class Driver implements Poller {
       PeerRequests peerRequests,
       Admission admission,
       LogMemory logMemory,
-      FrameMemory frameMemory) {}
+      FrameMemory frameMemory,
+      DelayedProposals delayed) {}
 
   private static final int SPACE_CHECK_TICKS = 50;
 
@@ -182,6 +183,7 @@ public final class Driver implements Poller {
 
   /** Fails the membership changes that are still pending when the node stops. */
   void stop(String reason) {
+    components.delayed().close();
     memberChanges.stop(context.failures().of(Failure.STOPPED, reason));
   }
 
@@ -299,10 +301,7 @@ public final class Driver implements Poller {
   /** Passes a message to the core, except for the entries and proposals that do not fit. */
   private void deliver(NodeId from, Message message) {
     if (message instanceof Message.ForwardedProposals forwarded) {
-      List<Proposal> accepted = admit(from, forwarded.proposals());
-      if (!accepted.isEmpty()) {
-        step(new Input.Received(from, new Message.ForwardedProposals(message.term(), accepted)));
-      }
+      admit(from, message.term(), forwarded.proposals());
     } else if (!(message instanceof Message.AppendRequest request)
         || request.entries().isEmpty()
         || components.logMemory().acceptsEntries(view)) {
@@ -310,37 +309,44 @@ public final class Driver implements Poller {
     }
   }
 
-  /** Rejects the proposals for which a leader's log has no room, and returns the others. */
-  private List<Proposal> admit(NodeId origin, List<Proposal> proposals) {
-    NodeId self = view.self();
-    if (!self.equals(knownLeader)) {
-      return proposals;
+  /** Passes proposals to the core. A leader whose log is full delays or rejects them. */
+  private void admit(NodeId origin, long term, List<Proposal> proposals) {
+    if (components.delayed().isEmpty() && hasRoom()) {
+      step(input(origin, term, proposals));
+    } else if (context.config().retention() == Retention.KEEP) {
+      long deadline =
+          context.world().clock().nanoTime()
+              + Durations.nanos(context.config().limits().proposalTimeout());
+      if (!components.delayed().offer(input(origin, term, proposals), proposals, deadline)) {
+        refuse(origin, proposals.stream().map(Proposal::id).toList());
+      }
+    } else {
+      LogMemory.Admitted admitted = components.logMemory().admitSmall(view, proposals);
+      refuse(origin, admitted.refusedIds());
+      if (!admitted.accepted().isEmpty()) {
+        step(input(origin, term, admitted.accepted()));
+      }
     }
-    LogMemory.Admitted admitted = components.logMemory().admit(view, proposals);
-    List<Long> ids = admitted.refusedIds();
-    if (origin.equals(self)
-        && keepsOrder()
-        && (!ids.isEmpty() || context.proposals().hasDelayed())) {
-      context
-          .proposals()
-          .onRejected(proposals.stream().map(Proposal::id).toList(), Refusal.OVERLOADED);
-      return List.of();
-    }
-    if (origin.equals(self)) {
-      context.proposals().onRejected(ids, Refusal.OVERLOADED);
-    } else if (!ids.isEmpty()) {
-      var refusal = new Message.ProposalsRefused(knownTerm, ids, Refusal.OVERLOADED, self);
-      components.outbound().add(origin, refusal);
-    }
-    return admitted.accepted();
   }
 
-  /**
-   * Returns whether this node's proposals must not overtake a delayed proposal. The writers of a
-   * kept log pipeline their appends to the leader, and their order is visible to readers.
-   */
-  private boolean keepsOrder() {
-    return context.config().retention() == Retention.KEEP && view.self().equals(knownLeader);
+  private boolean hasRoom() {
+    return !view.self().equals(knownLeader) || components.logMemory().acceptsProposals(view);
+  }
+
+  private Input input(NodeId origin, long term, List<Proposal> proposals) {
+    return origin.equals(view.self())
+        ? new Input.Proposed(proposals)
+        : new Input.Received(origin, new Message.ForwardedProposals(term, proposals));
+  }
+
+  private void refuse(NodeId origin, List<Long> ids) {
+    if (origin.equals(view.self())) {
+      context.proposals().onRejected(ids, Refusal.OVERLOADED);
+    } else if (!ids.isEmpty()) {
+      var refusal =
+          new Message.ProposalsRefused(view.term(), ids, Refusal.OVERLOADED, view.leader());
+      components.outbound().add(origin, refusal);
+    }
   }
 
   private void repair(NodeId from, Frame frame) {
@@ -397,7 +403,7 @@ public final class Driver implements Poller {
     if (components.admission().participates()) {
       step(new Input.Tick());
     }
-    context.proposals().tick(knownLeader != null, keepsOrder());
+    context.proposals().tick(knownLeader != null);
     context.reads().tick();
     freeMemory();
     memberChanges.expire(context.world().clock().nanoTime());
@@ -429,6 +435,7 @@ public final class Driver implements Poller {
 
   private void freeMemory() {
     components.frameMemory().tick();
+    components.delayed().expire(context.world().clock().nanoTime());
     components.logMemory().updateTarget();
     // A snapshot fails if the disk is full, so the next attempt waits for the check of the space.
     boolean mayStart =
@@ -444,12 +451,12 @@ public final class Driver implements Poller {
   }
 
   private void propose() {
+    while (!components.delayed().isEmpty() && hasRoom()) {
+      step(components.delayed().remove());
+    }
     List<Proposal> proposals = context.proposals().takeNext();
     while (!proposals.isEmpty()) {
-      List<Proposal> accepted = admit(view.self(), proposals);
-      if (!accepted.isEmpty()) {
-        step(new Input.Proposed(accepted));
-      }
+      admit(view.self(), knownTerm, proposals);
       proposals = context.proposals().takeNext();
     }
     long read = context.reads().takeNext();
@@ -473,6 +480,9 @@ public final class Driver implements Poller {
     // the log.
     view = core.view();
     components.logMemory().update(view, components.wal().bufferBytes());
+    if (!components.delayed().isEmpty() && hasRoom()) {
+      context.inbox().wake();
+    }
     boolean alone =
         view.role() == Role.LEADER && view.followers().isEmpty() && view.configuration().single();
     if (alone != (aloneSince != Long.MAX_VALUE)) {

@@ -19,7 +19,8 @@ import java.util.List;
  *   <li>When the applied entries exceed the target, a snapshot is due, whatever the policy says.
  *   <li>While the committed entries exceed the target by half, or the uncommitted entries exceed
  *       half of the target, the leader accepts only small proposals. At twice the target, and at
- *       the target, it accepts none. The proposers retry until their timeout.
+ *       the target, it accepts none. The proposers retry until their timeout. For a log that is
+ *       never compacted, see {@link DelayedProposals}.
  *   <li>While the committed entries exceed twice the target, a follower ignores new entries, and
  *       the leader sends them again. Uncommitted entries do not count, because committing them may
  *       need one more entry (Raft paper, section 5.4.2).
@@ -71,12 +72,17 @@ final class LogMemory implements AutoCloseable {
     return sizes.firstWithin(snapshotIndex, targetBytes / 3);
   }
 
-  Admitted admit(View view, List<Proposal> proposals) {
+  boolean acceptsProposals(View view) {
+    return excessBytes(view) <= targetBytes / 2;
+  }
+
+  private long excessBytes(View view) {
     long committed = sizes.bytesUpTo(view.committed());
-    long excess = Math.max(committed - targetBytes, sizes.bytes() - committed);
-    if (excess <= targetBytes / 2) {
-      return new Admitted(proposals, List.of());
-    }
+    return Math.max(committed - targetBytes, sizes.bytes() - committed);
+  }
+
+  Admitted admitSmall(View view, List<Proposal> proposals) {
+    long excess = excessBytes(view);
     var admitted = new Admitted(new ArrayList<>(), new ArrayList<>());
     for (Proposal proposal : proposals) {
       if (excess <= targetBytes && proposal.data().length <= Proposals.SMALL_COMMAND_BYTES) {

@@ -151,7 +151,8 @@ public final class NodeRuntime {
                 peerRequests,
                 admission,
                 logMemory,
-                frameMemory),
+                frameMemory,
+                new DelayedProposals(memory.pool(Purpose.PROPOSALS))),
             shutdown,
             new StartupSync(
                 world.disk(), stored.log().tail().end(), context.inbox()::wake, this::stop));

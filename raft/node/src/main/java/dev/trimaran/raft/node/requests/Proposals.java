@@ -10,7 +10,6 @@ import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.settings.NodeSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -178,10 +177,8 @@ public final class Proposals {
    * Retries proposals that are due and fails those that have timed out.
    *
    * @param leaderKnown whether there is a leader to which proposals can be sent
-   * @param keepsOrder whether delayed proposals are retried at once and before all newer proposals
    */
-  public void tick(boolean leaderKnown, boolean keepsOrder) {
-    boolean mustSort = keepsOrder && hasDelayed();
+  public void tick(boolean leaderKnown) {
     ticks++;
     advanceLowest();
     expire();
@@ -198,7 +195,7 @@ public final class Proposals {
       if (slots.get(slot(pending.sequence)) != pending) {
         continue;
       }
-      if (leaderKnown && (keepsOrder || !isBackingOff(pending))) {
+      if (leaderKnown && !isBackingOff(pending)) {
         pending.retryScheduled = false;
         reproposed.add(1);
         attempt(pending);
@@ -207,14 +204,6 @@ public final class Proposals {
       }
     }
     retries.subList(waiting, retries.size()).clear();
-    if (mustSort) {
-      outgoing.sort(Comparator.comparingLong(Proposal::id));
-    }
-  }
-
-  /** Returns whether the latest rejected proposal waits for room in the leader's log. */
-  public boolean hasDelayed() {
-    return !retries.isEmpty() && retries.getLast().overloaded;
   }
 
   /** Forwarding a large command at every tick would add to the leader's overload. */
