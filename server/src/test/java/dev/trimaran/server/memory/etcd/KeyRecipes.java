@@ -37,6 +37,10 @@ record KeyRecipes(Transport via, StoreData data) {
   private static final String OWN = "recipe/";
 
   List<Recipe> all() {
+    return Stream.concat(requests().stream(), watches().stream()).toList();
+  }
+
+  private List<Recipe> requests() {
     var sorted =
         range(ALL)
             .setSortTarget(RangeRequest.SortTarget.VALUE)
@@ -86,7 +90,11 @@ record KeyRecipes(Transport via, StoreData data) {
             .after(() -> {
               data.remove(LARGE);
               data.fillLarge();
-            }),
+            }));
+  }
+
+  private List<Recipe> watches() {
+    return List.of(
         via.recipe(
                 "one large value for many watches",
                 client ->

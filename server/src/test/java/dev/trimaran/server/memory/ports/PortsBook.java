@@ -132,6 +132,32 @@ public final class PortsBook implements RecipeBook {
                 "plain " + HEALTH_WATCH,
                 "frame CANCEL")
             .withClients(8));
+    addUnfinishedRequests(all);
+    all.add(
+        Recipe.of(
+                "unread pings",
+                client ->
+                    flood(
+                        1,
+                        () ->
+                            Bytes.concat(
+                                Frames.GREETING.getBytes(UTF_8),
+                                RawClient.repeat(Frames.empty(Frames.PING, 0), 1_000_000))),
+                "frame PING")
+            .withClients(4));
+    all.add(Recipe.of("largest messages", client -> largestMessages()).withClients(48));
+    all.add(
+        Recipe.of("empty etcd fields", client -> emptyFields(target.kv(), TXN, KV_BYTES))
+            .withClients(8));
+    all.add(
+        Recipe.of(
+                "empty event fields",
+                client -> emptyFields(target.events(), APPEND, EVENT_BYTES / 2))
+            .withClients(4));
+    return all.stream().map(recipe -> recipe.after(this::probeAndDisconnect)).toList();
+  }
+
+  private void addUnfinishedRequests(List<Recipe> all) {
     all.add(
         Recipe.of(
             "unfinished etcd messages", client -> unfinished(target.kv(), TXN, KV_BYTES, 12)));
@@ -166,28 +192,6 @@ public final class PortsBook implements RecipeBook {
             "unfinished headers",
             client ->
                 flood(40, () -> ("GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(5_000)).getBytes(UTF_8))));
-    all.add(
-        Recipe.of(
-                "unread pings",
-                client ->
-                    flood(
-                        1,
-                        () ->
-                            Bytes.concat(
-                                Frames.GREETING.getBytes(UTF_8),
-                                RawClient.repeat(Frames.empty(Frames.PING, 0), 1_000_000))),
-                "frame PING")
-            .withClients(4));
-    all.add(Recipe.of("largest messages", client -> largestMessages()).withClients(48));
-    all.add(
-        Recipe.of("empty etcd fields", client -> emptyFields(target.kv(), TXN, KV_BYTES))
-            .withClients(8));
-    all.add(
-        Recipe.of(
-                "empty event fields",
-                client -> emptyFields(target.events(), APPEND, EVENT_BYTES / 2))
-            .withClients(4));
-    return all.stream().map(recipe -> recipe.after(this::probeAndDisconnect)).toList();
   }
 
   private <T extends AutoCloseable> T keep(T connection) {

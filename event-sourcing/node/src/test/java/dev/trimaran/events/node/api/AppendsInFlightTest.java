@@ -42,7 +42,7 @@ final class AppendsInFlightTest {
   private OpenAppend within(int millis) {
     return new OpenAppend(
         services,
-        UUID.getDefaultInstance(),
+        UUID.newBuilder().setString("00000000-0000-0000-0000-000000000001").build(),
         BatchAppendReq.Options.newBuilder()
             .setStreamIdentifier(
                 StreamIdentifier.newBuilder().setStreamName(ByteString.copyFromUtf8("a")))
