@@ -10,8 +10,7 @@ name: trimaran
 x-node: &node
   image: ${TRIMARAN_IMAGE:-trimaran:0.6.0}
   restart: unless-stopped
-  # The heap takes 70 % of this limit, and a node can use 1.25 times its heap plus 250 MB.
-  mem_limit: 2g
+  mem_limit: 1536m
   # Before it exits, a node transfers leadership, hands over its keys and saves the cache.
   stop_grace_period: 60s
   healthcheck:
@@ -25,6 +24,8 @@ x-node: &node
 
 x-settings: &settings
   TRIMARAN_ROLES: kv,events,cache
+  # A node can use 1.25 times its heap plus 350 MiB, which must fit mem_limit.
+  TRIMARAN_JAVA_OPTS: -XX:MaxRAMPercentage=60
   TRIMARAN_DATA_DIR: /data/trimaran
   TRIMARAN_INSECURE_BIND: "true"
   TRIMARAN_INITIAL_CLUSTER: n1=n1:2380,n2=n2:2380,n3=n3:2380

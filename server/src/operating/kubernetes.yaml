@@ -98,6 +98,8 @@ spec:
             - name: TRIMARAN_JOIN
               value: "trimaran-0.trimaran:2380,trimaran-1.trimaran:2380,trimaran-2.trimaran:2380"
             - { name: TRIMARAN_ADVERTISE_PEER, value: "$(TRIMARAN_NAME).trimaran:2380" }
+            # A node can use 1.25 times its heap plus 350 MiB, which must fit the memory limit below.
+            - { name: TRIMARAN_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60" }
             - { name: TRIMARAN_LISTEN_PEER, value: "0.0.0.0:2380" }
             - { name: TRIMARAN_LISTEN_CLIENT, value: "0.0.0.0:2379" }
             - { name: TRIMARAN_ADVERTISE_CLIENT, value: "$(POD_HOST):2379" }
@@ -141,10 +143,8 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
-            requests: { cpu: 500m, memory: 2Gi }
-            # The heap takes 70 % of this limit. A node can use 1.25 times its heap plus 250 MB, so
-            # a lower limit needs a smaller heap, such as TRIMARAN_JAVA_OPTS=-Xmx600m for 1Gi.
-            limits: { memory: 2Gi }
+            requests: { cpu: 500m, memory: 1536Mi }
+            limits: { memory: 1536Mi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
