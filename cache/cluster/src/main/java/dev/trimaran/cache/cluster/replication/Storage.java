@@ -26,8 +26,8 @@ public interface Storage {
   boolean isLogging();
 
   /**
-   * Returns whether so many records wait for a slow disk that writers should wait too. If so, the
-   * node gets a flush when the log advances.
+   * Returns whether writers should wait because of the backlog of a slow disk. If so, the node gets
+   * a flush when the log advances.
    */
   boolean isBehind();
 

@@ -28,7 +28,7 @@ public final class GrowthEstimate {
   private final TaggedEvents tagged;
   private final Predicate<IndexTerm> isIndexed;
 
-  // What has been counted already, because a command may repeat a name.
+  // The names that have been counted, because a command may repeat a name.
   private final Set<String> newStreams = new HashSet<>();
   private final Set<IndexTerm> newNames = new HashSet<>();
   private final Set<IndexTerm> newTerms = new HashSet<>();

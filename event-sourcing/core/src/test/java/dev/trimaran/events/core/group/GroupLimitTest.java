@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a group reads and retries while memory is scarce. */
+/** A group's reads and retries while memory is scarce. */
 final class GroupLimitTest {
 
   private static final int TIMEOUT_MS = GroupSettings.defaults().messageTimeoutMs();

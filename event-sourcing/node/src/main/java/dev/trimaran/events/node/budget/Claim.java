@@ -20,7 +20,7 @@ public final class Claim implements AutoCloseable {
    */
   static final Duration WAIT_TIMEOUT = Duration.ofSeconds(25);
 
-  /** What a read may allocate uncounted while it runs. Its result is always counted. */
+  /** The bytes that a read may allocate uncounted while it runs. Its result is always counted. */
   private static final int FREE_READ_BYTES = 16 << 10;
 
   /** The buffers that a read of small events may use while large pages have filled the budget. */

@@ -12,7 +12,7 @@ import java.util.function.LongPredicate;
  */
 public final class WriteMemory {
 
-  /** What a write may use without touching the account. */
+  /** The bytes that a write may use without touching the account. */
   private static final int FREE_BYTES = 16 << 10;
 
   /** The memory of a JSON value in a tree, with its name and map entry. */

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one pass over a large command has found, so that later reads need only the blocks with their
- * own events. A command can have 100,000 events, or 32 MiB.
+ * The layout of a large command, recorded in one pass so that later reads need only the blocks with
+ * their own events. A command can have 100,000 events, or 32 MiB.
  *
  * @param checksums the result of {@link LargeCommand#verify}; empty for a command in memory
  * @param marks points at which a read can start, in ascending order
