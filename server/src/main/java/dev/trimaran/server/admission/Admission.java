@@ -144,6 +144,14 @@ public final class Admission {
     return heap.pool.usedBytes() < memory.plan().workBytes() / 64;
   }
 
+  /** Returns whether a reservation of this size leaves the node quiet, and needs no reserve. */
+  boolean canSpare(long bytes) {
+    long workBytes = memory.plan().workBytes();
+    return heap.pool.usedBytes() + bytes < workBytes / 64
+        && heap.pool.availableBytes() > workBytes / 4
+        && !heap.hasWaiters();
+  }
+
   /**
    * While this is true, new streams leave all memory for small reservations to short calls, and new
    * connections leave half of it.

@@ -106,7 +106,7 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
       return false;
     }
     isFinished = true;
-    tinyBytes = IncomingMessage.maxParsedBytes(bytes);
+    tinyBytes = (int) IncomingMessage.maxParsedBytes(bytes);
     transport.connection().growCall(tinyBytes);
     // A slice would pin the read buffer while the call waits for an executor.
     transport.forward(stream, Unpooled.wrappedBuffer(ByteBufUtil.getBytes(data)), true);
@@ -198,8 +198,8 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
                 Http2Admission.MAX_WINDOW_BYTES));
       }
       if (isFinished) {
-        return;
-      } // The window update has found the connection closed.
+        return; // The window update has found the connection closed.
+      }
       current.append(prefix.duplicate());
     }
     current.append(data);

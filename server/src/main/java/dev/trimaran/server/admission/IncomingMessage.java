@@ -134,10 +134,13 @@ public final class IncomingMessage {
   public boolean reserveParsed(RequestType type, int offset, boolean isCompressed) {
     Admission admission = connection.admission;
     if (heap == null) {
-      long copiedBytes = 0;
-      if (length <= TINY_BYTES && !isCompressed && admission.isQuiet()) {
+      long copiedBytes;
+      boolean hasRoomForWorstCase =
+          length <= TINY_BYTES ? admission.isQuiet() : admission.canSpare(maxParsedBytes(length));
+      if (hasRoomForWorstCase && !isCompressed) {
         // Assuming the worst is faster, and a quiet node never has to load the descriptors.
         parsedBytes = maxParsedBytes(length);
+        copiedBytes = length;
       } else {
         ParsedSize size = measure(type, offset, isCompressed);
         if (size == null) {
@@ -153,9 +156,9 @@ public final class IncomingMessage {
     return isGranted(heap, admission.heap);
   }
 
-  /** Returns the most heap that a tiny message can need. */
-  static int maxParsedBytes(int length) {
-    return MESSAGE_BYTES + length * ParsedSize.MAX_EXPANSION;
+  /** Returns the most heap that a parsed message of this length can need. */
+  static long maxParsedBytes(int length) {
+    return MESSAGE_BYTES + (long) length * ParsedSize.MAX_EXPANSION;
   }
 
   private @Nullable ParsedSize measure(RequestType type, int offset, boolean isCompressed) {
