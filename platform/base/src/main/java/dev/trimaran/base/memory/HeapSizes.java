@@ -21,4 +21,15 @@ public final class HeapSizes {
     long bytes = length + ARRAY_HEADER_BYTES;
     return bytes <= REGION_BYTES / 2 ? bytes : Math.ceilDiv(bytes, REGION_BYTES) * REGION_BYTES;
   }
+
+  /**
+   * Returns the heap that a byte array occupies among many of its size. G1 never splits an array
+   * below half a region, so only two arrays of 350 kB fit in a region of 1 MiB.
+   */
+  public static long ofArrayAmongMany(long length, long regionBytes) {
+    long bytes = length + ARRAY_HEADER_BYTES;
+    return bytes < regionBytes / 2
+        ? regionBytes / (regionBytes / bytes)
+        : Math.ceilDiv(bytes, regionBytes) * regionBytes;
+  }
 }

@@ -177,7 +177,6 @@ final class Runner {
     databases.trackAccesses(!session.noTouch() || spec.name().equals("touch"));
     depth++;
     try {
-
       Dispatcher.run(spec, call);
     } catch (CommandException error) {
       spec.stats().recordFailure();

@@ -10,18 +10,11 @@ public interface ClientBudget {
   /** The maximum size of a request or reply that may use the reserve for small requests. */
   int SMALL_BYTES = 16 << 10;
 
-  int MIN_REGION_BYTES = 1 << 20;
-
-  /**
-   * Returns the heap that an array occupies among many of its size. G1 never splits an array
-   * between two of its regions, so only two arrays of 350 kB fit in a region of 1 MiB.
-   */
+  /** Returns the heap that an array occupies among many of its size. */
   static long arrayBytes(long length) {
-    if (length <= 4 * SMALL_BYTES) {
-      return length;
-    }
-    long bytes = HeapSizes.ofArray(length);
-    return bytes >= MIN_REGION_BYTES / 2 ? bytes : MIN_REGION_BYTES / (MIN_REGION_BYTES / bytes);
+    return length <= 4 * SMALL_BYTES
+        ? length
+        : HeapSizes.ofArrayAmongMany(length, HeapSizes.regionBytes());
   }
 
   /** Returns whether this many more bytes fit now. Reserves nothing. */

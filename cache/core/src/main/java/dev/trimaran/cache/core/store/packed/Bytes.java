@@ -23,18 +23,13 @@ public final class Bytes {
     return length < MIN_PADDED_BYTES ? length : padded(length, HeapSizes.regionBytes());
   }
 
-  /**
-   * Like {@link #padded(int)}, for a given region size. An array above half a region takes whole
-   * regions. A smaller array cannot span two regions, so only a whole number of them fits in each.
-   */
+  /** Like {@link #padded(int)}, for a given region size, or 0 for a heap without regions. */
   public static long padded(int length, long region) {
     long size = (long) ARRAY_HEADER + length;
     if (region == 0 || size <= region / 8) {
       return length;
     }
-    long occupied =
-        size < region / 2 ? region / (region / size) : Math.ceilDiv(size, region) * region;
-    return occupied - ARRAY_HEADER;
+    return HeapSizes.ofArrayAmongMany(length, region) - ARRAY_HEADER;
   }
 
   static boolean rangeEquals(byte[] array, int offset, int length, View other) {
