@@ -193,7 +193,7 @@ abstract class LogSession implements Adapter.CallingSession {
 
   @Override
   public Result save(Task.Save save, List<HungCall> hung) {
-    String owner = Objects.requireNonNullElse(save.successor(), lease.id);
+    String owner = save.action().owner(lease.id);
     Checkpoint checkpoint = save.checkpoint();
     // After a failover, another instance's lease can have the expected revision.
     if (checkpoint == null) {

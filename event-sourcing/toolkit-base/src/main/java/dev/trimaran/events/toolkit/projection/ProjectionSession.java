@@ -61,7 +61,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
 
   @Override
   public Result save(Task.Save save, List<HungCall> hung) throws SQLException {
-    if (save.successor() != null) {
+    if (save.endsTenure()) {
       adapter.release();
       return Result.OK;
     }

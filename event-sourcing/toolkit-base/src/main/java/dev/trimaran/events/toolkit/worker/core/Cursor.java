@@ -69,7 +69,7 @@ final class Cursor {
   }
 
   void drive() {
-    while (lane.isReady() && tenure.successor == null) {
+    while (lane.isReady() && tenure.handOver().isEmpty()) {
       Item item = hasItems() ? items.get(index) : null;
       // A missed event may cancel a deadline.
       Item timer =
@@ -109,7 +109,9 @@ final class Cursor {
         peer.types().stream().filter(type -> !coverage.types().contains(type)).toList();
     if (!added.isEmpty()) {
       coverage = coverage.missing(added, position);
-      tenure.successor = peer.isRecent() ? peer.id() : null;
+      if (peer.isRecent()) {
+        tenure.handOverTo(peer.id());
+      }
       step.effects.add(new Notice.PassingOver(added));
     }
     pass(1);

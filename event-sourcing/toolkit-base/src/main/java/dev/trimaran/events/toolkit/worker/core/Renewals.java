@@ -72,10 +72,10 @@ final class Renewals {
     return !isSaved() && (isFlushing || ageMs >= intervals * SAVE_INTERVAL_MS);
   }
 
-  Task.Save begin(List<Activity> hung, @Nullable String successor) {
+  Task.Save begin(List<Activity> hung, LeaseAction.Write action) {
     savingVersion = tenure.version;
     isFlushing = false;
-    return new Task.Save(tenure.checkpoint(), hung, successor);
+    return new Task.Save(tenure.checkpoint(), hung, action);
   }
 
   void succeeded(Task.Save save, long startedMs) {
@@ -87,7 +87,11 @@ final class Renewals {
     sentMs = startedMs;
     savedVersion = savingVersion;
     savedHung = save.hung();
-    saved = save.checkpoint() == null ? saved : save.checkpoint();
-    isFlushing &= !isSaved();
+    if (save.checkpoint() != null) {
+      saved = save.checkpoint();
+    }
+    if (isSaved()) {
+      isFlushing = false;
+    }
   }
 }

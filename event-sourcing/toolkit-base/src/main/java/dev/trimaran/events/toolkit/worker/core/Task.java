@@ -22,10 +22,13 @@ public sealed interface Task {
    * Saves a checkpoint and renews the lease.
    *
    * @param checkpoint null to keep the stored checkpoint
-   * @param successor null to keep the lease; otherwise the next holder, or empty for any instance
    */
-  record Save(@Nullable Checkpoint checkpoint, List<Activity> hung, @Nullable String successor)
-      implements Task {}
+  record Save(@Nullable Checkpoint checkpoint, List<Activity> hung, LeaseAction.Write action)
+      implements Task {
+    public boolean endsTenure() {
+      return !(action instanceof LeaseAction.Keep);
+    }
+  }
 
   /** Frees the lease if it names this instance, and keeps the stored checkpoint. */
   record Release() implements Task {}

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.worker.core;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +19,11 @@ final class Tenure {
   /** The number of events since the last report. */
   int events;
 
-  /** The instance that must take over because it follows more event types, if there is one. */
-  @Nullable String successor;
-
   private final Step step;
   private final Lane loader;
   private final Retrier retrier;
   private final List<Cursor> cursors = new ArrayList<>();
+  private Optional<LeaseAction.HandOver> handOver = Optional.empty();
   private long settledBefore;
   private boolean hasLease;
   private boolean wantsCall;
@@ -36,6 +35,24 @@ final class Tenure {
     retrier = new Retrier(step, this);
     lanes.add(loader);
     lanes.add(retrier.lane);
+  }
+
+  @Nullable Lane laneOf(long task) {
+    for (Lane lane : lanes) {
+      if (lane.runs(task)) {
+        return lane;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the handover that must end this tenure, if another instance has a newer definition. */
+  Optional<LeaseAction.HandOver> handOver() {
+    return handOver;
+  }
+
+  void handOverTo(String successor) {
+    handOver = Optional.of(new LeaseAction.HandOver(successor));
   }
 
   boolean isLoaded() {
@@ -153,7 +170,7 @@ final class Tenure {
   }
 
   long dueUs() {
-    return isCatchingUp() || successor != null
+    return isCatchingUp() || handOver.isPresent()
         ? 0
         : backlogs.all().stream()
             .mapToLong(backlog -> backlog.dueUs)

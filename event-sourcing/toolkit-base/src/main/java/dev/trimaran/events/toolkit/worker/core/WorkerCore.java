@@ -1,6 +1,10 @@
 package dev.trimaran.events.toolkit.worker.core;
 
-import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.worker.core.State.Closed;
+import dev.trimaran.events.toolkit.worker.core.State.Draining;
+import dev.trimaran.events.toolkit.worker.core.State.Holding;
+import dev.trimaran.events.toolkit.worker.core.State.Releasing;
+import dev.trimaran.events.toolkit.worker.core.State.StandingBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,31 +13,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One instance of a worker. It is a standby, then holds the lease, and then drains its calls before
- * it becomes a standby again or stops. This class is not thread-safe.
- */
+/** One instance of a worker. {@link State} draws its life cycle. This class is not thread-safe. */
 public final class WorkerCore {
 
   /** How long closing waits for a write of the lease. */
   private static final long CLOSING_WRITE_MS = 10_000;
 
-  private record Holding(Tenure tenure, Renewals renewals) {}
-
-  /**
-   * The end of a tenure.
-   *
-   * @param successor as in {@link Task.Save}, or null if the checkpoint must not be saved
-   */
-  private record Draining(@Nullable String successor, long untilMs) {}
-
   private final Step step;
   private final Lane lease;
   private final Standby standby;
-  private @Nullable Holding holding;
-
-  /** Invariant: null unless {@link #holding} is set. */
-  private @Nullable Draining draining;
+  private State state = new StandingBy();
 
   private WorkerInput.Tick tick = new WorkerInput.Tick(List.of(), Set.of());
   private List<Activity> hung = List.of();
@@ -41,8 +30,6 @@ public final class WorkerCore {
   private boolean isPollDue = true;
   private long polledMs;
   private boolean hasJoined;
-  private boolean isClosing;
-  private boolean isClosed;
 
   /** The keys that were set aside when the worker was closed. */
   private List<Checkpoint.Aside> lastAside = List.of();
@@ -65,23 +52,31 @@ public final class WorkerCore {
       case WorkerInput.Done(long task, Result result) -> done(task, result);
       case WorkerInput.Tick passed -> tick(passed);
       case WorkerInput.Wake() -> resume(true);
-      case WorkerInput.Flush() -> holding().ifPresent(held -> held.renewals.flush());
+      case WorkerInput.Flush() -> holding().ifPresent(held -> held.renewals().flush());
       case WorkerInput.Retry retry ->
-          holding().ifPresent(held -> held.tenure.backlogs.request(retry));
+          holding().ifPresent(held -> held.tenure().backlogs.request(retry));
       case WorkerInput.Close(boolean isGraceful) -> close(isGraceful);
     }
-    if (holding != null) {
-      driveHolder(holding);
-    }
-    if (holding == null && !isClosed) {
-      driveStandby();
-    }
-    Checks.that(draining == null || holding != null, "only a lease holder drains");
+    drive();
     return step.effects;
   }
 
+  /** Returns the current tenure, even if it is draining. */
   private Optional<Holding> holding() {
-    return Optional.ofNullable(holding);
+    if (state instanceof Draining draining) {
+      return Optional.of(draining.held());
+    }
+    return state instanceof Holding held ? Optional.of(held) : Optional.empty();
+  }
+
+  private boolean isClosing() {
+    return switch (state) {
+      case StandingBy() -> false;
+      case Holding ignored -> false;
+      case Draining draining -> draining.closes();
+      case Releasing() -> true;
+      case Closed() -> true;
+    };
   }
 
   // ---- time
@@ -100,10 +95,10 @@ public final class WorkerCore {
     }
     setHung(overdue);
     resume(false);
-    if (isClosing
+    if (isClosing()
         && lease.isRunning()
         && step.nowMs - lease.startedMs() >= CLOSING_WRITE_MS
-        && (holding == null || !holding.tenure.isCalling())) {
+        && holding().filter(held -> held.tenure().isCalling()).isEmpty()) {
       close(false);
     }
   }
@@ -117,27 +112,84 @@ public final class WorkerCore {
 
   private void resume(boolean isForced) {
     lease.tick(isForced);
-    holding().ifPresent(held -> held.tenure.lanes.forEach(lane -> lane.tick(isForced)));
+    holding().ifPresent(held -> held.tenure().lanes.forEach(lane -> lane.tick(isForced)));
     // A projection's lease is briefly taken by each rebuild or retry.
     boolean isUrgent =
-        holding == null
-            ? step.settings.isTransactional()
-            : !holding.tenure.backlogs.all().isEmpty();
-    isPollDue |= isForced || step.nowMs - polledMs >= step.settings.pollMs(isUrgent);
+        holding()
+            .map(held -> !held.tenure().backlogs.all().isEmpty())
+            .orElse(step.settings.isTransactional());
+    if (isForced || step.nowMs - polledMs >= step.settings.pollMs(isUrgent)) {
+      isPollDue = true;
+    }
   }
 
   // ---- starting tasks
 
+  /** Starts the tasks of the current state, and of each state that follows without an input. */
+  private void drive() {
+    State before;
+    do {
+      before = state;
+      switch (before) {
+        case StandingBy() -> driveStandby();
+        case Holding held -> driveHolder(held);
+        case Draining draining -> driveDraining(draining);
+        case Releasing() -> driveRelease();
+        case Closed() -> {}
+      }
+    } while (!state.equals(before));
+  }
+
   private void driveStandby() {
-    if (isClosing) {
-      if (lease.task() instanceof Task.Observe) {
-        lease.cancel();
-      }
-      if (!lease.isRunning()) {
-        lease.start(new Task.Release());
-      }
-    } else if (lease.isReady() && isPollDue) {
+    if (lease.isReady() && isPollDue) {
       poll(new Task.Observe());
+    }
+  }
+
+  private void driveHolder(Holding held) {
+    held.tenure().drive(held.renewals().isValid(), tick.abandoned());
+    held.tenure().handOver().ifPresentOrElse(this::drain, () -> maintainLease(held));
+  }
+
+  private void driveDraining(Draining draining) {
+    Holding held = draining.held();
+    if (held.tenure().isCalling()) {
+      if (step.nowMs < draining.untilMs()) {
+        if (draining.action() instanceof LeaseAction.Write) {
+          maintainLease(held);
+        }
+        return;
+      }
+      step.effects.add(new Notice.Interrupted());
+    }
+    held.tenure().lanes.forEach(Lane::cancel);
+    if (!lease.isRunning()) {
+      switch (draining.action()) {
+        case LeaseAction.Write write -> lease.start(held.renewals().begin(List.of(), write));
+        case LeaseAction.Abandon() -> endTenure(held);
+      }
+    }
+  }
+
+  private void driveRelease() {
+    if (lease.task() instanceof Task.Observe) {
+      lease.cancel();
+    }
+    if (!lease.isRunning()) {
+      lease.start(new Task.Release());
+    }
+  }
+
+  private void maintainLease(Holding held) {
+    if (!lease.isReady()) {
+      return;
+    }
+    Tenure tenure = held.tenure();
+    boolean isBusy = tenure.isBusy() || !tick.running().isEmpty() || !tick.abandoned().isEmpty();
+    if (lease.task() instanceof Task.Save || held.renewals().isDue(isBusy, hung)) {
+      lease.start(held.renewals().begin(hung, new LeaseAction.Keep()));
+    } else if (isPollDue && tenure.isLoaded()) {
+      poll(new Task.Poll(!tenure.backlogs.all().isEmpty()));
     }
   }
 
@@ -147,83 +199,49 @@ public final class WorkerCore {
     lease.start(task);
   }
 
-  private void driveHolder(Holding held) {
-    Tenure tenure = held.tenure;
-    if (draining == null) {
-      tenure.drive(held.renewals.isValid(), tick.abandoned());
-      if (tenure.successor != null) {
-        drain(tenure.successor);
-      }
-    }
-    if (draining != null
-        && (finishDraining(held, draining) || draining == null || draining.successor == null)) {
-      return;
-    }
-    if (!lease.isReady()) {
-      return;
-    }
-    boolean isBusy = tenure.isBusy() || !tick.running().isEmpty() || !tick.abandoned().isEmpty();
-    if (lease.task() instanceof Task.Save || held.renewals.isDue(isBusy, hung)) {
-      lease.start(held.renewals.begin(hung, null));
-    } else if (isPollDue && tenure.isLoaded()) {
-      poll(new Task.Poll(!tenure.backlogs.all().isEmpty()));
-    }
-  }
+  // ---- transitions
 
-  /**
-   * Starts no more calls. Once the checkpoint must not be saved, a later reason cannot undo that.
-   */
-  private void drain(@Nullable String successor) {
-    if (holding != null && (draining == null || successor == null)) {
-      draining =
-          new Draining(
-              successor,
-              draining == null ? step.nowMs + step.settings.closeTimeoutMs() : draining.untilMs);
+  /** Starts no more calls. The first action stands, unless the lease must be abandoned. */
+  private void drain(LeaseAction action) {
+    if (state instanceof Holding held) {
+      state = new Draining(held, action, step.nowMs + step.settings.closeTimeoutMs(), false);
+    } else if (state instanceof Draining draining && action instanceof LeaseAction.Abandon) {
+      state = new Draining(draining.held(), action, draining.untilMs(), draining.closes());
     }
-  }
-
-  /** Returns false while calls are still running. */
-  private boolean finishDraining(Holding held, Draining end) {
-    if (held.tenure.isCalling()) {
-      if (step.nowMs < end.untilMs) {
-        return false;
-      }
-      step.effects.add(new Notice.Interrupted());
-    }
-    held.tenure.lanes.forEach(Lane::cancel);
-    if (lease.isRunning()) {
-      return true;
-    }
-    if (end.successor == null) {
-      endTenure(held);
-    } else {
-      lease.start(held.renewals.begin(List.of(), end.successor));
-    }
-    return true;
   }
 
   private void endTenure(Holding held) {
-    held.tenure.lanes.forEach(Lane::cancel);
-    if (held.tenure.events > 0) {
-      held.tenure.report();
+    held.tenure().lanes.forEach(Lane::cancel);
+    if (held.tenure().events > 0) {
+      held.tenure().report();
     }
     setHung(List.of());
     step.effects.add(new Notice.Ended());
-    lastAside = isClosing ? held.tenure.aside() : List.of();
-    holding = null;
-    draining = null;
+    if (isClosing()) {
+      lastAside = held.tenure().aside();
+      state = new Releasing();
+    } else {
+      state = new StandingBy();
+    }
     isPollDue = true;
     lease.pause(fatal == null ? 0 : Settings.NEVER);
   }
 
+  private void beginClose(LeaseAction action) {
+    drain(action);
+    if (state instanceof Draining draining) {
+      state = new Draining(draining.held(), draining.action(), draining.untilMs(), true);
+    } else if (state instanceof StandingBy) {
+      state = new Releasing();
+    }
+  }
+
   private void close(boolean isGraceful) {
-    isClosing = true;
-    if (isGraceful) {
-      drain("");
-    } else {
+    beginClose(new LeaseAction.Release());
+    if (!isGraceful) {
       lease.cancel();
       holding().ifPresent(this::endTenure);
-      isClosed = true;
+      state = new Closed();
     }
   }
 
@@ -238,7 +256,7 @@ public final class WorkerCore {
       setHung(hung.stream().filter(call -> call.task() != id).toList());
     }
     Task task = Objects.requireNonNull(lane.task());
-    Holding held = holding;
+    Holding held = holding().orElse(null);
     if (result instanceof Result.Failed failed) {
       failed(lane, failed);
     } else if (held == null) {
@@ -247,38 +265,35 @@ public final class WorkerCore {
       lane.recovered();
       holderDone(held, lane, lane.finish(), result);
     }
-    if (held != null && task instanceof Task.Save save && save.successor() != null) {
+    if (held != null && task instanceof Task.Save save && save.endsTenure()) {
       endTenure(held);
-      isClosed = isClosing && result instanceof Result.Failed;
+      if (isClosing() && result instanceof Result.Failed) {
+        state = new Closed();
+      }
+    } else if (task instanceof Task.Release) {
+      state = new Closed();
     }
-    isClosed |= task instanceof Task.Release;
   }
 
   private @Nullable Lane laneOf(long id) {
-    if (holding != null) {
-      for (Lane lane : holding.tenure.lanes) {
-        if (lane.runs(id)) {
-          return lane;
-        }
-      }
-    }
-    return lease.runs(id) ? lease : null;
+    return lease.runs(id) ? lease : holding().map(held -> held.tenure().laneOf(id)).orElse(null);
   }
 
   private void failed(Lane lane, Result.Failed failed) {
-    isPollDue |= lane.equals(lease);
+    if (lane.equals(lease)) {
+      isPollDue = true;
+    }
     switch (failed.recovery()) {
       case REPEAT -> lane.failed(failed.cause());
       case RESIGN -> {
         lane.failed(failed.cause());
         fatal = failed.cause();
-        drain("");
+        drain(new LeaseAction.Release());
       }
       case STOP -> {
         lane.finish();
         fatal = failed.cause();
-        isClosing = true;
-        drain(null);
+        beginClose(new LeaseAction.Abandon());
         step.effects.add(new Notice.Stopped(failed.cause()));
       }
     }
@@ -297,9 +312,9 @@ public final class WorkerCore {
       return;
     } else if (task instanceof Task.Announce) {
       standby.announced();
-    } else if (task instanceof Task.Claim && !isClosing) {
+    } else if (task instanceof Task.Claim && state instanceof StandingBy) {
       var tenure = new Tenure(step);
-      holding = new Holding(tenure, new Renewals(step, tenure, lease.startedMs()));
+      state = new Holding(tenure, new Renewals(step, tenure, lease.startedMs()));
       standby.claimed();
     }
     lease.recovered();
@@ -308,23 +323,23 @@ public final class WorkerCore {
 
   private void holderDone(Holding held, Lane lane, Task task, Result result) {
     if (result instanceof Result.Rejected) {
-      drain(null);
+      drain(new LeaseAction.Abandon());
     } else if (lane.equals(lease)) {
       if (result instanceof Result.Polled(var requests)) {
-        requests.forEach(held.tenure.backlogs::request);
+        requests.forEach(held.tenure().backlogs::request);
         // Until the requests are recorded as read, a standby regards them as waiting work.
-        held.tenure.version += requests.size();
+        held.tenure().version += requests.size();
       } else if (task instanceof Task.Save save) {
-        held.renewals.succeeded(save, lease.startedMs());
+        held.renewals().succeeded(save, lease.startedMs());
       }
-      if (hasTicks && (held.tenure.isBusy() || held.tenure.events > 0)) {
-        held.tenure.report();
+      if (hasTicks && (held.tenure().isBusy() || held.tenure().events > 0)) {
+        held.tenure().report();
       }
     } else {
-      held.tenure.done(lane, task, result);
+      held.tenure().done(lane, task, result);
       if (result instanceof Result.Loaded) {
-        held.renewals.loaded();
-      } else if (draining == null) {
+        held.renewals().loaded();
+      } else if (isWorking()) {
         fatal = null;
       }
     }
@@ -345,16 +360,16 @@ public final class WorkerCore {
         lease.failure() != null
             || (lease.isRunning() && step.nowMs - lease.startedMs() > step.settings.leaseMs());
     return isWorking()
-        && holding().filter(held -> held.renewals.isValid() || !isInDoubt).isPresent();
+        && holding().filter(held -> held.renewals().isValid() || !isInDoubt).isPresent();
   }
 
   /** Returns whether this instance has a tenure that is not ending. */
   public boolean isWorking() {
-    return holding != null && draining == null;
+    return state instanceof Holding;
   }
 
   public boolean isClosed() {
-    return isClosed;
+    return state instanceof Closed;
   }
 
   /** Returns why the worker has stopped, or currently cannot use the log or the database. */
@@ -362,7 +377,7 @@ public final class WorkerCore {
     return Optional.ofNullable(fatal)
         .or(() ->
             Stream.concat(
-                    holding().stream().flatMap(held -> held.tenure.lanes.stream()),
+                    holding().stream().flatMap(held -> held.tenure().lanes.stream()),
                     Stream.of(lease))
                 .map(Lane::failure)
                 .filter(Objects::nonNull)
@@ -376,12 +391,12 @@ public final class WorkerCore {
 
   /** Returns the keys that are set aside now. */
   public List<Checkpoint.Aside> aside() {
-    return holding().map(held -> held.tenure.aside()).orElse(lastAside);
+    return holding().map(held -> held.tenure().aside()).orElse(lastAside);
   }
 
   /** Returns the keys that are set aside according to the last checkpoint. */
   public List<Checkpoint.Aside> savedAside() {
-    return holding().map(held -> held.renewals.saved()).map(Checkpoint::aside).orElse(List.of());
+    return holding().map(held -> held.renewals().saved()).map(Checkpoint::aside).orElse(List.of());
   }
 
   /** Returns whether a key's backlog is being delivered, or can be as soon as it is its turn. */
@@ -389,7 +404,7 @@ public final class WorkerCore {
     return isWorking()
         && !tick.abandoned().contains(key)
         && holding()
-            .map(held -> held.tenure.backlogs.get(key))
+            .map(held -> held.tenure().backlogs.get(key))
             .filter(backlog -> backlog.turnMs() != Settings.NEVER)
             .isPresent();
   }
@@ -398,29 +413,29 @@ public final class WorkerCore {
    * Returns the position before which all events are handled, or -1 without a loaded checkpoint.
    */
   public long handledBefore() {
-    return holding == null ? -1 : holding.tenure.handledBefore();
+    return holding().map(held -> held.tenure().handledBefore()).orElse(-1L);
   }
 
   /** Returns a number that increases with each change that the current tenure must save. */
   public long version() {
-    return holding == null ? 0 : holding.tenure.version;
+    return holding().map(held -> held.tenure().version).orElse(0L);
   }
 
   public boolean isSaved(long version) {
-    return holding == null
-        || holding.renewals.isSaved()
-        || holding.renewals.savedVersion() >= version;
+    return holding()
+        .map(held -> held.renewals().isSaved() || held.renewals().savedVersion() >= version)
+        .orElse(true);
   }
 
   public boolean isBusy() {
-    return holding != null && holding.tenure.isBusy();
+    return holding().filter(held -> held.tenure().isBusy()).isPresent();
   }
 
   /** Returns the position before which no instance will repeat an event, or -1 if it is unknown. */
   public long savedBefore() {
     return isSaved(version())
         ? handledBefore()
-        : holding().map(held -> held.renewals.saved()).map(Checkpoint::handledBefore).orElse(-1L);
+        : holding().map(held -> held.renewals().saved()).map(Checkpoint::handledBefore).orElse(-1L);
   }
 
   /** Returns a number that increases when the worker advances in the log or delivers a deadline. */
