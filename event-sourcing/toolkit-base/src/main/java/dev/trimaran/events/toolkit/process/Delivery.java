@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.worker.core.Payload;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -13,4 +14,5 @@ import java.util.UUID;
  *     this time
  * @param context the correlation and causation ids for the events that the input causes
  */
-record Delivery<E>(UUID id, Input<E> input, Instant at, EventContext context) {}
+record Delivery<E>(UUID id, Input<E> input, Instant at, EventContext context)
+    implements Payload.ProcessInput {}

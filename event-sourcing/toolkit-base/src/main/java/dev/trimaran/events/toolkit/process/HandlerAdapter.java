@@ -11,6 +11,7 @@ import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
+import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import java.lang.System.Logger.Level;
@@ -21,7 +22,7 @@ import java.util.Objects;
 /** Runs an event handler on a {@link Worker}. Its keys are the streams. */
 final class HandlerAdapter extends LogAdapter {
   private static final System.Logger LOG = System.getLogger(HandlerWorker.class.getName());
-  private static final Result HANDLED = new Result.Called(List.of(), 0);
+  private static final Result.Called HANDLED = new Result.Called(List.of(), 0);
 
   /** How many events are read for one backlog before the others get a turn. */
   private static final int TURN_EVENTS = 256;
@@ -94,12 +95,12 @@ final class HandlerAdapter extends LogAdapter {
 
     @Override
     void route(RecordedEvent event, CallMonitor monitor, List<Item> items) {
-      items.add(new Item(event.stream(), event.stream(), event.position(), 0, event.type(), event));
+      items.add(Item.of(event));
     }
 
     @Override
-    public Result call(Task.Call call, CallMonitor monitor) {
-      var event = (RecordedEvent) call.item().payload();
+    public Result.OfCall call(Task.Call call, CallMonitor monitor) {
+      RecordedEvent event = call.item().event();
       try {
         monitor.begin(event.stream(), event.position());
         return monitor.run(() -> {
@@ -113,7 +114,7 @@ final class HandlerAdapter extends LogAdapter {
     }
 
     @Override
-    public Result fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
+    public Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
       Checkpoint.Aside aside = fetch.aside();
       Page page = readBacklog(fetch);
       verify();
@@ -146,7 +147,7 @@ final class HandlerAdapter extends LogAdapter {
      */
     private Page readBacklog(Task.FetchBacklog fetch) {
       Checkpoint.Aside aside = fetch.aside();
-      if (fetch.previous() instanceof RecordedEvent previous) {
+      if (fetch.previous() instanceof Payload.Event(RecordedEvent previous)) {
         Page page =
             log()
                 .read(

@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Item;
+import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
@@ -68,7 +69,7 @@ abstract class LogSession implements Adapter.CallingSession {
   void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {}
 
   @Override
-  public Result load(CallMonitor monitor) {
+  public Result.OfLoad load(CallMonitor monitor) {
     ProcessProgress progress = verified(claimed);
     ProcessProgress.Details details = Objects.requireNonNull(progress.details());
     savedState = streams.state();
@@ -124,7 +125,7 @@ abstract class LogSession implements Adapter.CallingSession {
   }
 
   @Override
-  public Result fetch(Task.Fetch fetch, CallMonitor monitor) {
+  public Result.Fetched fetch(Task.Fetch fetch, CallMonitor monitor) {
     Page page;
     try {
       page = reader.read(fetch.from());
@@ -139,7 +140,8 @@ abstract class LogSession implements Adapter.CallingSession {
             Item.untimed(
                 "",
                 event.position(),
-                new Item.Peer(peer.instance(), peer.types(), event.position() > lease.joinedAt())));
+                new Payload.Peer(
+                    peer.instance(), peer.types(), event.position() > lease.joinedAt())));
       } else {
         route(event, monitor, items);
       }
@@ -159,7 +161,7 @@ abstract class LogSession implements Adapter.CallingSession {
    * Ends the tenure after a conflict. The cause may be a failover, and the next tenure would not
    * know which events this one has read, so the history is verified first.
    */
-  Result rejected() {
+  Result.Rejected rejected() {
     verify();
     return Result.REJECTED;
   }
@@ -180,7 +182,7 @@ abstract class LogSession implements Adapter.CallingSession {
   }
 
   @Override
-  public Result poll(boolean readsRequests) {
+  public Result.OfPoll poll(boolean readsRequests) {
     if (!holdsLease()) {
       return rejected();
     }
@@ -192,7 +194,7 @@ abstract class LogSession implements Adapter.CallingSession {
   }
 
   @Override
-  public Result save(Task.Save save, List<HungCall> hung) {
+  public Result.OfSave save(Task.Save save, List<HungCall> hung) {
     String owner = save.action().owner(lease.id);
     Checkpoint checkpoint = save.checkpoint();
     // After a failover, another instance's lease can have the expected revision.

@@ -15,6 +15,7 @@ import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
+import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.events.toolkit.worker.core.Task;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a process manager on a {@link Worker}. Its keys are the IDs of the processes. The process of
@@ -65,11 +65,6 @@ final class ProcessAdapter<S, E> extends LogAdapter {
           attempts -> Settings.NEVER);
     }
   }
-
-  /**
-   * Resends the commands of the steps from a position on, after omitting an input if one is given.
-   */
-  private record Resume(long from, @Nullable UUID skipped) {}
 
   private final Setup<S, E> setup;
   private final ProcessDefinition<S, E> definition;
@@ -157,7 +152,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
           });
       open.values().forEach(deadlines -> deadlines.all().forEach(each -> timers.add(timer(each))));
       recent.forEach(process ->
-          unfinished.add(Item.untimed(process, position, new Resume(progress.undoneFrom(), null))));
+          unfinished.add(
+              Item.untimed(process, position, new Payload.Resume(progress.undoneFrom(), null))));
     }
 
     @Override
@@ -168,7 +164,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
         items.addAll(monitor.run(() -> inputsOf(event, stream)));
       } catch (Throwable e) {
         monitor.checkNotAbandoned();
-        items.add(item(stream, stream, event, monitor.threw(e)));
+        items.add(item(stream, stream, event, new Payload.Unreadable(monitor.threw(e))));
       }
     }
 
@@ -195,7 +191,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
       return inputs;
     }
 
-    private static Item item(String key, String stream, RecordedEvent event, Object payload) {
+    private static Item item(String key, String stream, RecordedEvent event, Payload payload) {
       return new Item(
           key,
           stream,
@@ -206,7 +202,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     }
 
     @Override
-    public Result fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
+    public Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
       Checkpoint.Aside aside = fetch.aside();
       boolean isStream = aside.key().startsWith(STREAM_PREFIX) && aside.input().isEmpty();
       long from = aside.position() + (isStream && fetch.skip() ? 1 : 0);
@@ -222,7 +218,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
       if (!isStream && fetch.previous() == null) {
         UUID skipped =
             fetch.skip() && !aside.input().isEmpty() ? UUID.fromString(aside.input()) : null;
-        items.add(Item.untimed(aside.key(), from, new Resume(from, skipped)));
+        items.add(Item.untimed(aside.key(), from, new Payload.Resume(from, skipped)));
       }
       page.events().stream()
           .filter(event -> event.position() <= fetch.last())
@@ -237,10 +233,10 @@ final class ProcessAdapter<S, E> extends LogAdapter {
 
     @Override
     @SuppressWarnings("unchecked") // This class has created the payload.
-    public Result call(Task.Call call, CallMonitor monitor) {
+    public Result.OfCall call(Task.Call call, CallMonitor monitor) {
       Item item = call.item();
-      if (item.payload() instanceof Result.Threw unreadable) {
-        return unreadable;
+      if (item.payload() instanceof Payload.Unreadable(Result.Threw failure)) {
+        return failure;
       }
       try {
         monitor.begin(item.key(), item.position());
@@ -249,7 +245,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
             cached != null ? cached : new ProcessInstance<>(definition, json, steps, item.key());
         var runner =
             new ProcessRunner<>(instance, definition, json, setup.handler(), writes, monitor);
-        if (item.payload() instanceof Resume resume) {
+        if (item.payload() instanceof Payload.Resume resume) {
           runner.resume(resume.from(), resume.skipped());
         } else {
           runner.handle((Delivery<E>) item.payload());

@@ -55,17 +55,17 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
   public void release() {}
 
   @Override
-  public Result poll(boolean readsRequests) {
+  public Result.OfPoll poll(boolean readsRequests) {
     return new Result.Polled(List.of());
   }
 
   @Override
-  public Result save(Task.Save save, List<HungCall> hung) {
+  public Result.OfSave save(Task.Save save, List<HungCall> hung) {
     return Result.OK;
   }
 
   @Override
-  public Result load(CallMonitor monitor) {
+  public Result.OfLoad load(CallMonitor monitor) {
     return new Result.Loaded(
         List.of(Coverage.at(position, settings().types())),
         List.of(),
@@ -76,17 +76,17 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
   }
 
   @Override
-  public Result fetch(Task.Fetch fetch, CallMonitor monitor) {
+  public Result.Fetched fetch(Task.Fetch fetch, CallMonitor monitor) {
     return fetch(reader, fetch.from(), Partition.ALL, monitor);
   }
 
   @Override
-  public Result commit(Task.Commit commit, CallMonitor monitor) {
+  public Result.OfCommit commit(Task.Commit commit, CallMonitor monitor) {
     if (commit.items().isEmpty()) {
       position = commit.next();
       return new Result.Committed(0);
     }
-    var event = (RecordedEvent) commit.items().getFirst().payload();
+    RecordedEvent event = commit.items().getFirst().event();
     try (Connection db = context.database().open()) {
       Dialect dialect = context.database().dialect(db);
       monitor.onAbandon(() -> dialect.abort(db));

@@ -71,13 +71,12 @@ abstract class ProjectionAdapter implements Adapter {
   }
 
   /** Reads the events of a partition. */
-  Result fetch(HistoryReader reader, long from, Partition partition, CallMonitor monitor) {
+  Result.Fetched fetch(HistoryReader reader, long from, Partition partition, CallMonitor monitor) {
     Page page = verifying(() -> reader.read(from));
     List<Item> items = new ArrayList<>(page.events().size());
     for (RecordedEvent event : page.events()) {
       if (partition.contains(event.stream())) {
-        items.add(
-            new Item(event.stream(), event.stream(), event.position(), 0, event.type(), event));
+        items.add(Item.of(event));
       }
     }
     return monitor.fetched(items, page);

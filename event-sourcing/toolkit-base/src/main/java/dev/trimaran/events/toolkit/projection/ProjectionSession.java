@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
@@ -44,7 +45,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
 
   /** A request ends the tenure. The next load executes it, while no partition is running. */
   @Override
-  public Result poll(boolean readsRequests) throws SQLException {
+  public Result.OfPoll poll(boolean readsRequests) throws SQLException {
     boolean continues =
         isInline()
             || context
@@ -60,7 +61,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
   }
 
   @Override
-  public Result save(Task.Save save, List<HungCall> hung) throws SQLException {
+  public Result.OfSave save(Task.Save save, List<HungCall> hung) throws SQLException {
     if (save.endsTenure()) {
       adapter.release();
       return Result.OK;
@@ -85,7 +86,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
   }
 
   @Override
-  public Result load(CallMonitor monitor) throws SQLException, InterruptedException {
+  public Result.OfLoad load(CallMonitor monitor) throws SQLException, InterruptedException {
     try {
       List<CheckpointDetails.Row> stored = adapter.generations.checkpoints(task.owner());
       if (stored.isEmpty()) {
@@ -162,7 +163,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
   }
 
   @Override
-  public Result fetch(Task.Fetch fetch, CallMonitor monitor) {
+  public Result.Fetched fetch(Task.Fetch fetch, CallMonitor monitor) {
     return adapter.fetch(
         readers.get(fetch.partition()),
         fetch.from(),
@@ -171,11 +172,10 @@ final class ProjectionSession implements Adapter.CommittingSession {
   }
 
   @Override
-  public Result commit(Task.Commit commit, CallMonitor monitor)
+  public Result.OfCommit commit(Task.Commit commit, CallMonitor monitor)
       throws SQLException, InterruptedException {
     int part = commit.partition();
-    List<RecordedEvent> events =
-        commit.items().stream().map(item -> (RecordedEvent) item.payload()).toList();
+    List<RecordedEvent> events = commit.items().stream().map(Item::event).toList();
     ReadModelWriter writer = writers.remove(part);
     try {
       writer = writer == null ? newWriter(new Partition(part, readers.size())) : writer;

@@ -43,26 +43,46 @@ public interface Adapter {
 
   /** The state of one tenure, so that a task that outlives its tenure cannot affect the next. */
   interface Session {
-    Result poll(boolean readsRequests) throws Exception;
+    Result.OfPoll poll(boolean readsRequests) throws Exception;
 
-    Result save(Task.Save save, List<HungCall> hung) throws Exception;
+    Result.OfSave save(Task.Save save, List<HungCall> hung) throws Exception;
 
-    Result load(CallMonitor monitor) throws Exception;
+    Result.OfLoad load(CallMonitor monitor) throws Exception;
 
-    Result fetch(Task.Fetch fetch, CallMonitor monitor) throws Exception;
+    Result.Fetched fetch(Task.Fetch fetch, CallMonitor monitor) throws Exception;
+
+    Result deliver(Task.Delivery task, CallMonitor monitor) throws Exception;
 
     default void close() throws Exception {}
   }
 
   /** A session whose checkpoint is saved after its calls. */
   interface CallingSession extends Session {
-    Result fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor);
+    Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor);
 
-    Result call(Task.Call call, CallMonitor monitor);
+    Result.OfCall call(Task.Call call, CallMonitor monitor);
+
+    @Override
+    default Result deliver(Task.Delivery task, CallMonitor monitor) {
+      return switch (task) {
+        case Task.FetchBacklog fetch -> fetchBacklog(fetch, monitor);
+        case Task.Call call -> call(call, monitor);
+        case Task.Commit ignored ->
+            throw new IllegalStateException("the worker has no transactions");
+      };
+    }
   }
 
   /** A session for {@link Settings.Mode#TRANSACTIONAL}. */
   interface CommittingSession extends Session {
-    Result commit(Task.Commit commit, CallMonitor monitor) throws Exception;
+    Result.OfCommit commit(Task.Commit commit, CallMonitor monitor) throws Exception;
+
+    @Override
+    default Result deliver(Task.Delivery task, CallMonitor monitor) throws Exception {
+      if (task instanceof Task.Commit commit) {
+        return commit(commit, monitor);
+      }
+      throw new IllegalStateException("the worker has only transactions");
+    }
   }
 }

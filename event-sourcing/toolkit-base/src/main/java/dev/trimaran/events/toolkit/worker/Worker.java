@@ -305,10 +305,7 @@ public final class Worker {
         case Task.Save save -> session().save(save, reports.describe(save.hung()));
         case Task.Load() -> session().load(monitor);
         case Task.Fetch fetch -> session().fetch(fetch, monitor);
-        case Task.FetchBacklog fetch ->
-            ((Adapter.CallingSession) session()).fetchBacklog(fetch, monitor);
-        case Task.Call call -> ((Adapter.CallingSession) session()).call(call, monitor);
-        case Task.Commit commit -> ((Adapter.CommittingSession) session()).commit(commit, monitor);
+        case Task.Delivery delivery -> session().deliver(delivery, monitor);
       };
     }
 

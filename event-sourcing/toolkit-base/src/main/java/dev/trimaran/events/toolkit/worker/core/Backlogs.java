@@ -32,7 +32,7 @@ final class Backlogs {
     long dueUs;
     boolean isRequested;
     boolean skips;
-    @Nullable Object previous;
+    @Nullable Payload previous;
     List<Item> timers = List.of();
 
     Backlog(String key, long from, long last) {

@@ -83,7 +83,7 @@ final class Cursor {
         finishPage();
       } else if (step.settings.isTransactional()) {
         lane.start(new Task.Commit(partition, items.subList(index, items.size()), next));
-      } else if (item.payload() instanceof Item.Peer peer) {
+      } else if (item.payload() instanceof Payload.Peer peer) {
         meet(peer, item.position());
       } else if (tenure.backlogs.defer(item.streamKey(), item.position())
           || tenure.backlogs.defer(item.key(), item.position())) {
@@ -104,7 +104,7 @@ final class Cursor {
   /**
    * An announcement precedes the events that its instance writes, so a handover here misses none.
    */
-  private void meet(Item.Peer peer, long position) {
+  private void meet(Payload.Peer peer, long position) {
     List<String> added =
         peer.types().stream().filter(type -> !coverage.types().contains(type)).toList();
     if (!added.isEmpty()) {

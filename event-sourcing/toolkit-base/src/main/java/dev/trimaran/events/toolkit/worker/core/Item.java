@@ -1,6 +1,6 @@
 package dev.trimaran.events.toolkit.worker.core;
 
-import java.util.List;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
 
 /**
  * An input for one key.
@@ -9,20 +9,31 @@ import java.util.List;
  * @param position the position of the event, or of the step that has set the deadline
  * @param timeUs when the event was recorded, or when the deadline is due
  * @param type the event's type, or the deadline's name
- * @param payload what the adapter needs for the call, or a {@link Peer}
  */
 public record Item(
-    String key, String streamKey, long position, long timeUs, String type, Object payload) {
+    String key, String streamKey, long position, long timeUs, String type, Payload payload) {
 
   /** Returns an item that no deadline precedes. */
-  public static Item untimed(String key, long position, Object payload) {
+  public static Item untimed(String key, long position, Payload payload) {
     return new Item(key, key, position, Long.MIN_VALUE, "", payload);
   }
 
-  /**
-   * Another instance's announcement, which the lease holder reads in order with the events.
-   *
-   * @param isRecent whether the announcement was made after this instance had started
-   */
-  public record Peer(String id, List<String> types, boolean isRecent) {}
+  /** Returns the item of a handler or a projection, whose keys are streams. */
+  public static Item of(RecordedEvent event) {
+    return new Item(
+        event.stream(),
+        event.stream(),
+        event.position(),
+        0,
+        event.type(),
+        new Payload.Event(event));
+  }
+
+  /** Returns the event of an item that {@link #of} has created. */
+  public RecordedEvent event() {
+    if (payload instanceof Payload.Event(RecordedEvent event)) {
+      return event;
+    }
+    throw new IllegalStateException("the item at position " + position + " has no stored event");
+  }
 }

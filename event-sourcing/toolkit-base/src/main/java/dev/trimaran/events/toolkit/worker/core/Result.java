@@ -2,18 +2,28 @@ package dev.trimaran.events.toolkit.worker.core;
 
 import java.util.List;
 
-/** The result of a {@link Task}. */
+/** The result of a {@link Task}. A task with several outcomes has a subtype that lists them. */
 public sealed interface Result {
 
   /** A task without a value has succeeded. */
-  Result OK = new Ok();
+  Ok OK = new Ok();
 
   /** The lease or the checkpoint has changed, so the state in memory is void. */
-  Result REJECTED = new Rejected();
+  Rejected REJECTED = new Rejected();
 
-  record Ok() implements Result {}
+  sealed interface OfSave extends Result permits Ok, Rejected {}
 
-  record Rejected() implements Result {}
+  sealed interface OfPoll extends Result permits Polled, Rejected {}
+
+  sealed interface OfLoad extends Result permits Loaded, Rejected {}
+
+  sealed interface OfCall extends Result permits Called, Threw, Rejected {}
+
+  sealed interface OfCommit extends Result permits Committed, Rejected {}
+
+  record Ok() implements OfSave {}
+
+  record Rejected() implements OfSave, OfPoll, OfLoad, OfCall, OfCommit {}
 
   /** The log or the database has failed. */
   record Failed(Throwable cause, Recovery recovery) implements Result {}
@@ -37,7 +47,7 @@ public sealed interface Result {
   record Observed(String owner, boolean isOwn, long version, boolean hasWork, List<String> types)
       implements Result {}
 
-  record Polled(List<WorkerInput.Retry> requests) implements Result {}
+  record Polled(List<WorkerInput.Retry> requests) implements OfPoll {}
 
   /**
    * The stored state, adopted for this instance's event types.
@@ -53,7 +63,7 @@ public sealed interface Result {
       List<Item> unfinished,
       boolean isChanged,
       List<String> dropped)
-      implements Result {}
+      implements OfLoad {}
 
   /**
    * A page of inputs, in the order of the log.
@@ -71,11 +81,11 @@ public sealed interface Result {
    * @param timers all pending deadlines of the key
    * @param settledBefore the position that follows the key's last step
    */
-  record Called(List<Item> timers, long settledBefore) implements Result {}
+  record Called(List<Item> timers, long settledBefore) implements OfCall {}
 
   /** A call has failed for a reason that concerns only its key. */
-  record Threw(Throwable cause, String reason, String input) implements Result {}
+  record Threw(Throwable cause, String reason, String input) implements OfCall {}
 
   /** The first items have been applied or set aside. */
-  record Committed(int items) implements Result {}
+  record Committed(int items) implements OfCommit {}
 }

@@ -42,22 +42,25 @@ public sealed interface Task {
   /** Waits until the log has an event at a position. */
   record Await(long position, long timeoutMs) implements Task {}
 
+  /** A task that only workers with calls, or only workers with transactions, have. */
+  sealed interface Delivery extends Task {}
+
   /**
    * Reads the next inputs of a backlog, which ends at {@code last}. Ends with {@link
    * Result.Fetched}.
    *
    * @param previous the payload of the last successful call since the failure, if any
    */
-  record FetchBacklog(Checkpoint.Aside aside, long last, boolean skip, @Nullable Object previous)
-      implements Task {}
+  record FetchBacklog(Checkpoint.Aside aside, long last, boolean skip, @Nullable Payload previous)
+      implements Delivery {}
 
   /** Calls the application. Ends with {@link Result.Called} or {@link Result.Threw}. */
-  record Call(Item item, int attempt) implements Task {}
+  record Call(Item item, int attempt) implements Delivery {}
 
   /**
    * Commits the first items of a page with the checkpoint. Ends with {@link Result.Committed}.
    *
    * @param next the position that follows the page
    */
-  record Commit(int partition, List<Item> items, long next) implements Task {}
+  record Commit(int partition, List<Item> items, long next) implements Delivery {}
 }

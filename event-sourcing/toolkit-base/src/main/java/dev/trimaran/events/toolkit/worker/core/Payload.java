@@ -1,0 +1,31 @@
+package dev.trimaran.events.toolkit.worker.core;
+
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The content of an {@link Item}. */
+public sealed interface Payload {
+
+  /** A stored event, for a handler or a projection. */
+  record Event(RecordedEvent event) implements Payload {}
+
+  /**
+   * Another instance's announcement, which the lease holder reads in order with the events.
+   *
+   * @param isRecent whether the announcement was made after this instance had started
+   */
+  record Peer(String id, List<String> types, boolean isRecent) implements Payload {}
+
+  /** A decoded event or an expired deadline, for a process. */
+  non-sealed interface ProcessInput extends Payload {}
+
+  /** An event that cannot be read or routed, so that its process is unknown. */
+  record Unreadable(Result.Threw failure) implements Payload {}
+
+  /**
+   * Resends the commands of a process's steps from a position on, after omitting any given input.
+   */
+  record Resume(long from, @Nullable UUID skipped) implements Payload {}
+}
