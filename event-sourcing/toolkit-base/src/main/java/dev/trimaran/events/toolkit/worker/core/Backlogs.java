@@ -52,12 +52,14 @@ final class Backlogs {
   }
 
   private final Step step;
+  private final Runnable markUnsaved;
   private final Map<String, Backlog> all = new LinkedHashMap<>();
 
   /** No backlog is due before this time, which saves a search for each input. */
   private long earliestMs = Long.MIN_VALUE;
 
-  Backlogs(Step step) {
+  Backlogs(Step step, Runnable markUnsaved) {
+    this.markUnsaved = markUnsaved;
     this.step = step;
   }
 
@@ -81,30 +83,33 @@ final class Backlogs {
     return all.size() >= Settings.MAX_STUCK;
   }
 
-  /** Adds an event to the key's backlog, and returns false if there is none. */
-  boolean defer(String key, long position) {
-    Backlog backlog = all.get(key);
-    if (backlog == null) {
-      return false;
-    }
+  /** Returns the backlog that an item must join: that of its stream, or else that of its key. */
+  @Nullable Backlog of(Item item) {
+    Backlog stream = all.get(item.streamKey());
+    return stream != null ? stream : all.get(item.key());
+  }
+
+  /** Adds an event to a backlog. */
+  void defer(Backlog backlog, long position) {
     backlog.last = Math.max(backlog.last, position);
     if (position < backlog.from) {
       // A missed event precedes the failed event, so a request to skip must not apply to it.
       moveTo(backlog, position);
       backlog.previous = null;
     }
-    return true;
   }
 
-  /** Records a failure, and returns whether the checkpoint has changed. */
-  boolean failed(String key, long from, long last, int attempt, Result.Threw failure) {
+  /** Records a failure, which makes the key stuck. */
+  void failed(String key, long from, long last, int attempt, Result.Threw failure) {
     Backlog backlog = all.computeIfAbsent(key, unused -> new Backlog(key, from, last));
     Checkpoint.Aside before = backlog.aside();
     // A message that differs at each attempt must not cause a checkpoint each time.
     if (backlog.reason == null || Integer.bitCount(attempt) == 1) {
       backlog.reason = failure.reason();
     }
-    backlog.skips &= backlog.input.equals(failure.input());
+    if (!backlog.input.equals(failure.input())) {
+      backlog.skips = false;
+    }
     backlog.input = failure.input();
     backlog.attempts = attempt;
     backlog.previous = null;
@@ -112,7 +117,9 @@ final class Backlogs {
     step.effects.add(
         new Notice.SetAside(
             backlog.aside(), failure.cause(), attempt, backlog.dueMs != Settings.NEVER));
-    return !before.equals(backlog.aside());
+    if (!before.equals(backlog.aside())) {
+      markUnsaved.run();
+    }
   }
 
   /** Continues a backlog with an input that has not failed. */
@@ -124,6 +131,7 @@ final class Backlogs {
     backlog.isRequested = false;
     backlog.skips = false;
     schedule(backlog, 0);
+    markUnsaved.run();
   }
 
   void schedule(Backlog backlog, long delayMs) {
@@ -139,7 +147,9 @@ final class Backlogs {
         && backlog.from == request.position()
         && backlog.input.equals(request.input())) {
       backlog.isRequested = true;
-      backlog.skips |= request.skip();
+      if (request.skip()) {
+        backlog.skips = true;
+      }
       backlog.dueUs = step.wallUs;
       earliestMs = Long.MIN_VALUE;
     }
@@ -159,5 +169,6 @@ final class Backlogs {
 
   void remove(Backlog backlog) {
     all.remove(backlog.key);
+    markUnsaved.run();
   }
 }

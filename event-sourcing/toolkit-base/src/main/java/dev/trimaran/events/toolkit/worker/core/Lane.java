@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.worker.core;
 
 import dev.trimaran.base.Checks;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one task at a time, and pauses after a failure. */
@@ -9,6 +10,7 @@ final class Lane {
   private static final long FIRST_PAUSE_MS = 20;
 
   private final Step step;
+  private final BiConsumer<Task, Result> owner;
 
   /** The running task's ID, or 0. */
   private long id;
@@ -22,7 +24,9 @@ final class Lane {
   private int failures;
   private @Nullable Throwable failure;
 
-  Lane(Step step) {
+  /** Creates a lane whose {@code owner} receives the results of its successful tasks. */
+  Lane(Step step, BiConsumer<Task, Result> owner) {
+    this.owner = owner;
     this.step = step;
   }
 
@@ -70,6 +74,11 @@ final class Lane {
     return ended;
   }
 
+  /** Frees the lane, and passes the result to its owner. */
+  void complete(Result result) {
+    owner.accept(finish(), result);
+  }
+
   void recovered() {
     failures = 0;
     failure = null;
@@ -89,7 +98,9 @@ final class Lane {
 
   /** Only a tick ends a pause, so that a shell without threads returns after a failure. */
   void tick(boolean isForced) {
-    isPaused &= !isForced && step.nowMs < resumeMs;
+    if (isForced || step.nowMs >= resumeMs) {
+      isPaused = false;
+    }
   }
 
   void cancel() {

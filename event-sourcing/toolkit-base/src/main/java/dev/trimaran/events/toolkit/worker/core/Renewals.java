@@ -20,7 +20,7 @@ final class Renewals {
   /** When the last successful write was sent. A standby cannot have seen it earlier. */
   private long sentMs;
 
-  /** Invariant: {@code savedVersion <= savingVersion <= tenure.version}. */
+  /** Invariant: {@code savedVersion <= savingVersion <= tenure.version()}. */
   private long savedVersion;
 
   private long savingVersion;
@@ -40,7 +40,7 @@ final class Renewals {
   }
 
   boolean isSaved() {
-    return step.settings.isTransactional() || savedVersion == tenure.version;
+    return step.settings.isTransactional() || savedVersion == tenure.version();
   }
 
   long savedVersion() {
@@ -73,7 +73,7 @@ final class Renewals {
   }
 
   Task.Save begin(List<Activity> hung, LeaseAction.Write action) {
-    savingVersion = tenure.version;
+    savingVersion = tenure.version();
     isFlushing = false;
     return new Task.Save(tenure.checkpoint(), hung, action);
   }

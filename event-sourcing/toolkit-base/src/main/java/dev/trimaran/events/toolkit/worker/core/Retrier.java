@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Delivers the backlogs. A <em>turn</em> is one page of one backlog, or ends at a failure. */
 final class Retrier {
-  final Lane lane;
+  private final Lane lane;
   private final Step step;
   private final Tenure tenure;
   private final Deque<Item> items = new ArrayDeque<>();
@@ -22,7 +22,7 @@ final class Retrier {
   private long next;
 
   Retrier(Step step, Tenure tenure) {
-    this.lane = new Lane(step);
+    this.lane = tenure.newLane(this::done);
     this.step = step;
     this.tenure = tenure;
   }
@@ -46,6 +46,10 @@ final class Retrier {
       } else if (item == null || backlog.from != from) {
         endTurn(backlog);
       } else if (waitsElsewhere(backlog, item)) {
+        Backlogs.Backlog own = Objects.requireNonNull(tenure.backlogs.get(item.key()));
+        if (!own.equals(backlog)) {
+          tenure.backlogs.defer(own, item.position());
+        }
         items.remove();
         advance(backlog);
       } else {
@@ -61,6 +65,7 @@ final class Retrier {
   }
 
   private void call(Task.Call call) {
+    tenure.needsLease();
     if (tenure.mayCall(lane)) {
       lane.start(call);
     }
@@ -69,7 +74,7 @@ final class Retrier {
   /** An event of a process can belong to the backlog of the process and to that of its stream. */
   private boolean waitsElsewhere(Backlogs.Backlog backlog, Item item) {
     if (!item.key().equals(backlog.key)) {
-      return tenure.backlogs.defer(item.key(), item.position());
+      return tenure.backlogs.get(item.key()) != null;
     }
     Backlogs.Backlog stream = tenure.backlogs.get(item.streamKey());
     return stream != null && !stream.key.equals(backlog.key) && stream.from <= item.position();
@@ -81,7 +86,9 @@ final class Retrier {
       from = backlog.from;
       lane.start(
           new Task.FetchBacklog(backlog.aside(), backlog.last, backlog.skips, backlog.previous));
-      backlog.attempts = backlog.isRequested ? 0 : backlog.attempts;
+      if (backlog.isRequested) {
+        backlog.attempts = 0;
+      }
       backlog.isRequested = false;
       tenure.backlogs.schedule(backlog, 0);
     }
@@ -93,11 +100,10 @@ final class Retrier {
     if (backlog.reason == null && backlog.from > backlog.last) {
       tenure.backlogs.remove(backlog);
       tenure.timers.replace(backlog.key, backlog.timers);
-      tenure.version++;
     }
   }
 
-  void done(Task task, Result result) {
+  private void done(Task task, Result result) {
     Backlogs.Backlog backlog = Objects.requireNonNull(current);
     if (task instanceof Task.FetchBacklog fetch && result instanceof Result.Fetched page) {
       items.addAll(page.items());
@@ -105,16 +111,18 @@ final class Retrier {
       if (items.isEmpty() || items.element().position() > from) {
         advance(backlog);
       }
-    } else if (task instanceof Task.Call call) {
+    } else if (task instanceof Task.Call call && result instanceof Result.OfCall outcome) {
       if (backlog.from != from) {
         return; // The next turn repeats this call after the missed event.
       }
-      tenure.called(call, result, from, from);
+      tenure.called(call, outcome, from, from);
       if (result instanceof Result.Threw && call.item().key().equals(backlog.key)) {
         endTurn(backlog);
       } else if (call.item().equals(items.peek())) {
         backlog.previous = items.remove().payload();
-        tenure.events += step.settings.mode() == Settings.Mode.SERIAL ? 0 : 1;
+        if (!step.settings.countsFirstAttempts()) {
+          tenure.events++;
+        }
         advance(backlog);
         if (items.isEmpty()) {
           endTurn(backlog);
@@ -127,7 +135,6 @@ final class Retrier {
     if (backlog.from == from) {
       from = items.isEmpty() ? next : items.element().position();
       tenure.backlogs.moveTo(backlog, from);
-      tenure.version++;
     }
   }
 }

@@ -42,6 +42,11 @@ public record Settings(
     return mode == Mode.TRANSACTIONAL;
   }
 
+  /** A process manager counts an event when it is read, and a handler when its call succeeds. */
+  boolean countsFirstAttempts() {
+    return mode == Mode.SERIAL;
+  }
+
   long renewalMs() {
     return Math.max(1, leaseMs / 3);
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ final class Tenure {
   final List<Lane> lanes = new ArrayList<>();
 
   /** Increases with each change that must be saved. */
-  long version;
+  private long version;
 
   /** The number of events since the last report. */
   int events;
@@ -30,11 +31,25 @@ final class Tenure {
 
   Tenure(Step step) {
     this.step = step;
-    backlogs = new Backlogs(step);
-    loader = new Lane(step);
+    backlogs = new Backlogs(step, this::markUnsaved);
+    loader = newLane(this::loadDone);
     retrier = new Retrier(step, this);
-    lanes.add(loader);
-    lanes.add(retrier.lane);
+  }
+
+  /** Adds a lane. Draining, timeouts and renewals cover any number of lanes. */
+  Lane newLane(BiConsumer<Task, Result> owner) {
+    var lane = new Lane(step, owner);
+    lanes.add(lane);
+    return lane;
+  }
+
+  /** Records a change that the next checkpoint must save. */
+  void markUnsaved() {
+    version++;
+  }
+
+  long version() {
+    return version;
   }
 
   @Nullable Lane laneOf(long task) {
@@ -82,16 +97,26 @@ final class Tenure {
   }
 
   private boolean isCatchingUp() {
-    return cursors.getFirst().isRecovering() || cursors.getFirst().coverage().isReplaying();
+    return cursors.getFirst().isCatchingUp();
   }
 
   /**
    * In serial mode, a call that the log has interrupted comes first, or it would count as settled.
    */
   boolean mayCall(Lane lane) {
+    if (step.settings.mode() == Settings.Mode.SERIAL) {
+      for (Lane other : lanes) {
+        if (!other.equals(lane) && other.hasUnfinishedCall()) {
+          return false;
+        }
+      }
+    }
+    return hasLease;
+  }
+
+  /** Records that a call is ready, so that a lapsed lease is renewed. */
+  void needsLease() {
     wantsCall = true;
-    Lane other = lane.equals(retrier.lane) ? cursors.getFirst().lane : retrier.lane;
-    return hasLease && !(step.settings.mode() == Settings.Mode.SERIAL && other.hasUnfinishedCall());
   }
 
   /** Returns whether the lease is needed now. */
@@ -108,38 +133,33 @@ final class Tenure {
     return false;
   }
 
-  void done(Lane lane, Task task, Result result) {
+  private void loadDone(Task task, Result result) {
     if (result instanceof Result.Loaded loaded) {
       restore(loaded);
-    } else if (lane.equals(retrier.lane)) {
-      retrier.done(task, result);
-    } else {
-      for (Cursor cursor : cursors) {
-        if (cursor.lane.equals(lane)) {
-          cursor.done(task, result);
-        }
-      }
     }
   }
 
   private void restore(Result.Loaded loaded) {
     for (Coverage coverage : loaded.partitions()) {
-      var cursor = new Cursor(step, this, cursors.size(), coverage, loaded.unfinished());
-      cursors.add(cursor);
-      lanes.add(cursor.lane);
+      cursors.add(
+          step.settings.isTransactional()
+              ? new TransactionCursor(step, this, cursors.size(), coverage)
+              : new CallCursor(step, this, coverage, loaded.unfinished()));
     }
     loaded
         .aside()
         .forEach(aside -> backlogs.restore(aside, cursors.getFirst().coverage().position()));
     loaded.timers().stream().collect(Collectors.groupingBy(Item::key)).forEach(timers::replace);
-    version += loaded.isChanged() ? 1 : 0;
+    if (loaded.isChanged()) {
+      markUnsaved();
+    }
     if (!loaded.dropped().isEmpty()) {
       step.effects.add(new Notice.PassingOver(loaded.dropped()));
     }
   }
 
   /** Records a call's result. If it has failed, a new backlog has the given range. */
-  void called(Task.Call call, Result result, long from, long last) {
+  void called(Task.Call call, Result.OfCall result, long from, long last) {
     String key = call.item().key();
     if (result instanceof Result.Called called) {
       Backlogs.Backlog backlog = backlogs.get(key);
@@ -149,10 +169,10 @@ final class Tenure {
         backlog.timers = called.timers();
       }
       settledBefore = Math.max(settledBefore, called.settledBefore());
-      version++;
+      markUnsaved();
     } else if (result instanceof Result.Threw threw) {
       timers.replace(key, List.of());
-      version += backlogs.failed(key, from, last, call.attempt(), threw) ? 1 : 0;
+      backlogs.failed(key, from, last, call.attempt(), threw);
     }
   }
 
@@ -178,10 +198,9 @@ final class Tenure {
   }
 
   @Nullable Checkpoint checkpoint() {
-    if (!isLoaded() || step.settings.isTransactional()) {
+    if (!isLoaded() || !(cursors.getFirst() instanceof CallCursor cursor)) {
       return null;
     }
-    Cursor cursor = cursors.getFirst();
     long position = cursor.coverage().position();
     long settled = cursor.isRecovering() ? 0 : Math.max(position, settledBefore);
     return new Checkpoint(

@@ -39,7 +39,7 @@ public final class WorkerCore {
 
   public WorkerCore(Settings settings) {
     step = new Step(settings);
-    lease = new Lane(step);
+    lease = new Lane(step, this::leaseDone);
     standby = new Standby(step);
   }
 
@@ -260,10 +260,9 @@ public final class WorkerCore {
     if (result instanceof Result.Failed failed) {
       failed(lane, failed);
     } else if (held == null) {
-      standbyDone(lane.finish(), result);
+      lane.complete(result);
     } else {
-      lane.recovered();
-      holderDone(held, lane, lane.finish(), result);
+      holderDone(held, lane, result);
     }
     if (held != null && task instanceof Task.Save save && save.endsTenure()) {
       endTenure(held);
@@ -321,27 +320,37 @@ public final class WorkerCore {
     hasJoined = true;
   }
 
-  private void holderDone(Holding held, Lane lane, Task task, Result result) {
+  private void holderDone(Holding held, Lane lane, Result result) {
+    lane.recovered();
     if (result instanceof Result.Rejected) {
+      lane.finish();
       drain(new LeaseAction.Abandon());
-    } else if (lane.equals(lease)) {
-      if (result instanceof Result.Polled(var requests)) {
-        requests.forEach(held.tenure().backlogs::request);
-        // Until the requests are recorded as read, a standby regards them as waiting work.
-        held.tenure().version += requests.size();
-      } else if (task instanceof Task.Save save) {
-        held.renewals().succeeded(save, lease.startedMs());
-      }
-      if (hasTicks && (held.tenure().isBusy() || held.tenure().events > 0)) {
-        held.tenure().report();
-      }
-    } else {
-      held.tenure().done(lane, task, result);
-      if (result instanceof Result.Loaded) {
-        held.renewals().loaded();
-      } else if (isWorking()) {
-        fatal = null;
-      }
+      return;
+    }
+    lane.complete(result);
+    if (result instanceof Result.Loaded) {
+      held.renewals().loaded();
+    } else if (isWorking() && !lane.equals(lease)) {
+      fatal = null;
+    }
+  }
+
+  private void leaseDone(Task task, Result result) {
+    Holding held = holding().orElse(null);
+    if (held == null) {
+      standbyDone(task, result);
+      return;
+    }
+    Tenure tenure = held.tenure();
+    if (result instanceof Result.Polled(var requests) && !requests.isEmpty()) {
+      requests.forEach(tenure.backlogs::request);
+      // Until the requests are recorded as read, a standby regards them as waiting work.
+      tenure.markUnsaved();
+    } else if (task instanceof Task.Save save) {
+      held.renewals().succeeded(save, lease.startedMs());
+    }
+    if (hasTicks && (tenure.isBusy() || tenure.events > 0)) {
+      tenure.report();
     }
   }
 
@@ -418,7 +427,7 @@ public final class WorkerCore {
 
   /** Returns a number that increases with each change that the current tenure must save. */
   public long version() {
-    return holding().map(held -> held.tenure().version).orElse(0L);
+    return holding().map(held -> held.tenure().version()).orElse(0L);
   }
 
   public boolean isSaved(long version) {

@@ -7,7 +7,9 @@
  *   WorkerCore --- Standby      when to claim the lease
  *       |
  *    Tenure                     the state of one period as the lease holder
- *       +--- Cursor             reads and delivers new events, one for each partition
+ *       +--- Cursor             reads new events, and delivers them as a
+ *       |      CallCursor           one call for each input, or a
+ *       |      TransactionCursor    one transaction for each batch of a partition
  *       +--- Retrier            delivers the Backlogs of the keys that have failed
  *       +--- Timers             pending deadlines
  * </pre>
