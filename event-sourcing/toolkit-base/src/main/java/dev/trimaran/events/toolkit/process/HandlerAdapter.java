@@ -8,11 +8,11 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
-import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -77,8 +77,8 @@ final class HandlerAdapter extends LogAdapter {
         before = Math.min(before, firstEvent(List.of(missed.getKey()), missed.getValue()));
       }
     }
-    return WorkerLog.aside(progress, streams.state()).stream()
-        .mapToLong(Checkpoint.Aside::position)
+    return WorkerLog.backlogs(progress, streams.state()).stream()
+        .mapToLong(StoredBacklog::position)
         .reduce(before, Math::min);
   }
 
@@ -115,24 +115,24 @@ final class HandlerAdapter extends LogAdapter {
 
     @Override
     public Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
-      Checkpoint.Aside aside = fetch.aside();
+      StoredBacklog backlog = fetch.backlog();
       Page page = readBacklog(fetch);
       verify();
-      if (aside.reason() != null
-          && page.events().stream().noneMatch(event -> event.position() == aside.position())) {
+      if (backlog.reason() != null
+          && page.events().stream().noneMatch(event -> event.position() == backlog.position())) {
         LOG.log(
             Level.WARNING,
             label()
                 + " cannot retry the event of "
-                + aside.key()
+                + backlog.key()
                 + " at position "
-                + aside.position()
+                + backlog.position()
                 + ": it was removed from the log, or this definition does not handle its type");
       }
-      long from = aside.position() + (fetch.skip() ? 1 : 0);
+      long from = backlog.position() + (fetch.skip() ? 1 : 0);
       List<Item> items = new ArrayList<>();
       for (RecordedEvent event : page.events()) {
-        if (event.stream().equals(aside.key())
+        if (event.stream().equals(backlog.key())
             && event.position() >= from
             && event.position() <= fetch.last()
             && types.contains(event.type())) {
@@ -146,19 +146,19 @@ final class HandlerAdapter extends LogAdapter {
      * Returns a page that includes all of the backlog's events before the position {@code next}.
      */
     private Page readBacklog(Task.FetchBacklog fetch) {
-      Checkpoint.Aside aside = fetch.aside();
+      StoredBacklog backlog = fetch.backlog();
       if (fetch.previous() instanceof Payload.Event(RecordedEvent previous)) {
         Page page =
             log()
                 .read(
-                    Read.stream(aside.key())
+                    Read.stream(backlog.key())
                         .upToDate()
                         .from(previous.revision())
                         .atMost(TURN_EVENTS));
         List<RecordedEvent> events = page.events();
         if (!events.isEmpty()
             && KnownEvent.of(previous).is(events.getFirst())
-            && (page.end() || events.getLast().position() >= aside.position())) {
+            && (page.end() || events.getLast().position() >= backlog.position())) {
           return new Page(
               events,
               (page.end() ? fetch.last() : events.getLast().position()) + 1,
@@ -172,8 +172,8 @@ final class HandlerAdapter extends LogAdapter {
               .read(
                   Read.matching(WorkerLog.query(types))
                       .upToDate()
-                      .from(aside.position())
-                      .atMost(aside.reason() == null ? TURN_EVENTS : 1));
+                      .from(backlog.position())
+                      .atMost(backlog.reason() == null ? TURN_EVENTS : 1));
       return new Page(
           page.events(), page.end() ? fetch.last() + 1 : page.next(), page.end(), page.last());
     }

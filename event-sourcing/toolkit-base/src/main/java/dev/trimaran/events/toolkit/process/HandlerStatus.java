@@ -15,8 +15,8 @@ import java.util.List;
  *     page of at most 1,000 events, the rest of the log is counted regardless of type. Earlier
  *     events that wait in stuck streams are not included, and a stream that is catching up after a
  *     successful retry counts as one event
- * @param stuck the streams that are set aside, each with its failed event, and the streams whose
- *     call has run for longer than the lease
+ * @param stuck the streams that are stuck, each with its failed event, and the streams whose call
+ *     has run for longer than the lease
  */
 public record HandlerStatus(
     String name, boolean leased, Instant updated, long position, long lag, List<Stuck> stuck) {

@@ -21,9 +21,9 @@ import java.util.function.Supplier;
  * the one that holds a lease is active, and the others are on standby.
  *
  * <p>Each event is delivered at least once, and in order within its stream. New events are
- * delivered one at a time. If a call fails, its stream is <em>stuck</em>: the stream is set aside
- * and retried on a second thread, while the other streams continue. Calls for two different streams
- * can therefore overlap.
+ * delivered one at a time. If a call fails, its stream is <em>stuck</em>: the stream waits and
+ * retried on a second thread, while the other streams continue. Calls for two different streams can
+ * therefore overlap.
  */
 public final class HandlerWorker implements AutoCloseable {
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
@@ -107,7 +107,7 @@ public final class HandlerWorker implements AutoCloseable {
   public Optional<Throwable> failure() {
     Worker worker = running.runner().worker();
     // Only the streams in the checkpoint can be retried or skipped.
-    List<Stuck> stuck = WorkerLog.stuck(worker.query(WorkerCore::savedAside));
+    List<Stuck> stuck = WorkerLog.stuck(worker.query(WorkerCore::savedBacklogs));
     String summary =
         stuck.size() < Settings.MAX_STUCK
             ? " has a stuck stream; "

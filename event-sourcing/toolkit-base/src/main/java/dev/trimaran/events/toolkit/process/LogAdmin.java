@@ -2,8 +2,8 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
-import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +20,10 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
       Instant updated,
       ProcessProgress progress,
       ProcessProgress.Details details,
-      List<Checkpoint.Aside> aside) {
+      List<StoredBacklog> backlogs) {
 
     WorkerStatus status() {
-      List<Stuck> stuck = WorkerLog.stuck(aside);
+      List<Stuck> stuck = WorkerLog.stuck(backlogs);
       long position =
           new Coverage(progress.position(), details.types(), details.missed()).readFrom();
       // Earlier releases do not record the types of a process manager.
@@ -31,7 +31,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
           details.types().isEmpty()
               ? OptionalLong.empty()
               : OptionalLong.of(
-                  streams.unread(details.types(), position) + aside.size() - stuck.size());
+                  streams.unread(details.types(), position) + backlogs.size() - stuck.size());
       return new WorkerStatus(
           streams.name(),
           !progress.owner().isEmpty(),
@@ -55,7 +55,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
               Objects.requireNonNullElse(
                   progress.details(), ProcessProgress.Details.of(state.types(), Map.of()));
           return new Stored(
-              streams, event.created(), progress, details, WorkerLog.aside(progress, state));
+              streams, event.created(), progress, details, WorkerLog.backlogs(progress, state));
         });
   }
 
@@ -92,8 +92,8 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
 
   private Stuck request(String name, String key, boolean skip) {
     Stored stored = get(name);
-    Checkpoint.Aside stuck =
-        stored.aside().stream()
+    StoredBacklog stuck =
+        stored.backlogs().stream()
             .filter(each -> each.key().equals(key) && each.reason() != null)
             .findFirst()
             .orElseThrow(() ->

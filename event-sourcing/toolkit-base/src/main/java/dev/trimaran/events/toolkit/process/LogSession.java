@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import dev.trimaran.events.toolkit.worker.history.History;
@@ -73,28 +74,28 @@ abstract class LogSession implements Adapter.CallingSession {
     ProcessProgress progress = verified(claimed);
     ProcessProgress.Details details = Objects.requireNonNull(progress.details());
     savedState = streams.state();
-    List<Checkpoint.Aside> aside = WorkerLog.aside(progress, savedState);
+    List<StoredBacklog> backlogs = WorkerLog.backlogs(progress, savedState);
     long handledBefore =
-        aside.stream().mapToLong(Checkpoint.Aside::position).reduce(progress.position(), Math::min);
+        backlogs.stream().mapToLong(StoredBacklog::position).reduce(progress.position(), Math::min);
     Coverage coverage =
         new Coverage(progress.position(), details.types(), details.missed())
             .adopt(types, handledBefore);
     List<Item> timers = new ArrayList<>();
     List<Item> unfinished = new ArrayList<>();
     recover(progress, coverage.readFrom(), timers, unfinished);
-    Set<String> keys = aside.stream().map(Checkpoint.Aside::key).collect(Collectors.toSet());
+    Set<String> keys = backlogs.stream().map(StoredBacklog::key).collect(Collectors.toSet());
     timers.removeIf(item -> keys.contains(item.key()));
     unfinished.removeIf(item -> keys.contains(item.key()));
     undoneFrom = progress.undoneFrom();
     previous = progress.with(progress.owner(), details.withMissed(coverage.missed()));
     boolean isChanged =
         details.dueUs() == 0
-            || !aside.isEmpty()
+            || !backlogs.isEmpty()
             || !details.types().equals(types)
             || !details.hung().isEmpty()
             || !progress.equals(claimed);
     List<String> dropped = details.types().stream().filter(type -> !types.contains(type)).toList();
-    return new Result.Loaded(List.of(coverage), aside, timers, unfinished, isChanged, dropped);
+    return new Result.Loaded(List.of(coverage), backlogs, timers, unfinished, isChanged, dropped);
   }
 
   /** Returns a checkpoint, moved back if the log lost its tail just before it was written. */
@@ -212,11 +213,11 @@ abstract class LogSession implements Adapter.CallingSession {
     }
     undoneFrom = Math.max(undoneFrom, checkpoint.settledBefore());
     List<Stuck> resuming =
-        checkpoint.aside().stream()
+        checkpoint.backlogs().stream()
             .filter(each -> each.reason() == null)
             .map(each -> new Stuck(each.key(), each.position(), ProcessProgress.RESUMING))
             .toList();
-    var state = new WorkerLog.State(types, WorkerLog.stuck(checkpoint.aside()), resuming);
+    var state = new WorkerLog.State(types, WorkerLog.stuck(checkpoint.backlogs()), resuming);
     var progress =
         encode(
             owner,
@@ -224,7 +225,7 @@ abstract class LogSession implements Adapter.CallingSession {
             state,
             hung,
             previous.evidenceForNext(
-                checkpoint.aside(), history, written.isEmpty() ? null : written.getLast()));
+                checkpoint.backlogs(), history, written.isEmpty() ? null : written.getLast()));
     WorkerLog.State changed = state.equals(savedState) ? null : state;
     savedState = null;
     // The conflict may be with an earlier write of this instance that has arrived late.
@@ -249,7 +250,7 @@ abstract class LogSession implements Adapter.CallingSession {
       ProcessProgress.Evidence evidence) {
     WorkerLog.State own = streams.kind() == WorkerLog.Kind.PROCESS ? state : WorkerLog.State.EMPTY;
     Map<String, String> inputs = new TreeMap<>();
-    checkpoint.aside().stream()
+    checkpoint.backlogs().stream()
         .filter(each -> !each.input().isEmpty())
         .forEach(each -> inputs.put(each.key(), each.input()));
     var details =
@@ -257,7 +258,7 @@ abstract class LogSession implements Adapter.CallingSession {
             types,
             checkpoint.coverage().missed(),
             checkpoint.dueUs(),
-            checkpoint.aside().isEmpty() ? -1 : nextRequest,
+            checkpoint.backlogs().isEmpty() ? -1 : nextRequest,
             inputs,
             own.resuming().stream().map(Stuck::key).toList(),
             hung,

@@ -12,12 +12,12 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
-import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -101,8 +101,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   @Override
   public void report(Notice notice) {
     super.report(notice);
-    if (notice instanceof Notice.SetAside failed) {
-      WorkerLog.stuck(List.of(failed.aside())).forEach(setup.onStuck());
+    if (notice instanceof Notice.KeyStuck failed) {
+      WorkerLog.stuck(List.of(failed.backlog())).forEach(setup.onStuck());
     }
   }
 
@@ -203,9 +203,9 @@ final class ProcessAdapter<S, E> extends LogAdapter {
 
     @Override
     public Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
-      Checkpoint.Aside aside = fetch.aside();
-      boolean isStream = aside.key().startsWith(STREAM_PREFIX) && aside.input().isEmpty();
-      long from = aside.position() + (isStream && fetch.skip() ? 1 : 0);
+      StoredBacklog backlog = fetch.backlog();
+      boolean isStream = backlog.key().startsWith(STREAM_PREFIX) && backlog.input().isEmpty();
+      long from = backlog.position() + (isStream && fetch.skip() ? 1 : 0);
       Page page =
           log()
               .read(
@@ -217,14 +217,14 @@ final class ProcessAdapter<S, E> extends LogAdapter {
       List<Item> items = new ArrayList<>();
       if (!isStream && fetch.previous() == null) {
         UUID skipped =
-            fetch.skip() && !aside.input().isEmpty() ? UUID.fromString(aside.input()) : null;
-        items.add(Item.untimed(aside.key(), from, new Payload.Resume(from, skipped)));
+            fetch.skip() && !backlog.input().isEmpty() ? UUID.fromString(backlog.input()) : null;
+        items.add(Item.untimed(backlog.key(), from, new Payload.Resume(from, skipped)));
       }
       page.events().stream()
           .filter(event -> event.position() <= fetch.last())
           .forEach(event -> route(event, monitor, items));
       items.removeIf(
-          item -> !item.key().equals(aside.key()) && !item.streamKey().equals(aside.key()));
+          item -> !item.key().equals(backlog.key()) && !item.streamKey().equals(backlog.key()));
       return monitor.fetched(
           items,
           new Page(

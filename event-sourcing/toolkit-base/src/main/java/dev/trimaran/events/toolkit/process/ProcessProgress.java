@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.process;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     deadlines
  * @param undoneFrom a log position; steps at or after it may contain commands that have not been
  *     executed yet
- * @param stuck the processes that are set aside; a handler has a stream of its own for that
+ * @param stuck the processes that are stuck; a handler has a stream of its own for that
  * @param details null if a release before 0.5.0 wrote the checkpoint
  */
 record ProcessProgress(
@@ -82,12 +83,12 @@ record ProcessProgress(
 
   /** Returns the evidence of the next checkpoint, which lets it fall back to this one. */
   Evidence evidenceForNext(
-      List<Checkpoint.Aside> nextAside,
+      List<StoredBacklog> nextBacklogs,
       @Nullable History history,
       OwnWrites.@Nullable Write lastWrite) {
     Map<String, Long> resumed = new TreeMap<>();
     stuck.forEach(each -> resumed.put(each.key(), each.position()));
-    nextAside.forEach(each ->
+    nextBacklogs.forEach(each ->
         resumed.computeIfPresent(each.key(), (key, from) -> from < each.position() ? from : null));
     return new Evidence(
         history, lastWrite, position, Objects.requireNonNull(details).missed(), resumed);
@@ -103,16 +104,16 @@ record ProcessProgress(
     missed.replaceAll((type, from) -> Math.min(from, safe));
 
     Map<String, Long> resumed = evidence.resumed();
-    List<Stuck> aside = new ArrayList<>(stuck);
-    aside.removeIf(each -> resumed.containsKey(each.key()));
-    resumed.forEach((key, from) -> aside.add(new Stuck(key, from, RESUMING)));
-    aside.removeIf(each -> each.position() >= safe);
+    List<Stuck> backlogs = new ArrayList<>(stuck);
+    backlogs.removeIf(each -> resumed.containsKey(each.key()));
+    resumed.forEach((key, from) -> backlogs.add(new Stuck(key, from, RESUMING)));
+    backlogs.removeIf(each -> each.position() >= safe);
     Map<String, String> inputs = new TreeMap<>(stored.inputs());
     inputs.keySet().removeAll(resumed.keySet());
     List<String> resuming =
         Stream.concat(stored.resuming().stream(), resumed.keySet().stream()).distinct().toList();
     var earlier = new Details(stored.types(), missed, 0, -1, inputs, resuming, List.of(), null);
-    return new ProcessProgress(owner, safe, 0, safe, aside, earlier);
+    return new ProcessProgress(owner, safe, 0, safe, backlogs, earlier);
   }
 
   /** Returns a free lease with a checkpoint that starts at a position. */

@@ -10,8 +10,8 @@ import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.RunningWorker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.WorkerRunner;
-import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.WorkerCore;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.time.Duration;
@@ -227,7 +227,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * processes are stuck.
    */
   public List<Stuck> stuck() {
-    return WorkerLog.stuck(running.runner().worker().query(WorkerCore::aside));
+    return WorkerLog.stuck(running.runner().worker().query(WorkerCore::backlogs));
   }
 
   /**
@@ -240,13 +240,13 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    */
   public boolean retry(String key) {
     WorkerRunner runner = running.runner();
-    Function<WorkerCore, Optional<Checkpoint.Aside>> find =
-        core -> core.aside().stream().filter(each -> each.key().equals(key)).findFirst();
+    Function<WorkerCore, Optional<StoredBacklog>> find =
+        core -> core.backlogs().stream().filter(each -> each.key().equals(key)).findFirst();
     try {
       if (isStarted()) {
         runner.await(core -> core.handledBefore() >= 0 || isBlocked(core), Timeouts.MAX);
       }
-      Checkpoint.Aside stuck = runner.worker().query(find).orElse(null);
+      StoredBacklog stuck = runner.worker().query(find).orElse(null);
       if (stuck == null) {
         return false;
       }

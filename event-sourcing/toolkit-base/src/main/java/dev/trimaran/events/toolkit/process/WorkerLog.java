@@ -13,8 +13,8 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
-import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,33 +169,33 @@ record WorkerLog(EventLog log, Kind kind, String name) {
     return events.isEmpty() ? State.EMPTY : decode(events.getFirst(), State.class);
   }
 
-  /** Returns the keys that are set aside. A handler's state must be read after its position. */
-  static List<Checkpoint.Aside> aside(ProcessProgress progress, State state) {
+  /** Returns the backlogs. A handler's state must be read after its position. */
+  static List<StoredBacklog> backlogs(ProcessProgress progress, State state) {
     var details =
         Objects.requireNonNullElse(
             progress.details(), ProcessProgress.Details.of(List.of(), Map.of()));
-    List<Checkpoint.Aside> aside = new ArrayList<>();
+    List<StoredBacklog> backlogs = new ArrayList<>();
     state
         .stuck()
         .forEach(each ->
-            aside.add(new Checkpoint.Aside(each.key(), each.position(), each.reason(), "")));
+            backlogs.add(new StoredBacklog(each.key(), each.position(), each.reason(), "")));
     state
         .resuming()
-        .forEach(each -> aside.add(new Checkpoint.Aside(each.key(), each.position(), null, "")));
+        .forEach(each -> backlogs.add(new StoredBacklog(each.key(), each.position(), null, "")));
     // The state is ahead of the position if the checkpoint was deleted in order to start again.
-    aside.removeIf(each -> each.position() >= progress.position());
+    backlogs.removeIf(each -> each.position() >= progress.position());
     for (Stuck each : progress.stuck()) {
       String reason = details.resuming().contains(each.key()) ? null : each.reason();
-      aside.add(
-          new Checkpoint.Aside(
+      backlogs.add(
+          new StoredBacklog(
               each.key(), each.position(), reason, details.inputs().getOrDefault(each.key(), "")));
     }
-    return aside;
+    return backlogs;
   }
 
   /** Returns the keys whose next input has failed. */
-  static List<Stuck> stuck(List<Checkpoint.Aside> aside) {
-    return aside.stream()
+  static List<Stuck> stuck(List<StoredBacklog> backlogs) {
+    return backlogs.stream()
         .filter(each -> each.reason() != null)
         .map(each -> new Stuck(each.key(), each.position(), String.valueOf(each.reason())))
         .toList();

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * @param position the log position of the next event to read
  * @param lag see {@link HandlerStatus#lag}; empty for a projection, whose database does not have
  *     the log
- * @param stuck the streams or processes that are set aside, each with its failed input
+ * @param stuck the streams or processes that are stuck, each with its failed input
  * @param hung the calls that have run for longer than the lease
  * @param missedTypes the event types that another definition has followed, and whose events wait
  *     for an instance with that definition

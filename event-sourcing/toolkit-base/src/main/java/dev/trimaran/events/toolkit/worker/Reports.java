@@ -35,14 +35,14 @@ record Reports(Adapter adapter, WorkerClock clock) {
       case Notice.Failed(Throwable cause, int count) ->
           log(count % 100 == 1 ? Level.WARNING : Level.DEBUG, "failed and will be retried", cause);
       case Notice.Stopped(Throwable cause) -> log(Level.ERROR, "has stopped", cause);
-      case Notice.SetAside(var aside, Throwable cause, int attempt, boolean isRetried) ->
+      case Notice.KeyStuck(var backlog, Throwable cause, int attempt, boolean isRetried) ->
           log(
               !isRetried ? Level.ERROR : attempt == 1 ? Level.WARNING : Level.DEBUG,
               "failed at position %s (attempt %s), so %s is stuck %s"
                   .formatted(
-                      aside.position(),
+                      backlog.position(),
                       attempt,
-                      aside.key(),
+                      backlog.key(),
                       isRetried ? "and will be retried" : "until you retry it or skip the input"),
               cause);
       case Notice.Hanging(var calls) -> {

@@ -2,7 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.events.toolkit.worker.core.Checkpoint.Aside;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 class ProcessProgressTest {
   private static final List<String> TYPES = List.of("Billed", "Paid");
 
-  private static Aside failed(String key, long position) {
-    return new Aside(key, position, "failed", "");
+  private static StoredBacklog failed(String key, long position) {
+    return new StoredBacklog(key, position, "failed", "");
   }
 
   /** Falls back from a checkpoint at position 200 to its predecessor at position 100. */
   private static ProcessProgress fallBack(
-      Map<String, Long> missedBefore, List<Aside> before, List<Aside> after) {
+      Map<String, Long> missedBefore, List<StoredBacklog> before, List<StoredBacklog> after) {
     var first = ProcessProgress.Details.of(TYPES, missedBefore);
     var evidence =
         new ProcessProgress("", 100, 100, 100, WorkerLog.stuck(before), first)
@@ -37,11 +37,11 @@ class ProcessProgressTest {
             List.of(failed("unchanged", 10), failed("advanced", 50), failed("new", 150)));
 
     assertThat(progress.position()).isEqualTo(100);
-    assertThat(WorkerLog.aside(progress, WorkerLog.State.EMPTY))
+    assertThat(WorkerLog.backlogs(progress, WorkerLog.State.EMPTY))
         .containsExactlyInAnyOrder(
             failed("unchanged", 10),
-            new Aside("advanced", 20, null, ""),
-            new Aside("caught up", 30, null, ""));
+            new StoredBacklog("advanced", 20, null, ""),
+            new StoredBacklog("caught up", 30, null, ""));
   }
 
   @Test

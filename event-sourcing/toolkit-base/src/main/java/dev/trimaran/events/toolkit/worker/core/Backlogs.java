@@ -9,8 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that are set aside. While a key has a backlog, only the {@link Retrier} delivers its
- * inputs, which keeps them in order. A backlog is a range of positions, so it takes little memory.
+ * The waiting inputs of the stuck keys. While a key has a backlog, only the {@link Retrier}
+ * delivers its inputs, which keeps them in order. A backlog is a range of positions, so it takes
+ * little memory.
  */
 final class Backlogs {
 
@@ -41,8 +42,8 @@ final class Backlogs {
       this.last = last;
     }
 
-    Checkpoint.Aside aside() {
-      return new Checkpoint.Aside(key, from, reason, input);
+    StoredBacklog stored() {
+      return new StoredBacklog(key, from, reason, input);
     }
 
     /** Requested retries come first, and then the most overdue. */
@@ -63,7 +64,7 @@ final class Backlogs {
     this.step = step;
   }
 
-  void restore(Checkpoint.Aside stored, long position) {
+  void restore(StoredBacklog stored, long position) {
     var backlog = new Backlog(stored.key(), stored.position(), position - 1);
     backlog.reason = stored.reason();
     backlog.input = stored.input();
@@ -102,7 +103,7 @@ final class Backlogs {
   /** Records a failure, which makes the key stuck. */
   void failed(String key, long from, long last, int attempt, Result.Threw failure) {
     Backlog backlog = all.computeIfAbsent(key, unused -> new Backlog(key, from, last));
-    Checkpoint.Aside before = backlog.aside();
+    StoredBacklog before = backlog.stored();
     // A message that differs at each attempt must not cause a checkpoint each time.
     if (backlog.reason == null || Integer.bitCount(attempt) == 1) {
       backlog.reason = failure.reason();
@@ -115,9 +116,9 @@ final class Backlogs {
     backlog.previous = null;
     schedule(backlog, step.settings.retryDelayMs().applyAsLong(attempt));
     step.effects.add(
-        new Notice.SetAside(
-            backlog.aside(), failure.cause(), attempt, backlog.dueMs != Settings.NEVER));
-    if (!before.equals(backlog.aside())) {
+        new Notice.KeyStuck(
+            backlog.stored(), failure.cause(), attempt, backlog.dueMs != Settings.NEVER));
+    if (!before.equals(backlog.stored())) {
       markUnsaved.run();
     }
   }

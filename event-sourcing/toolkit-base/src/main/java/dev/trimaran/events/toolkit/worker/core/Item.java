@@ -5,7 +5,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 /**
  * An input for one key.
  *
- * @param streamKey the key under which the event's whole stream would be set aside
+ * @param streamKey the key under which the event's whole stream would be stuck
  * @param position the position of the event, or of the step that has set the deadline
  * @param timeUs when the event was recorded, or when the deadline is due
  * @param type the event's type, or the deadline's name

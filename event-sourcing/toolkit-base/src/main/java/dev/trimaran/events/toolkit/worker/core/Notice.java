@@ -22,8 +22,8 @@ public sealed interface Notice extends WorkerEffect {
     Throwable cause();
   }
 
-  /** A call has failed, and its key is set aside. */
-  record SetAside(Checkpoint.Aside aside, Throwable cause, int attempt, boolean isRetried)
+  /** A call has failed, and its key is stuck. */
+  record KeyStuck(StoredBacklog backlog, Throwable cause, int attempt, boolean isRetried)
       implements Failure {}
 
   /** A task has failed {@code count} times in a row, and will be repeated. */

@@ -58,7 +58,7 @@ public sealed interface Result {
    */
   record Loaded(
       List<Coverage> partitions,
-      List<Checkpoint.Aside> aside,
+      List<StoredBacklog> backlogs,
       List<Item> timers,
       List<Item> unfinished,
       boolean isChanged,
@@ -86,6 +86,6 @@ public sealed interface Result {
   /** A call has failed for a reason that concerns only its key. */
   record Threw(Throwable cause, String reason, String input) implements OfCall {}
 
-  /** The first items have been applied or set aside. */
+  /** The first items have been applied, or their streams are stuck. */
   record Committed(int items) implements OfCommit {}
 }

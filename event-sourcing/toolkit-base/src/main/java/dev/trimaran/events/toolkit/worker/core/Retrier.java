@@ -85,7 +85,7 @@ final class Retrier {
       current = backlog;
       from = backlog.from;
       lane.start(
-          new Task.FetchBacklog(backlog.aside(), backlog.last, backlog.skips, backlog.previous));
+          new Task.FetchBacklog(backlog.stored(), backlog.last, backlog.skips, backlog.previous));
       if (backlog.isRequested) {
         backlog.attempts = 0;
       }

@@ -51,7 +51,7 @@ public sealed interface Task {
    *
    * @param previous the payload of the last successful call since the failure, if any
    */
-  record FetchBacklog(Checkpoint.Aside aside, long last, boolean skip, @Nullable Payload previous)
+  record FetchBacklog(StoredBacklog backlog, long last, boolean skip, @Nullable Payload previous)
       implements Delivery {}
 
   /** Calls the application. Ends with {@link Result.Called} or {@link Result.Threw}. */

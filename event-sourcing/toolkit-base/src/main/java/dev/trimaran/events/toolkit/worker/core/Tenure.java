@@ -147,8 +147,8 @@ final class Tenure {
               : new CallCursor(step, this, coverage, loaded.unfinished()));
     }
     loaded
-        .aside()
-        .forEach(aside -> backlogs.restore(aside, cursors.getFirst().coverage().position()));
+        .backlogs()
+        .forEach(stored -> backlogs.restore(stored, cursors.getFirst().coverage().position()));
     loaded.timers().stream().collect(Collectors.groupingBy(Item::key)).forEach(timers::replace);
     if (loaded.isChanged()) {
       markUnsaved();
@@ -185,8 +185,8 @@ final class Tenure {
     return backlogs.all().stream().mapToLong(backlog -> backlog.from).reduce(position(), Math::min);
   }
 
-  List<Checkpoint.Aside> aside() {
-    return backlogs.all().stream().map(Backlogs.Backlog::aside).toList();
+  List<StoredBacklog> storedBacklogs() {
+    return backlogs.all().stream().map(Backlogs.Backlog::stored).toList();
   }
 
   long dueUs() {
@@ -204,7 +204,7 @@ final class Tenure {
     long position = cursor.coverage().position();
     long settled = cursor.isRecovering() ? 0 : Math.max(position, settledBefore);
     return new Checkpoint(
-        cursor.coverage(), aside(), timers.oldestPosition(position), settled, dueUs());
+        cursor.coverage(), storedBacklogs(), timers.oldestPosition(position), settled, dueUs());
   }
 
   void report() {

@@ -31,8 +31,8 @@ public final class WorkerCore {
   private long polledMs;
   private boolean hasJoined;
 
-  /** The keys that were set aside when the worker was closed. */
-  private List<Checkpoint.Aside> lastAside = List.of();
+  /** The backlogs that remained when the worker was closed. */
+  private List<StoredBacklog> lastBacklogs = List.of();
 
   /** The failure that ended the last tenure. */
   private @Nullable Throwable fatal;
@@ -218,7 +218,7 @@ public final class WorkerCore {
     setHung(List.of());
     step.effects.add(new Notice.Ended());
     if (isClosing()) {
-      lastAside = held.tenure().aside();
+      lastBacklogs = held.tenure().storedBacklogs();
       state = new Releasing();
     } else {
       state = new StandingBy();
@@ -398,14 +398,17 @@ public final class WorkerCore {
     return hung;
   }
 
-  /** Returns the keys that are set aside now. */
-  public List<Checkpoint.Aside> aside() {
-    return holding().map(held -> held.tenure().aside()).orElse(lastAside);
+  /** Returns the current backlogs. */
+  public List<StoredBacklog> backlogs() {
+    return holding().map(held -> held.tenure().storedBacklogs()).orElse(lastBacklogs);
   }
 
-  /** Returns the keys that are set aside according to the last checkpoint. */
-  public List<Checkpoint.Aside> savedAside() {
-    return holding().map(held -> held.renewals().saved()).map(Checkpoint::aside).orElse(List.of());
+  /** Returns the backlogs according to the last checkpoint. */
+  public List<StoredBacklog> savedBacklogs() {
+    return holding()
+        .map(held -> held.renewals().saved())
+        .map(Checkpoint::backlogs)
+        .orElse(List.of());
   }
 
   /** Returns whether a key's backlog is being delivered, or can be as soon as it is its turn. */

@@ -14,7 +14,8 @@
  *       +--- Timers             pending deadlines
  * </pre>
  *
- * <p>A <em>key</em> is the unit of order and of failure: a stream, or a process. The lease, each
+ * <p>A <em>key</em> is the unit of order and of failure: a stream, or a process. A key whose input
+ * has failed is <em>stuck</em>, and its waiting inputs are its <em>backlog</em>. The lease, each
  * cursor and the retrier have a {@code Lane}, which runs one task at a time. A slow call therefore
  * never delays a renewal.
  *
