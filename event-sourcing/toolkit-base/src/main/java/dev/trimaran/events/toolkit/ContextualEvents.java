@@ -28,6 +28,11 @@ record ContextualEvents(EventSerializer events, UnaryOperator<EventContext> adju
   }
 
   @Override
+  public int version(String type) {
+    return events.version(type);
+  }
+
+  @Override
   public EventContext contextOf(RecordedEvent event) {
     return events.contextOf(event);
   }

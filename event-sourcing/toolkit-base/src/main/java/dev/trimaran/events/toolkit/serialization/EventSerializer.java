@@ -28,6 +28,15 @@ public interface EventSerializer {
   /** Returns whether {@link #read} can deserialize events of the given type. */
   boolean knows(String type);
 
+  /**
+   * Returns the current version of a type that {@link #typesOf} names, starting at 1. The version
+   * must increase whenever {@link #read} converts stored events of the type differently, because
+   * the toolkit compares versions to detect outdated state that was derived from those events.
+   */
+  default int version(String type) {
+    return 1;
+  }
+
   /** Returns the context in which an event was written. */
   EventContext contextOf(RecordedEvent event);
 

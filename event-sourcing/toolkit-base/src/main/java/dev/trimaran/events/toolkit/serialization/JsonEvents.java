@@ -218,6 +218,7 @@ public final class JsonEvents implements EventSerializer {
   }
 
   /** Returns the current version of an event type, starting at 1. */
+  @Override
   public int version(String type) {
     return upcasters.version(type);
   }
