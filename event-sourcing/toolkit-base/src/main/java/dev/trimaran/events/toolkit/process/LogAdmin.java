@@ -103,7 +103,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
     if (skip
         && kind == WorkerLog.Kind.PROCESS
         && stuck.input().isEmpty()
-        && !key.startsWith(ProcessAdapter.STREAM_PREFIX)) {
+        && !key.startsWith(RoutingSession.STREAM_PREFIX)) {
       throw new IllegalStateException(
           "the checkpoint does not name an input of process "
               + key

@@ -1,0 +1,103 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
+import dev.trimaran.events.toolkit.worker.core.Item;
+import dev.trimaran.events.toolkit.worker.core.Payload;
+import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
+import dev.trimaran.events.toolkit.worker.core.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The reading half of a process manager's tenure: routes events to processes. The process of an
+ * unreadable event is unknown, so that event's key is its stream.
+ */
+abstract class RoutingSession<E> extends LogSession {
+  static final String STREAM_PREFIX = "stream:";
+
+  private final ProcessDefinition<?, E> definition;
+  private final EventSerializer events;
+
+  RoutingSession(LogAdapter adapter, ProcessDefinition<?, E> definition, EventSerializer events) {
+    super(adapter);
+    this.definition = definition;
+    this.events = events;
+  }
+
+  @Override
+  void route(RecordedEvent event, CallMonitor monitor, List<Item> items) {
+    String stream = STREAM_PREFIX + event.stream();
+    try {
+      monitor.begin(stream, event.position());
+      items.addAll(monitor.run(() -> inputsOf(event, stream)));
+    } catch (Throwable e) {
+      monitor.checkNotAbandoned();
+      items.add(item(stream, stream, event, new Payload.Unreadable(monitor.threw(e))));
+    }
+  }
+
+  @SuppressWarnings("unchecked") // The worker reads only the definition's event classes.
+  private List<Item> inputsOf(RecordedEvent event, String stream) {
+    List<Item> inputs = new ArrayList<>(1);
+    List<Object> values = events.read(event);
+    for (int part = 0; part < values.size(); part++) {
+      String process = definition.processOf(values.get(part));
+      if (process != null) {
+        // Other definitions may follow the same event, and event IDs are unique only in a stream.
+        UUID id =
+            DerivedIds.id(event.id(), definition.name() + " " + event.position() + " part " + part);
+        var delivery =
+            new Delivery<>(
+                id,
+                new Input.Happened<>((E) values.get(part)),
+                event.created(),
+                events.contextOf(event).causedBy(event.id()));
+        inputs.add(item(process, stream, event, delivery));
+      }
+    }
+    return inputs;
+  }
+
+  private static Item item(String key, String stream, RecordedEvent event, Payload payload) {
+    return new Item(
+        key, stream, event.position(), WorkerClock.micros(event.created()), event.type(), payload);
+  }
+
+  @Override
+  public Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
+    StoredBacklog backlog = fetch.backlog();
+    boolean isStream = backlog.key().startsWith(STREAM_PREFIX) && backlog.input().isEmpty();
+    long from = backlog.position() + (isStream && fetch.skip() ? 1 : 0);
+    Page page =
+        streams
+            .log()
+            .read(
+                Read.matching(WorkerLog.query(types))
+                    .upToDate()
+                    .from(from)
+                    .atMost(Math.clamp(fetch.last() + 1 - from, 1, Read.MAX_EVENTS)));
+    verify();
+    List<Item> items = new ArrayList<>();
+    if (!isStream && fetch.previous() == null) {
+      UUID skipped =
+          fetch.skip() && !backlog.input().isEmpty() ? UUID.fromString(backlog.input()) : null;
+      items.add(Item.untimed(backlog.key(), from, new Payload.Resume(from, skipped)));
+    }
+    page.events().stream()
+        .filter(event -> event.position() <= fetch.last())
+        .forEach(event -> route(event, monitor, items));
+    items.removeIf(
+        item -> !item.key().equals(backlog.key()) && !item.streamKey().equals(backlog.key()));
+    return monitor.fetched(
+        items,
+        new Page(
+            page.events(), page.end() ? fetch.last() + 1 : page.next(), page.end(), page.last()));
+  }
+}
