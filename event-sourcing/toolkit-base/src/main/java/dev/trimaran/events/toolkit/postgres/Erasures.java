@@ -22,7 +22,7 @@ record Erasures(Schema schema, Duration lockTimeout) {
 
   private Object call(Connection connection, String function, Object first, Object second)
       throws SQLException {
-    schema.requireCurrent(connection, "erasing events");
+    schema.require(connection, Schema.ERASURE, "erasing events");
     String sql =
         "SELECT %s.%s(%s,'%s',?,?)"
             .formatted(schema.quoted(), function, Schema.FORMAT, lockTimeout.toMillis());

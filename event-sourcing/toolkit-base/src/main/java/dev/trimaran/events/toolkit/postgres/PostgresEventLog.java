@@ -119,11 +119,11 @@ public final class PostgresEventLog implements EventLog {
 
   @Override
   public AppendResult append(Append append) {
-    boolean needsFunctions = Restrictions.check(append) && !schema.isCurrent();
+    boolean needsFunctions = Restrictions.check(append) && !schema.has(Schema.ERASURE);
     if (needsFunctions || mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
       connections.query(connection -> {
         if (needsFunctions) {
-          schema.requireCurrent(connection, "an event with a $subject");
+          schema.require(connection, Schema.ERASURE, "an event with a $subject");
         }
         transactions.checkLockIsReleased(connection);
         mark.checkReached(connection, append.condition());

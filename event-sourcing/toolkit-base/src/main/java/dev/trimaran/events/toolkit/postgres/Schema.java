@@ -23,7 +23,10 @@ final class Schema {
    * The version of the functions. Increase it with every change of their scripts. A released
    * function keeps its signature and its results, because older instances go on calling it.
    */
-  static final int FUNCTIONS = 2;
+  static final int FUNCTIONS = 3;
+
+  /** The version that added subjects, erasure, {@code has_event} and the view. */
+  static final int ERASURE = 2;
 
   private static final System.Logger LOG = System.getLogger(PostgresEventLog.class.getName());
   private static final int MIN_SERVER_VERSION = 13;
@@ -33,10 +36,8 @@ final class Schema {
 
   private final String name;
 
-  /**
-   * Whether the database has at least this release's functions. Otherwise it has those of 0.4.0.
-   */
-  private volatile boolean isCurrent;
+  /** The version of the database's functions when it was last read. */
+  private volatile int installed;
 
   Schema(String name) {
     this.name = name;
@@ -56,8 +57,8 @@ final class Schema {
     return name;
   }
 
-  boolean isCurrent() {
-    return isCurrent;
+  boolean has(int version) {
+    return installed >= version;
   }
 
   String script() {
@@ -99,15 +100,17 @@ final class Schema {
         + "'::regnamespace";
   }
 
-  private boolean readIsCurrent(Connection connection) throws SQLException {
-    isCurrent = Integer.parseInt(Connections.value(connection, versionQuery())) >= FUNCTIONS;
-    return isCurrent;
+  private void readVersion(Connection connection) throws SQLException {
+    installed = Integer.parseInt(Connections.value(connection, versionQuery()));
   }
 
-  /** Rejects a feature of the current functions, unless the migration has run by now. */
-  void requireCurrent(Connection connection, String feature) throws SQLException {
+  /** Rejects a feature of a version of the functions, unless its migration has run by now. */
+  void require(Connection connection, int version, String feature) throws SQLException {
+    if (!has(version)) {
+      readVersion(connection);
+    }
     RequestLimits.check(
-        isCurrent || readIsCurrent(connection),
+        has(version),
         feature + " needs newer SQL functions in the schema " + name + "; " + migrationAdvice());
   }
 
@@ -130,7 +133,8 @@ final class Schema {
         obstacle = Failures.summary(e);
       }
     }
-    if (!readIsCurrent(connection)) {
+    readVersion(connection);
+    if (!has(FUNCTIONS)) {
       LOG.log(
           System.Logger.Level.WARNING,
           "The event log keeps its old SQL functions (%s), so erasure and the view events_json are"
@@ -166,7 +170,8 @@ final class Schema {
             + ", but this release supports only format "
             + FORMAT
             + "; upgrade the Trimaran libraries");
-    if (!readIsCurrent(connection)) {
+    readVersion(connection);
+    if (!has(FUNCTIONS)) {
       upgrade(connection, create);
     }
   }

@@ -53,7 +53,7 @@ record TransactionLog(
     return write(
         same -> {
           if (hasSubject) {
-            schema.requireCurrent(same, "an event with a $subject");
+            schema.require(same, Schema.ERASURE, "an event with a $subject");
           }
           mark.checkReached(same, append.condition());
           return new AppendCall(List.of(append))
