@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.Versions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,6 +136,7 @@ public final class HandlerBuilder {
         new Settings(
             Settings.Mode.OVERLAPPING,
             types,
+            Versions.of(types, group.events::version),
             lease.toMillis(),
             callTimeout.toMillis(),
             closeTimeout.toMillis(),

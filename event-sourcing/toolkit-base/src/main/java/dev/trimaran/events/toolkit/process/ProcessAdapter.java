@@ -15,6 +15,7 @@ import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.events.toolkit.worker.core.Task;
+import dev.trimaran.events.toolkit.worker.core.Versions;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
       return new Settings(
           Settings.Mode.SERIAL,
           types,
+          Versions.of(types, events::version),
           definition.lease().toMillis(),
           definition.callTimeout().toMillis(),
           CLOSE_TIMEOUT_MS,

@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.Versions;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ abstract class ProjectionAdapter implements Adapter {
         new Settings(
             Settings.Mode.TRANSACTIONAL,
             projection.types(context.events()),
+            Versions.of(projection.types(context.events()), context.events()::version),
             context.options().lease().toMillis(),
             projection.callTimeout().toMillis(),
             CLOSE_TIMEOUT_MS,

@@ -43,9 +43,23 @@ public sealed interface Result {
    * @param version changes with each write of the lease
    * @param hasWork whether a running holder would soon write the lease
    * @param types the event types that the holder follows
+   * @param versions the versions of those types that the holder reads
    */
-  record Observed(String owner, boolean isOwn, long version, boolean hasWork, List<String> types)
-      implements Result {}
+  record Observed(
+      String owner,
+      boolean isOwn,
+      long version,
+      boolean hasWork,
+      List<String> types,
+      Versions versions)
+      implements Result {
+
+    /** Creates the observation of a holder whose versions are unknown. */
+    public Observed(
+        String owner, boolean isOwn, long version, boolean hasWork, List<String> types) {
+      this(owner, isOwn, version, hasWork, types, Versions.UNKNOWN);
+    }
+  }
 
   record Polled(List<WorkerInput.Retry> requests) implements OfPoll {}
 

@@ -14,6 +14,7 @@ import java.util.function.IntToLongFunction;
 public record Settings(
     Mode mode,
     List<String> types,
+    Versions versions,
     long leaseMs,
     long callTimeoutMs,
     long closeTimeoutMs,

@@ -39,17 +39,19 @@ final class Standby {
     hasWork = lease.hasWork();
     long waitedMs = step.nowMs - sinceMs;
     List<String> types = step.settings.types();
-    boolean followsAll = types.containsAll(lease.types());
-    // A standby that follows all types gets the first chance.
+    Versions versions = step.settings.versions();
+    boolean followsAll = types.containsAll(lease.types()) && !lease.versions().exceeds(versions);
+    boolean addsAny = !lease.types().containsAll(types) || versions.exceeds(lease.versions());
+    // A standby that follows all types and versions gets the first chance.
     long delayMs = followsAll || !isPolling ? 0 : 2 * step.settings.pollMs(false);
     if (lease.isOwn() || (hasWork && waitedMs >= step.settings.leaseMs() + delayMs)) {
       return new Task.Claim();
     }
     if (lease.owner().isEmpty()) {
-      return waitedMs >= delayMs || !lease.types().containsAll(types) ? new Task.Claim() : null;
+      return waitedMs >= delayMs || addsAny ? new Task.Claim() : null;
     }
-    // Two definitions that each have a type of their own must not take turns forever.
-    boolean followsMore = followsAll && !lease.types().containsAll(types);
+    // Two definitions that each have a type or a version of their own must not take turns forever.
+    boolean followsMore = followsAll && addsAny;
     // The holder takes the lease back if this instance was too slow to accept the handover.
     boolean isKnown =
         holder(lease).equals(notified) && step.nowMs - notifiedMs < step.settings.leaseMs();
@@ -58,7 +60,7 @@ final class Standby {
 
   /** A new holder records its types a moment after its claim. */
   private static String holder(Result.Observed lease) {
-    return lease.owner() + lease.types();
+    return lease.owner() + lease.types() + lease.versions();
   }
 
   void announced() {
