@@ -41,4 +41,9 @@ record ContextualEvents(EventSerializer events, UnaryOperator<EventContext> adju
   public List<String> typesOf(Class<?> type) {
     return events.typesOf(type);
   }
+
+  @Override
+  public List<String> subjectTypes() {
+    return events.subjectTypes();
+  }
 }

@@ -49,6 +49,17 @@ public final class SubjectMetadata {
     return subject;
   }
 
+  /** Returns whether a stored event names a subject, even one that has been erased. */
+  public static boolean hasSubject(RecordedEvent event) {
+    byte[] metadata = event.event().metadata();
+    String text = new String(metadata, StandardCharsets.ISO_8859_1);
+    if (text.startsWith("{") && text.contains("\"$subject\":\"")) {
+      return true; // Workers ask for every event, and a nested field only causes needless care.
+    }
+    return (text.contains(SUBJECT) || text.contains("\\u00"))
+        && StreamMetadata.parse(metadata).path(SUBJECT).isString();
+  }
+
   /** Adds the position of the event whose personal data a new event copies, if there is one. */
   public static byte[] derived(byte[] metadata, long position) {
     return position >= 0 && StreamMetadata.parse(metadata) instanceof ObjectNode document

@@ -41,6 +41,11 @@ final class HandlerAdapter extends LogAdapter {
   }
 
   @Override
+  public boolean declaresSubjects() {
+    return !definition.events().subjectTypes().isEmpty();
+  }
+
+  @Override
   public System.Logger logger() {
     return LOG;
   }
@@ -100,7 +105,7 @@ final class HandlerAdapter extends LogAdapter {
 
     @Override
     public Result.OfCall call(Task.Call call, CallMonitor monitor) {
-      RecordedEvent event = call.item().event();
+      RecordedEvent event = monitor.held().current(call.item().event());
       try {
         monitor.begin(event.stream(), event.position());
         return monitor.run(() -> {

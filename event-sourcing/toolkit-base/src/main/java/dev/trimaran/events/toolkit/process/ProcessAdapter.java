@@ -75,6 +75,11 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   }
 
   @Override
+  public boolean declaresSubjects() {
+    return !setup.events().subjectTypes().isEmpty() || !json.subjectTypes().isEmpty();
+  }
+
+  @Override
   public System.Logger logger() {
     return LOG;
   }

@@ -86,7 +86,7 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
       position = commit.next();
       return new Result.Committed(0);
     }
-    RecordedEvent event = commit.items().getFirst().event();
+    RecordedEvent event = monitor.held().current(commit.items().getFirst().event());
     try (Connection db = context.database().open()) {
       Dialect dialect = context.database().dialect(db);
       monitor.onAbandon(() -> dialect.abort(db));

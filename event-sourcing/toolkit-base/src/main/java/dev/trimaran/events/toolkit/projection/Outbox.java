@@ -106,7 +106,9 @@ final class Outbox {
     } catch (Exception | Error e) { // record any failure and retry later
       interrupted = Thread.interrupted() || e instanceof InterruptedException;
       long due = clock.millis() + RETRY_BACKOFF.pause(row.effect().attempt()).toMillis();
-      String failure = FailureText.of(e, Quarantine.MAX_FAILURE_LENGTH);
+      // Effects are delivered without the event log, so any message may quote personal data.
+      String failure = FailureText.redacted(e, Quarantine.MAX_FAILURE_LENGTH);
+      ProjectionReporter.undelivered(row.effect(), e);
       updateRow(
           db, "UPDATE trimaran_outbox SET due_ms = ?, failure = ?" + WHERE_KEY, row, due, failure);
       return false;

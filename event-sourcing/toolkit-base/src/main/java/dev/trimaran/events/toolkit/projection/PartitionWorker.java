@@ -83,6 +83,7 @@ final class PartitionWorker implements AutoCloseable {
     position = open.coverage().position();
     while (position < until) {
       Page page = waits.read(reader, position);
+      monitor.held().add(page.events(), monitor.nowMs());
       long next = Math.min(page.next(), until);
       List<RecordedEvent> rest =
           page.events().stream()

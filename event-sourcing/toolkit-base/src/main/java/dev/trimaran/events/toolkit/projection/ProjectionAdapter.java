@@ -116,6 +116,11 @@ abstract class ProjectionAdapter implements Adapter {
   }
 
   @Override
+  public boolean declaresSubjects() {
+    return context.declaresSubjects();
+  }
+
+  @Override
   public System.Logger logger() {
     return ProjectionReporter.LOG;
   }

@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.projection;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.PersonalData;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import java.util.Map;
 import java.util.Set;
@@ -49,6 +50,13 @@ record ProjectionContext(
 
   /** Returns a monitor for calls outside a worker. */
   CallMonitor newMonitor(Projection projection) {
-    return new CallMonitor(WorkerClock.SYSTEM, abandonedKeys(projection));
+    return new CallMonitor(
+        WorkerClock.SYSTEM,
+        abandonedKeys(projection),
+        new PersonalData(log, projection.types(events), declaresSubjects(), WorkerClock.SYSTEM));
+  }
+
+  boolean declaresSubjects() {
+    return !events.subjectTypes().isEmpty();
   }
 }

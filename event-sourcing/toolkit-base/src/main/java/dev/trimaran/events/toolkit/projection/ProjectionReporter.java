@@ -70,6 +70,18 @@ final class ProjectionReporter {
             .formatted(projection, name, name));
   }
 
+  /** Logs a receiver's failure, as a warning for every tenth attempt. */
+  static void undelivered(Effect effect, Throwable reason) {
+    var level =
+        effect.attempt() % 10 == 1 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
+    call(() ->
+        LOG.log(
+            level,
+            "the delivery of effect %s failed (attempt %s) and will be retried"
+                .formatted(effect.key(), effect.attempt()),
+            reason));
+  }
+
   void failed(String projection, Throwable reason) {
     notifyListeners(listener -> listener.failed(projection, reason));
   }

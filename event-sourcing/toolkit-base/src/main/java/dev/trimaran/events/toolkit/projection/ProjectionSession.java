@@ -94,6 +94,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
       }
       stored.forEach(
           row -> adapter.verify(row.coverage(adapter.settings().types()), row.history()));
+      StoredFailures.revise(context.database(), name(), monitor.personalData());
       executeRequests(monitor);
       int parts =
           adapter.generations.repartition(task, Math.max(1, adapter.workers), adapter.waits);

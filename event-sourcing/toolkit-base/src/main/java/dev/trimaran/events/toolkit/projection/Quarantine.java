@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.worker.FailureText;
+import dev.trimaran.events.toolkit.worker.PersonalData;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -112,8 +113,23 @@ final class Quarantine {
         event.revision());
   }
 
-  /** Describes an event and its failure. */
+  /** Returns the row for a failed event. This method may read the log. */
+  static Quarantined entry(RecordedEvent event, Throwable failure, PersonalData personalData) {
+    return new Quarantined(
+        event.stream(),
+        event.revision(),
+        event.position(),
+        describe(event, personalData.describe(failure, MAX_FAILURE_LENGTH)));
+  }
+
+  /**
+   * Describes an event and its failure. The text may quote personal data, so it must not be stored.
+   */
   static String describe(RecordedEvent event, Throwable failure) {
+    return describe(event, FailureText.of(failure, MAX_FAILURE_LENGTH));
+  }
+
+  private static String describe(RecordedEvent event, String failure) {
     return FailureText.storable(
         String.format(
             Locale.ROOT,
@@ -121,7 +137,7 @@ final class Quarantine {
             event.type(),
             event.revision(),
             event.stream(),
-            FailureText.of(failure, MAX_FAILURE_LENGTH)),
+            failure),
         MAX_FAILURE_LENGTH);
   }
 

@@ -117,6 +117,7 @@ final class QuarantineRetry {
     Instant renewal = context.registry().nextRenewal();
     while (!waiting.isDone()) {
       List<RecordedEvent> events = waiting.next();
+      monitor.held().add(events, monitor.nowMs());
       // Renew here too, because many pages in a row may be empty.
       renewal = renewIfDue(owner, renewal);
       for (RecordedEvent event : events) {
@@ -163,7 +164,7 @@ final class QuarantineRetry {
         attemptAtCheckpoint(writer, List.of(event), db -> Quarantine.update(db, owner, nextEntry));
     if (failure != null) {
       String text = Quarantine.describe(event, failure);
-      var failedEntry = new Quarantined(stream, event.revision(), event.position(), text);
+      var failedEntry = Quarantine.entry(event, failure, monitor.personalData());
       Exception updateFailure =
           attemptAtCheckpoint(writer, List.of(), db -> Quarantine.update(db, owner, failedEntry));
       if (updateFailure != null) {

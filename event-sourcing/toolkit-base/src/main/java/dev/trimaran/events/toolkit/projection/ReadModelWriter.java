@@ -187,12 +187,7 @@ final class ReadModelWriter implements AutoCloseable {
         return;
       }
     }
-    var entry =
-        new Quarantined(
-            event.stream(),
-            event.revision(),
-            event.position(),
-            Quarantine.describe(event, failure));
+    var entry = Quarantine.entry(event, failure, monitor.personalData());
     Exception insertFailure =
         attempt(List.of(), next, db -> Quarantine.add(db, task.owner(), entry), monitor);
     if (insertFailure != null) {
@@ -223,6 +218,26 @@ final class ReadModelWriter implements AutoCloseable {
   @Nullable Exception attempt(
       List<RecordedEvent> events, long next, @Nullable TransactionStep step, CallMonitor monitor)
       throws SQLException {
+    Exception failure =
+        transact(
+            new CheckedBatch(events, this::isOmitted, monitor.held(), partition, true),
+            next,
+            step,
+            monitor);
+    if (failure instanceof CheckedBatch.Expired) {
+      failure =
+          transact(
+              new CheckedBatch(events, this::isOmitted, monitor.held(), partition, false),
+              next,
+              step,
+              monitor);
+    }
+    return failure;
+  }
+
+  private @Nullable Exception transact(
+      CheckedBatch batch, long next, @Nullable TransactionStep step, CallMonitor monitor)
+      throws SQLException {
     Connection db = connection == null ? database.open() : connection;
     connection = db;
     Dialect dialect = database.dialect(db);
@@ -233,7 +248,7 @@ final class ReadModelWriter implements AutoCloseable {
       if (dialect == Dialect.POSTGRESQL) {
         keepAlive.schedule();
       }
-      Coverage after = apply(rows, events, next, monitor);
+      Coverage after = apply(rows, batch, next, monitor);
       if (step != null) {
         step.run(db);
       }
@@ -263,7 +278,7 @@ final class ReadModelWriter implements AutoCloseable {
     }
   }
 
-  private Coverage apply(ReadModel rows, List<RecordedEvent> events, long next, CallMonitor monitor)
+  private Coverage apply(ReadModel rows, CheckedBatch batch, long next, CallMonitor monitor)
       throws Exception {
     Connection db = rows.connection();
     Duration lease = task.context().options().lease();
@@ -272,16 +287,18 @@ final class ReadModelWriter implements AutoCloseable {
     moveCheckpoint(rows, coverage, after);
     long endMs = monitor.nowMs() + Math.min(MAX_BATCH_MS, lease.toMillis() / 4);
     int applied = 0;
-    for (RecordedEvent event : events) {
+    for (RecordedEvent event : batch.events()) {
       if (!isOmitted(event)) {
-        if (begin(event, monitor) > endMs && applied > 0) {
+        RecordedEvent current = batch.current(event);
+        if (current == null || (begin(event, monitor) > endMs && applied > 0)) {
           Coverage reached = coverage.advance(event.position());
           moveCheckpoint(rows, after, reached);
           after = reached;
           break;
         }
-        rows.beginEvent(event, task.isHandledByCurrentGeneration(event.stream(), event.position()));
-        call(event, rows, monitor);
+        rows.beginEvent(
+            current, task.isHandledByCurrentGeneration(event.stream(), event.position()));
+        call(current, rows, monitor);
         applied++;
       }
     }

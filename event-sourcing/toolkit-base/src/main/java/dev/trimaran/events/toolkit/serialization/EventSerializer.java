@@ -50,4 +50,13 @@ public interface EventSerializer {
   default List<String> taggedTypes() {
     return List.of();
   }
+
+  /**
+   * Returns the stored type names of the events that can have a {@linkplain Subject data subject}.
+   * If there are any, workers do not store the messages of exceptions, which could quote personal
+   * data.
+   */
+  default List<String> subjectTypes() {
+    return List.of();
+  }
 }

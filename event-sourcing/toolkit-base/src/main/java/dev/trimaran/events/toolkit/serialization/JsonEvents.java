@@ -448,6 +448,15 @@ older version of your event, supply the missing fields with JsonEvents.changed\
   }
 
   @Override
+  public List<String> subjectTypes() {
+    return subjects.keySet().stream()
+        .flatMap(event -> typesOf(event).stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  @Override
   public List<String> taggedTypes() {
     return tags.keySet().stream()
         .flatMap(type -> typesOf(type).stream())

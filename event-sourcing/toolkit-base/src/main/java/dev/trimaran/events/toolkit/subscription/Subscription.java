@@ -7,9 +7,11 @@ import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.reset.EventStoreResets;
+import dev.trimaran.events.toolkit.worker.history.HeldEvents;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import java.time.Duration;
@@ -36,6 +38,7 @@ public final class Subscription {
 
   private final EventLog log;
   private final Backoff backoff;
+  private final HeldEvents held;
   private Read read;
   private HistoryReader reader;
   private long resetNumber = EventStoreResets.count();
@@ -65,6 +68,7 @@ public final class Subscription {
     this.read = first;
     this.reader = new HistoryReader(log, first, null);
     this.backoff = backoff;
+    this.held = new HeldEvents(log, first, Subscription::nowMs);
   }
 
   /**
@@ -88,6 +92,7 @@ public final class Subscription {
         remaining = deadline - System.nanoTime();
         if (page.next() > read.from() || remaining <= 0) {
           read = read.from(page.next());
+          held.add(page.events(), nowMs());
           return page;
         }
         failures = 0;
@@ -112,6 +117,33 @@ public final class Subscription {
         Thread.sleep(Duration.ofNanos(Math.min(remaining, backoff.pause(failures).toNanos())));
       }
     }
+  }
+
+  /**
+   * Returns an event of a page as the log has it now, that is, without data if its subject was
+   * {@linkplain EventLog#forget erased} more than a second ago. If handling a page takes longer
+   * than that, call this method just before handling each event. It reads the log only for events
+   * with a subject, and then checks the following events too.
+   *
+   * @param event an event that {@link #next} has returned
+   * @throws EventLogException if the store rejects the read, or is still unavailable after all
+   *     retries
+   */
+  public RecordedEvent refresh(RecordedEvent event) throws InterruptedException {
+    for (int failures = 1; ; failures++) {
+      try {
+        return held.current(event);
+      } catch (EventLogException e) {
+        if (e.kind() != EventLogException.Kind.UNAVAILABLE || !backoff.again(failures)) {
+          throw e;
+        }
+        Thread.sleep(backoff.pause(failures));
+      }
+    }
+  }
+
+  private static long nowMs() {
+    return System.nanoTime() / 1_000_000;
   }
 
   /** Moves back to the end of the kept events if a test cluster has reset the store. */

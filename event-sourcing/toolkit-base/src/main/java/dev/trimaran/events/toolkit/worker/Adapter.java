@@ -26,6 +26,9 @@ public interface Adapter {
 
   System.Logger logger();
 
+  /** Returns whether the application declares a data subject for any of its types. */
+  boolean declaresSubjects();
+
   Result.Observed observe() throws Exception;
 
   void announce() throws Exception;

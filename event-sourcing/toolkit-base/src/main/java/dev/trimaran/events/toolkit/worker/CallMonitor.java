@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.worker.core.Activity;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.history.HeldEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,10 +28,12 @@ public final class CallMonitor {
 
   private final WorkerClock clock;
   private final Set<String> abandonedKeys;
+  private final PersonalData personalData;
   private final List<TimedOut> timedOut = new ArrayList<>();
   private @Nullable Thread thread;
   private boolean isInterruptible;
   private long beganUs;
+  private long beganMs;
   private @Nullable String key;
   private long position;
   private String input = "";
@@ -45,9 +48,10 @@ public final class CallMonitor {
    *
    * @param abandonedKeys a concurrent set with the keys whose calls have timed out and still run
    */
-  public CallMonitor(WorkerClock clock, Set<String> abandonedKeys) {
+  public CallMonitor(WorkerClock clock, Set<String> abandonedKeys, PersonalData personalData) {
     this.clock = clock;
     this.abandonedKeys = abandonedKeys;
+    this.personalData = personalData;
   }
 
   // ---- for the task
@@ -79,6 +83,15 @@ public final class CallMonitor {
   /** Ends the work on an input, so that the time until the next input does not count as a hang. */
   public synchronized void pause() {
     key = null;
+  }
+
+  public PersonalData personalData() {
+    return personalData;
+  }
+
+  /** Returns the check that must precede the delivery of an event. */
+  public HeldEvents held() {
+    return personalData.held();
   }
 
   public long nowMs() {
@@ -122,7 +135,7 @@ public final class CallMonitor {
 
   /** Returns the result for a failure of the current input. */
   public Result.Threw threw(Throwable cause) {
-    String reason = FailureText.of(cause, 500);
+    String reason = personalData.describe(cause, 500);
     synchronized (this) {
       return new Result.Threw(cause, reason, input);
     }
@@ -130,6 +143,7 @@ public final class CallMonitor {
 
   /** Returns the result for a page that this task has read. */
   public synchronized Result.Fetched fetched(List<Item> items, Page page) {
+    held().add(page.events(), beganMs);
     // A lagging node may report an end that precedes the page.
     long end = page.end() ? page.next() : Math.max(page.last(), page.next()) + 1;
     return new Result.Fetched(items, page.events().size(), page.next(), end, beganUs);
@@ -152,6 +166,7 @@ public final class CallMonitor {
     thread = Thread.currentThread();
     isInterruptible = interruptible;
     beganUs = clock.wallUs();
+    beganMs = clock.nowMs();
     return !isAbandoned;
   }
 
@@ -192,7 +207,7 @@ public final class CallMonitor {
     isAbandoned = true;
     blockedKey = call.key();
     abandonedKeys.add(call.key());
-    var next = new CallMonitor(clock, abandonedKeys);
+    var next = new CallMonitor(clock, abandonedKeys, personalData);
     next.timedOut.addAll(timedOut);
     next.timedOut.add(new TimedOut(call.key(), position, input, failure));
     return next;

@@ -1,7 +1,26 @@
 package dev.trimaran.events.toolkit.worker;
 
+import java.sql.SQLException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Describes a failure in text that every log and database can store. */
 public final class FailureText {
+
+  /** Takes the place of the message in a redacted text. See the module's {@code FORMATS.md}. */
+  public static final String REDACTED = "[message in the application's log]";
+
+  private static final int MAX_CAUSES = 5;
+
+  /** The start of {@link Throwable#toString}, unless the application has overridden that method. */
+  private static final Pattern CLASS_NAME =
+      Pattern.compile("([a-z][\\w.]*\\.[A-Z][\\w$]*|[\\w$]*(Exception|Error))(: |$)");
+
+  private static final Pattern REDACTED_START =
+      Pattern.compile("([\\p{javaJavaIdentifierPart}.]+: )?" + Pattern.quote(REDACTED));
+
+  private static final Pattern SQL_STATE = Pattern.compile("[0-9A-Z]{5}");
 
   private FailureText() {}
 
@@ -12,6 +31,59 @@ public final class FailureText {
     } catch (RuntimeException | Error e) {
       return failure.getClass().getName();
     }
+  }
+
+  /**
+   * Like {@link #of}, but with only the parts that cannot quote data: classes, error codes and code
+   * locations.
+   */
+  public static String redacted(Throwable failure, int maxChars) {
+    if (failure instanceof CallTimeoutException) {
+      return of(failure, maxChars);
+    }
+    String start = failure.getClass().getName() + ": " + REDACTED;
+    try {
+      var text = new StringBuilder(start).append(origin(failure));
+      Throwable cause = failure.getCause();
+      for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
+        text.append("; caused by ").append(cause.getClass().getName()).append(origin(cause));
+        cause = cause.getCause();
+      }
+      return storable(text.toString(), maxChars);
+    } catch (RuntimeException | Error e) {
+      return start;
+    }
+  }
+
+  private static String origin(Throwable failure) {
+    if (failure instanceof SQLException sql) {
+      String state = sql.getSQLState();
+      return state != null && SQL_STATE.matcher(state).matches()
+          ? " with SQLSTATE " + state
+          : " with error code " + sql.getErrorCode();
+    }
+    return Stream.of(failure.getStackTrace())
+        .filter(frame -> !"java.base".equals(frame.getModuleName()))
+        .findFirst()
+        .map(frame ->
+            " at "
+                + frame.getMethodName()
+                + "("
+                + frame.getFileName()
+                + ":"
+                + frame.getLineNumber()
+                + ")")
+        .orElse("");
+  }
+
+  /** Removes the message from a result of {@link #of}. A redacted text stays as it is. */
+  static String redact(String stored) {
+    if (REDACTED_START.matcher(stored).lookingAt()
+        || stored.startsWith(CallTimeoutException.class.getName())) {
+      return stored;
+    }
+    Matcher name = CLASS_NAME.matcher(stored);
+    return name.lookingAt() ? name.group(1) + ": " + REDACTED : REDACTED;
   }
 
   /** Shortens a text, and replaces NUL characters and unpaired surrogates. */

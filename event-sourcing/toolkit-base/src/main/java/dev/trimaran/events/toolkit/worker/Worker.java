@@ -52,6 +52,7 @@ public final class Worker {
   private final WorkerClock clock;
   private final Set<String> abandonedKeys;
   private final Reports reports;
+  private final PersonalData personalData;
 
   /** Guards the following fields. */
   private final Lock lock = new ReentrantLock();
@@ -77,6 +78,8 @@ public final class Worker {
     this.clock = clock;
     this.abandonedKeys = abandonedKeys;
     this.reports = new Reports(adapter, clock);
+    this.personalData =
+        new PersonalData(adapter.log(), settings.types(), adapter.declaresSubjects(), clock);
     this.core = new WorkerCore(settings);
   }
 
@@ -141,7 +144,7 @@ public final class Worker {
       for (WorkerEffect effect : core.step(input, clock.nowMs(), clock.wallUs())) {
         switch (effect) {
           case WorkerEffect.Start(long id, Task task) ->
-              start(new TaskJob(id, task, new CallMonitor(clock, abandonedKeys)));
+              start(new TaskJob(id, task, new CallMonitor(clock, abandonedKeys, personalData)));
           case WorkerEffect.Cancel(long id) -> cancel(id);
           case WorkerEffect.TimeOut(Activity call) -> timeOut(call);
           case Notice notice -> enqueue(notice);
@@ -269,7 +272,7 @@ public final class Worker {
         result = new Result.Failed(e, Result.Recovery.STOP);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        result = Result.OK; // The task has done nothing, so the core asks again if it must.
+        result = interrupted(e);
       } catch (Exception e) {
         result = new Result.Failed(e, Result.Recovery.REPEAT);
       } catch (Error e) {
@@ -278,6 +281,15 @@ public final class Worker {
       if (monitor.detach()) {
         accept(new WorkerInput.Done(id, result));
       }
+    }
+
+    /**
+     * A stop interrupts the tasks that wait, and the core repeats them if they return no value. For
+     * a claim or a save, {@code OK} would mean that the lease was written.
+     */
+    private Result interrupted(InterruptedException cause) {
+      boolean waits = followsLog() || task instanceof Task.Load || task instanceof Task.Commit;
+      return waits ? Result.OK : new Result.Failed(cause, Result.Recovery.REPEAT);
     }
 
     private Result execute(long maxWaitMs) throws Exception {
