@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.write;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.ContentType;
@@ -32,6 +34,8 @@ public final class Truncation {
 
   /** The maximum number of attempts if the metadata keeps changing. */
   private static final int MAX_ATTEMPTS = 10;
+
+  private static final String TRUNCATED_FROM = "{\"truncatedFrom\":";
 
   private final EventReader reader;
   private final Randomness randomness;
@@ -96,9 +100,10 @@ public final class Truncation {
     LatestMetadata latest = latest(stream);
     StreamState state = reader.state(stream);
     long target = Math.min(revision, state.revision() + 1);
+    byte[] origin = latest.origin(reader.metadata(stream).truncateBefore());
     return state.kind() != StreamState.Kind.LIVE
         || target <= reader.metadata(stream).first(state.revision())
-        || write(writer, guard, latest.truncated(target), created) != null;
+        || write(writer, guard, latest.truncated(target, origin), created) != null;
   }
 
   /**
@@ -142,7 +147,9 @@ public final class Truncation {
         reader.readStream(metadata, Long.MAX_VALUE, Direction.BACKWARDS, 1, MAX_BYTES);
     byte[] document =
         page.events().isEmpty() ? new byte[] {'{', '}'} : page.events().getFirst().event().data();
-    return new LatestMetadata(metadata, page.state().revision(), document);
+    byte[] eventMetadata =
+        page.events().isEmpty() ? new byte[0] : page.events().getFirst().event().metadata();
+    return new LatestMetadata(metadata, page.state().revision(), document, eventMetadata);
   }
 
   /** A stream's metadata as it was read. */
@@ -153,22 +160,39 @@ public final class Truncation {
     private final long revision;
 
     private final byte[] document;
+    private final byte[] eventMetadata;
 
-    LatestMetadata(String stream, long revision, byte[] document) {
+    LatestMetadata(String stream, long revision, byte[] document, byte[] eventMetadata) {
       this.stream = stream;
       this.revision = revision;
       this.document = document;
+      this.eventMetadata = eventMetadata;
+    }
+
+    /**
+     * Returns event metadata with the revision at which an unbroken series of truncations began. An
+     * append to a deleted stream also sets {@code $tb}, and the toolkit must distinguish the two,
+     * because a snapshot survives only a truncation.
+     */
+    byte[] origin(long truncateBefore) {
+      return new String(eventMetadata, UTF_8).startsWith(TRUNCATED_FROM)
+          ? eventMetadata
+          : (TRUNCATED_FROM + truncateBefore + "}").getBytes(UTF_8);
     }
 
     /** Returns the write that replaces this metadata with a new {@code $tb}. */
     StreamAppend truncated(long before) {
+      return truncated(before, new byte[0]);
+    }
+
+    StreamAppend truncated(long before, byte[] origin) {
       var event =
           new ProposedEvent(
               EventId.random(randomness),
               StreamMetadata.EVENT_TYPE,
               ContentType.JSON,
               MetadataDocument.withTruncateBefore(document, before),
-              new byte[0],
+              origin,
               List.of());
       ExpectedRevision expected =
           revision < 0 ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(revision);

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -192,7 +193,7 @@ public final class MemoryEventLog implements EventLog {
         return new AppendResult.Refused(
             List.of(new AppendResult.Violation(0, name, expected, stream.last())));
       }
-      stream.delete();
+      hide(name, MemoryStream::delete);
       return new AppendResult.Written(List.of(stream.revision()), all.size() - 1L, false);
     } finally {
       lock.unlock();
@@ -205,10 +206,28 @@ public final class MemoryEventLog implements EventLog {
     try {
       Checks.argument(before >= 0, "the revision to truncate before must not be negative");
       RequestLimits.checkStreamName(name);
-      stream(name).truncate(before);
+      hide(name, stream -> stream.truncate(before));
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Deletes or truncates a stream, and records that in its metadata, as the other logs do. */
+  private void hide(String name, Consumer<MemoryStream> change) {
+    MemoryStream stream = stream(name);
+    int truncated = stream.truncatedBefore();
+    int deleted = stream.deletedBefore();
+    change.accept(stream);
+    if (name.startsWith("$")
+        || (truncated == stream.truncatedBefore() && deleted == stream.deletedBefore())) {
+      return;
+    }
+    String metadata = StreamMetadata.PREFIX + name;
+    List<RecordedEvent> documents = stream(metadata).events();
+    byte[] previous = documents.isEmpty() ? new byte[0] : documents.getLast().event().data();
+    var event =
+        StreamMetadata.truncation(previous, stream.truncatedBefore(), stream.deletedBefore());
+    record(List.of(new StreamAppend(metadata, ExpectedRevision.ANY, List.of(event))));
   }
 
   private MemoryStream stream(String name) {

@@ -21,6 +21,9 @@ final class MemoryStream {
   /** The revision of the first visible event. Earlier events have been deleted or truncated. */
   private int firstVisibleRevision;
 
+  /** The first revision after the latest deletion. */
+  private int deletedBefore;
+
   private boolean deleted;
   private long maxCount = Long.MAX_VALUE;
 
@@ -48,6 +51,14 @@ final class MemoryStream {
     return (int) Math.max(firstVisibleRevision, events.size() - maxCount);
   }
 
+  int truncatedBefore() {
+    return firstVisibleRevision;
+  }
+
+  int deletedBefore() {
+    return deletedBefore;
+  }
+
   void limit(long newest) {
     maxCount = newest;
   }
@@ -64,6 +75,7 @@ final class MemoryStream {
 
   void delete() {
     deleted = true;
+    deletedBefore = events.size();
     firstVisibleRevision = events.size();
   }
 

@@ -5,7 +5,6 @@ import dev.trimaran.events.toolkit.limits.RequestLimits;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
-import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventLogException.Kind;
@@ -15,9 +14,6 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import java.util.List;
-import java.util.UUID;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Deletes and truncates a stream by appending to its metadata stream, as a cluster does. The
@@ -75,20 +71,12 @@ final class Truncations {
 
   private static StreamAppend truncation(String stream, Page metadata, long before) {
     boolean first = metadata.events().isEmpty();
-    ObjectNode document =
-        first
-            ? JsonMapper.shared().createObjectNode()
-            : (ObjectNode) StreamMetadata.parse(metadata.events().getLast().event().data());
-    byte[] data =
-        JsonMapper.shared().writeValueAsBytes(document.put(StreamMetadata.TRUNCATE_BEFORE, before));
-    var event =
-        new ProposedEvent(
-            UUID.randomUUID(),
-            StreamMetadata.EVENT_TYPE,
-            ContentType.JSON,
-            data,
-            new byte[0],
-            List.of());
+    ProposedEvent previous = first ? null : metadata.events().getLast().event();
+    ProposedEvent event =
+        previous == null
+            ? StreamMetadata.truncation(new byte[0], before, 0)
+            : StreamMetadata.truncation(
+                previous.data(), before, StreamMetadata.truncatedFrom(previous));
     return new StreamAppend(
         StreamMetadata.PREFIX + stream,
         first ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(metadata.last()),
