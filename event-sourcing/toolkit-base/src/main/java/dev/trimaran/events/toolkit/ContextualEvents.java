@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
@@ -30,6 +31,11 @@ record ContextualEvents(EventSerializer events, UnaryOperator<EventContext> adju
   @Override
   public int version(String type) {
     return events.version(type);
+  }
+
+  @Override
+  public Map<String, String> conversions() {
+    return events.conversions();
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.serialization.Shredded;
 import dev.trimaran.events.toolkit.worker.history.History;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
@@ -110,6 +111,10 @@ final class TagAudit {
       if (!event.event().tags().contains(tag)) {
         synchronized (missing) {
           missing.set(hash(event.type(), tag));
+        }
+        // The replacement of an erased event has placeholder values, so its tags prove nothing.
+        if (Shredded.is(event)) {
+          continue;
         }
         if (staleTypes.add(event.type())) {
           LOG.log(

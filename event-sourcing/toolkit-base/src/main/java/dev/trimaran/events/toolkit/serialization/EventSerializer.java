@@ -4,6 +4,7 @@ import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** Converts between an application's event objects and the events stored in the log. */
@@ -35,6 +36,15 @@ public interface EventSerializer {
    */
   default int version(String type) {
     return 1;
+  }
+
+  /**
+   * Describes the declared renames, upcasters and removals, by stored type name. The key for the
+   * erased events of a type is its name after {@code $erased:}. Snapshots store these descriptions,
+   * so a description must change exactly when {@link #read} converts such events differently.
+   */
+  default Map<String, String> conversions() {
+    return Map.of();
   }
 
   /** Returns the context in which an event was written. */

@@ -57,6 +57,8 @@ public final class JsonEvents implements EventSerializer {
   /** Caches the JSON field names of each event class, for use by {@link #checkOwnEvent}. */
   private final Map<Class<?>, Fields> fields = new ConcurrentHashMap<>();
 
+  private volatile @Nullable Map<String, String> conversions;
+
   private JsonEvents(
       JsonMapper mapper,
       EventTypes types,
@@ -221,6 +223,16 @@ public final class JsonEvents implements EventSerializer {
   @Override
   public int version(String type) {
     return upcasters.version(type);
+  }
+
+  @Override
+  public Map<String, String> conversions() {
+    Map<String, String> described = conversions;
+    if (described == null) {
+      described = upcasters.describe(types);
+      conversions = described;
+    }
+    return described;
   }
 
   // ---- writing and reading

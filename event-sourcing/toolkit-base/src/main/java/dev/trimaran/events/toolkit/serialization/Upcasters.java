@@ -3,11 +3,13 @@ package dev.trimaran.events.toolkit.serialization;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -174,6 +176,42 @@ final class Upcasters {
       upcast.addAll(upcast(next));
     }
     return upcast;
+  }
+
+  /** Implements {@link EventSerializer#conversions}. The texts are a stored format. */
+  Map<String, String> describe(EventTypes types) {
+    Set<String> declared = new HashSet<>(steps.keySet());
+    declared.addAll(renamed.keySet());
+    declared.addAll(removed);
+    Map<String, String> described = new HashMap<>();
+    for (String type : declared) {
+      Set<String> reached = new TreeSet<>();
+      describe(type, reached);
+      described.put(type, String.join(", ", reached));
+    }
+    for (Class<?> replaced : erasedReplacements.keySet()) {
+      String name = types.nameOf(replaced);
+      for (String type : sourceTypes(name)) {
+        if (currentName(type).equals(name)) {
+          described.put("$erased:" + type, "replaced");
+        }
+      }
+    }
+    return Map.copyOf(described);
+  }
+
+  /** Adds the current name and version of a type, and of all types into which it is split. */
+  private void describe(String type, Set<String> reached) {
+    String name = currentName(type);
+    String current = name + " v" + version(name);
+    if (isRemoved(name)) {
+      reached.add(name + " removed");
+    } else if (!reached.contains(current)) {
+      reached.add(current);
+      for (Step step : steps.getOrDefault(name, List.of())) {
+        step.into().forEach(result -> describe(result, reached));
+      }
+    }
   }
 
   /** Returns all types whose events can be upcast to this type, starting with the type itself. */
