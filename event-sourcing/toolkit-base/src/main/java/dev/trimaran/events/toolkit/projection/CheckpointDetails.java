@@ -1,6 +1,8 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.Versions;
 import dev.trimaran.events.toolkit.worker.history.History;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,11 +17,36 @@ import tools.jackson.databind.json.JsonMapper;
  * releases change the epoch before they write.
  *
  * @param types see {@link Coverage}, also for {@code missed}
+ * @param reading null if release 0.5.0 wrote the row
  */
-record CheckpointDetails(List<String> types, Map<String, Long> missed, @Nullable History history) {
+record CheckpointDetails(
+    List<String> types,
+    Map<String, Long> missed,
+    @Nullable History history,
+    @Nullable Reading reading) {
 
-  static CheckpointDetails of(Coverage coverage, @Nullable History history) {
-    return new CheckpointDetails(coverage.types(), coverage.missed(), history);
+  /**
+   * How an owner reads events.
+   *
+   * @param versions see {@link Versions}
+   * @param converted see {@link SqlHandlers#dependsOnConversions}
+   */
+  record Reading(Map<String, Integer> versions, boolean converted) {
+    static Reading of(ProjectionTask task) {
+      EventSerializer events = task.context().events();
+      return new Reading(
+          task.projection().versions(events).byType(),
+          task.projection().sql().dependsOnConversions(events));
+    }
+  }
+
+  static CheckpointDetails of(Coverage coverage, @Nullable History history, Reading reading) {
+    return new CheckpointDetails(coverage.types(), coverage.missed(), history, reading);
+  }
+
+  /** Assumes that release 0.5.0 has no upcasters, because a needless handover is harmless. */
+  Versions ownerVersions() {
+    return reading == null ? Versions.of(types, type -> 1) : new Versions(reading.versions);
   }
 
   /** One partition's checkpoint, with its details unless it has none. */
@@ -29,6 +56,10 @@ record CheckpointDetails(List<String> types, Map<String, Long> missed, @Nullable
       return details == null
           ? Coverage.at(position, assumedTypes)
           : new Coverage(position, details.types, details.missed);
+    }
+
+    boolean isConverted() {
+      return details != null && details.reading != null && details.reading.converted;
     }
 
     @Nullable History history() {
@@ -80,21 +111,26 @@ record CheckpointDetails(List<String> types, Map<String, Long> missed, @Nullable
   }
 
   /**
-   * Records a new owner's event types, and returns the types that only its predecessor followed.
+   * Records a new owner's event types and versions, and returns the types that only its predecessor
+   * followed.
    */
-  static List<String> adopt(Connection db, Ownership owner, List<String> types)
-      throws SQLException {
+  static List<String> adopt(Connection db, ProjectionTask task) throws SQLException {
+    Ownership owner = task.owner();
+    EventSerializer events = task.context().events();
+    List<String> types = task.projection().types(events);
     if (!ProjectionRegistry.lockIfOwned(db, owner)) {
       throw new FencedException(owner);
     }
     List<Row> rows = read(db, owner);
+    task.projection().sql().requireConversions(owner.projection(), events, rows);
     for (int part = 0; part < rows.size(); part++) {
       Row row = rows.get(part);
       Coverage before = row.coverage(types);
       History history = row.history();
       of(
               before.adopt(types, row.position()),
-              history == null || before.types().equals(types) ? history : history.forOtherQuery())
+              history == null || before.types().equals(types) ? history : history.forOtherQuery(),
+              Reading.of(task))
           .write(db, owner, part);
     }
     return rows.getFirst().coverage(types).types().stream()

@@ -13,11 +13,18 @@ final class EventValues {
       JsonMapper.builder().enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
   private final RecordedEvent event;
+  private final String type;
   private final JsonNode data;
 
+  /** Uses the event as it is stored. */
   EventValues(RecordedEvent event) {
+    this(event, event.type(), MAPPER.readTree(event.event().data()));
+  }
+
+  EventValues(RecordedEvent event, String type, JsonNode data) {
     this.event = event;
-    this.data = MAPPER.readTree(event.event().data());
+    this.type = type;
+    this.data = data;
   }
 
   /** Returns the value with the given name, or null if the event has no such field. */
@@ -27,7 +34,7 @@ final class EventValues {
       case "$revision" -> event.revision();
       case "$position" -> event.position();
       case "$id" -> event.id().toString();
-      case "$type" -> event.type();
+      case "$type" -> type;
       case "$created" -> event.created().toString();
       default -> value(data.at("/" + name.replace('.', '/')));
     };

@@ -43,6 +43,13 @@ public record Options(Duration lease, int batch, Backoff poison) {
     return new Options(lease, events, poison);
   }
 
+  /**
+   * Sets the retry schedule for a failing event. With {@link Backoff#FOREVER}, the projection stops
+   * at the event until it succeeds, and {@link RunningProjection#failure} reports it from the fifth
+   * failure on. Events then stay in order across streams, provided that the projection has one
+   * worker and no call timeout. With {@link Projector#inline}, {@code await} does not return
+   * meanwhile.
+   */
   public Options withPoison(Backoff other) {
     return new Options(lease, batch, other);
   }

@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.Versions;
 import dev.trimaran.events.toolkit.worker.history.History;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import java.lang.System.Logger.Level;
@@ -34,6 +35,7 @@ final class OwnedProjection extends ProjectionAdapter {
   static final int INLINE = 0;
 
   final TableGenerations generations;
+  final AutomaticRetries retries;
   final int workers;
 
   /** The quarantined streams of each partition, as of the last tenure. */
@@ -43,7 +45,7 @@ final class OwnedProjection extends ProjectionAdapter {
   private final Lock lock = new ReentrantLock();
   private boolean hasStaleTables;
   private @Nullable Ownership acquired;
-  private boolean ownerLacksTypes;
+  private boolean ownerReadsLess;
   private int legacyObservations;
   private volatile boolean isReadable;
   private volatile boolean isStandby;
@@ -61,6 +63,7 @@ final class OwnedProjection extends ProjectionAdapter {
       boolean hasStaleTables) {
     super(context, projection);
     this.generations = generations;
+    this.retries = new AutomaticRetries(generations, waits);
     this.workers = workers;
     this.hasStaleTables = hasStaleTables;
   }
@@ -112,23 +115,27 @@ final class OwnedProjection extends ProjectionAdapter {
                   + ", rebuild the projection after the deployment");
     }
     List<String> types = details == null ? settings().types() : details.types();
-    ownerLacksTypes = !types.containsAll(settings().types());
-    return new Result.Observed(owner, owner.equals(id), 0, false, types);
+    Versions versions = details == null ? Versions.UNKNOWN : details.ownerVersions();
+    ownerReadsLess =
+        !types.containsAll(settings().types()) || settings().versions().exceeds(versions);
+    return new Result.Observed(owner, owner.equals(id), 0, false, types, versions);
   }
 
-  /** Throws a {@link ProjectionException} if another version of the projection built the tables. */
+  /** Throws a {@link ProjectionException} if this instance must not write to the tables. */
   private List<CheckpointDetails.Row> currentCheckpoints(Connection db) throws SQLException {
     Ownership stored = ProjectionRegistry.find(db, projection.name());
     if (stored == null || stored.generation() == 0) {
       return List.of();
     }
     projection.requireVersion(stored.version());
-    return CheckpointDetails.read(db, stored);
+    List<CheckpointDetails.Row> rows = CheckpointDetails.read(db, stored);
+    projection.sql().requireConversions(projection.name(), context.events(), rows);
+    return rows;
   }
 
   @Override
   public void announce() throws SQLException {
-    if (ownerLacksTypes) {
+    if (ownerReadsLess) {
       acquire(true);
     }
   }
@@ -145,15 +152,13 @@ final class OwnedProjection extends ProjectionAdapter {
         return null;
       }
       acquired = owner;
+      var task = new ProjectionTask(context, projection, owner);
       List<String> dropped =
-          context
-              .database()
-              .transaction(db -> CheckpointDetails.adopt(db, owner, settings().types()));
+          context.database().transaction(db -> CheckpointDetails.adopt(db, task));
       isReadable = true;
       isStandby = false;
       lastFailure = null;
-      return new ProjectionSession(
-          this, new ProjectionTask(context, projection, owner, null), dropped);
+      return new ProjectionSession(this, task, dropped);
     } catch (FencedException e) {
       return null;
     }

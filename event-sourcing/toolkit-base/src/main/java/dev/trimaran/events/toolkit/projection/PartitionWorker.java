@@ -91,7 +91,10 @@ final class PartitionWorker implements AutoCloseable {
               .toList();
       while (position < next) {
         waits.sleep(Duration.ZERO); // Throws if the rebuild was aborted.
-        rest = rest.subList(open.write(rest, next, reader.history(), monitor), rest.size());
+        rest =
+            rest.subList(
+                open.write(rest, next, reader.history(), monitor, ReadModelWriter.Observer.NONE),
+                rest.size());
         position = open.coverage().position();
       }
     }

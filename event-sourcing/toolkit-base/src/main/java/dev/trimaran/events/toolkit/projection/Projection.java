@@ -4,8 +4,11 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.serialization.CurrentForms;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.serialization.Shredded;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.core.Versions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,6 +47,7 @@ public final class Projection {
   private final List<String> schema;
   private final Map<Class<?>, Handler<Object>> classes;
   private final Map<String, Handler<RecordedEvent>> types;
+  private final SqlHandlers sql;
   private final Duration callTimeout;
 
   Projection(
@@ -52,12 +56,14 @@ public final class Projection {
       List<String> schema,
       Map<Class<?>, Handler<Object>> classes,
       Map<String, Handler<RecordedEvent>> types,
+      SqlHandlers sql,
       Duration callTimeout) {
     this.name = name;
     this.version = version;
     this.schema = schema;
     this.classes = classes;
     this.types = types;
+    this.sql = sql;
     this.callTimeout = callTimeout;
   }
 
@@ -71,7 +77,7 @@ public final class Projection {
     Checks.argument(
         NAME.matcher(name).matches(),
         "a projection name must be a letter followed by up to 99 letters, digits, '_', '.' or '-'");
-    return new Projection(name, 1, List.of(), Map.of(), Map.of(), Timeouts.MAX);
+    return new Projection(name, 1, List.of(), Map.of(), Map.of(), SqlHandlers.NONE, Timeouts.MAX);
   }
 
   /**
@@ -117,7 +123,7 @@ public final class Projection {
                 .formatted(index));
       }
     }
-    return new Projection(name, version, updated, classes, types, callTimeout);
+    return new Projection(name, version, updated, classes, types, sql, callTimeout);
   }
 
   /**
@@ -130,17 +136,17 @@ public final class Projection {
   public <E> Projection on(Class<E> event, Handler<? super E> handler) {
     Map<Class<?>, Handler<Object>> updated = new LinkedHashMap<>(classes);
     updated.put(event, (value, db) -> handler.on(event.cast(value), db));
-    return new Projection(name, version, schema, updated, types, callTimeout);
+    return new Projection(name, version, schema, updated, types, sql, callTimeout);
   }
 
   /**
    * Sets the handler for an event type that has no Java class. The handler receives the raw
-   * recorded events.
+   * recorded events: renames and upcasters do not apply, and an erased event has no data.
    */
   public Projection onType(String type, Handler<RecordedEvent> handler) {
     Map<String, Handler<RecordedEvent>> updated = new LinkedHashMap<>(types);
     updated.put(type, handler);
-    return new Projection(name, version, schema, classes, updated, callTimeout);
+    return new Projection(name, version, schema, classes, updated, sql, callTimeout);
   }
 
   /**
@@ -151,7 +157,7 @@ public final class Projection {
    * @param number the version; the default is 1
    */
   public Projection version(int number) {
-    return new Projection(name, number, schema, classes, types, callTimeout);
+    return new Projection(name, number, schema, classes, types, sql, callTimeout);
   }
 
   /**
@@ -163,7 +169,15 @@ public final class Projection {
     Checks.argument(
         timeout.compareTo(Duration.ofMillis(1)) >= 0,
         "the call timeout must be at least 1 ms, but is " + timeout);
-    return new Projection(name, version, schema, classes, types, Timeouts.clamp(timeout));
+    return new Projection(name, version, schema, classes, types, sql, Timeouts.clamp(timeout));
+  }
+
+  Projection with(SqlHandlers handlers) {
+    return new Projection(name, version, schema, classes, types, handlers, callTimeout);
+  }
+
+  SqlHandlers sql() {
+    return sql;
   }
 
   Duration callTimeout() {
@@ -229,7 +243,13 @@ public final class Projection {
   List<String> types(EventSerializer events) {
     Set<String> names = new TreeSet<>(types.keySet());
     classes.keySet().forEach(event -> names.addAll(events.typesOf(event)));
+    names.addAll(sql.storedTypes(name, events));
     return List.copyOf(names);
+  }
+
+  /** Returns the latest versions that the serializer reads of those types. */
+  Versions versions(EventSerializer events) {
+    return Versions.of(types(events), events::version);
   }
 
   /** Returns the query for the events that this projection handles. */
@@ -241,26 +261,56 @@ public final class Projection {
     return new EventQuery(List.of(new EventQuery.Item(typeNames, List.of())));
   }
 
-  /** Passes an event to its handler. */
-  void apply(RecordedEvent event, EventSerializer events, ReadModel db, CallMonitor monitor)
+  /** Passes an event to its handler. Returns false if it was erased and has no replacement. */
+  boolean apply(RecordedEvent event, EventSerializer events, ReadModel db, CallMonitor monitor)
       throws Exception {
-    monitor.run(() -> {
-      apply(event, events, db);
-      return true;
-    });
+    return monitor.run(() -> apply(event, events, db));
   }
 
-  private void apply(RecordedEvent event, EventSerializer events, ReadModel db) throws Exception {
+  private boolean apply(RecordedEvent event, EventSerializer events, ReadModel db)
+      throws Exception {
+    boolean hasData = !Shredded.is(event);
     Handler<RecordedEvent> rawHandler = types.get(event.type());
     if (rawHandler != null) {
       rawHandler.on(event, db);
-    } else {
-      for (Object value : events.read(event)) {
-        Handler<Object> handler = handlerOf(value);
-        if (handler != null) {
-          handler.on(value, db);
-        }
+      return hasData;
+    }
+    if (sql.usesCurrentForms()) {
+      List<CurrentForms.Form> forms =
+          UnreadableEvents.read(() -> SqlHandlers.currentForms(events).read(event));
+      for (CurrentForms.Form form : forms) {
+        applyForm(event, form, db);
       }
+      return hasData || !forms.isEmpty();
+    }
+    Handler<EventValues> statements = sql.byType().get(event.type());
+    if (statements != null) {
+      if (hasData) {
+        statements.on(new EventValues(event), db);
+      }
+      return hasData;
+    }
+    List<Object> values = UnreadableEvents.read(() -> events.read(event));
+    for (Object value : values) {
+      applyValue(value, db);
+    }
+    return hasData || !values.isEmpty();
+  }
+
+  private void applyForm(RecordedEvent event, CurrentForms.Form form, ReadModel db)
+      throws Exception {
+    Handler<EventValues> statements = sql.byType().get(form.type());
+    if (statements != null) {
+      statements.on(new EventValues(event, form.type(), form.data()), db);
+    } else if (form.value() != null) {
+      applyValue(form.value(), db);
+    }
+  }
+
+  private void applyValue(Object value, ReadModel db) throws Exception {
+    Handler<Object> handler = handlerOf(value);
+    if (handler != null) {
+      handler.on(value, db);
     }
   }
 

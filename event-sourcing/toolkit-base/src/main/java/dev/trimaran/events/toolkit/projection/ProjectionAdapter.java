@@ -12,11 +12,12 @@ import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
-import dev.trimaran.events.toolkit.worker.core.Versions;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ abstract class ProjectionAdapter implements Adapter {
   /** A failure that the worker does not know, or has already left behind. */
   volatile @Nullable Throwable lastFailure;
 
+  /** For each partition that keeps retrying one event, the event's last failure. */
+  final Map<Integer, Throwable> blocked = new ConcurrentHashMap<>();
+
   /** The number of consecutive failures, as of the last report. */
   volatile int failures;
 
@@ -50,7 +54,7 @@ abstract class ProjectionAdapter implements Adapter {
         new Settings(
             Settings.Mode.TRANSACTIONAL,
             projection.types(context.events()),
-            Versions.of(projection.types(context.events()), context.events()::version),
+            projection.versions(context.events()),
             context.options().lease().toMillis(),
             projection.callTimeout().toMillis(),
             CLOSE_TIMEOUT_MS,

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.status.HungCall;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -40,9 +41,9 @@ final class ProjectionReporter {
   }
 
   /** Reports that a stream has been quarantined (suspended) because one of its events failed. */
-  void quarantined(String projection, Quarantined stream, Throwable reason) {
+  void quarantined(String projection, Quarantined stream, Throwable reason, String advice) {
     var exception = new QuarantineException(projection, stream);
-    call(() -> LOG.log(System.Logger.Level.ERROR, exception.getMessage(), reason));
+    call(() -> LOG.log(System.Logger.Level.ERROR, exception.getMessage() + advice, reason));
     call(() -> onQuarantine.accept(projection, stream));
     failed(projection, reason);
   }
@@ -80,6 +81,21 @@ final class ProjectionReporter {
             "the delivery of effect %s failed (attempt %s) and will be retried"
                 .formatted(effect.key(), effect.attempt()),
             reason));
+  }
+
+  /** Warns if a SQL projection reads converted types in their stored form without saying so. */
+  void warnIfFormIsUnspecified(Projection projection, EventSerializer events) {
+    List<String> converted = projection.sql().convertedTypes(events);
+    if (projection.sql().form() == SqlHandlers.Form.UNSPECIFIED && !converted.isEmpty()) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          """
+          projection %s ignores the renames, upcasters and removals of %s, so its tables may be wrong: \
+          add the line '-- events current' and rebuild it, or add '-- events stored' if its SQL \
+          converts old events itself\
+          """
+              .formatted(projection.name(), converted));
+    }
   }
 
   void failed(String projection, Throwable reason) {

@@ -170,6 +170,7 @@ final class ProjectionRun implements RunningProjection {
         .worker()
         .failure()
         .or(() -> Optional.ofNullable(adapter.lastFailure))
+        .or(() -> adapter.blocked.values().stream().findFirst())
         .or(() ->
             adapter.quarantined().stream()
                 .findFirst()
@@ -180,7 +181,8 @@ final class ProjectionRun implements RunningProjection {
   /** Returns the report for the event store, which only the owner sends. */
   Optional<ProjectionReport> status() {
     ProjectionAdapter adapter = adapter();
-    boolean isFailing = running.runner().worker().failure().isPresent();
+    boolean isFailing =
+        running.runner().worker().failure().isPresent() || !adapter.blocked.isEmpty();
     long position =
         Math.max(
             adapter.reportedPosition, running.runner().worker().query(WorkerCore::handledBefore));

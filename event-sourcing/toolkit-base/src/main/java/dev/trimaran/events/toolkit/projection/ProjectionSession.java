@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** One tenure as the owner of a projection. */
@@ -26,6 +27,9 @@ final class ProjectionSession implements Adapter.CommittingSession {
 
   /** The idle writers by partition. A writer that has failed or is abandoned never returns. */
   private final Map<Integer, ReadModelWriter> writers = new ConcurrentHashMap<>();
+
+  /** The partitions whose automatic retries are finished. */
+  private final Set<Integer> retried = ConcurrentHashMap.newKeySet();
 
   private volatile List<HistoryReader> readers = List.of();
   private volatile long renewedNanos = System.nanoTime();
@@ -103,11 +107,19 @@ final class ProjectionSession implements Adapter.CommittingSession {
       adapter.quarantined.clear();
       for (int part = 0; part < parts; part++) {
         ReadModelWriter writer = newWriter(new Partition(part, parts));
+        try {
+          retryUnreadable(part, writer, monitor);
+        } catch (Exception | Error e) {
+          try (writer) {
+            throw e;
+          }
+        }
         keep(part, writer);
         partitions.add(writer.coverage());
         opened.add(writer.newReader());
       }
       readers = opened;
+      adapter.retries.retain(adapter.quarantined());
       adapter.lastFailure = null;
       if (isInline()) {
         context.reporter().progressed(name(), 0, 0, adapter.quarantined().size());
@@ -140,6 +152,36 @@ final class ProjectionSession implements Adapter.CommittingSession {
       }
       database.transaction(db -> Notes.remove(db, name(), request));
     }
+  }
+
+  /**
+   * Waits until missed events have been delivered, because they can precede a quarantined event.
+   */
+  private void retryUnreadable(int part, ReadModelWriter writer, CallMonitor monitor)
+      throws SQLException, InterruptedException {
+    if (!retried.contains(part) && !writer.coverage().isReplaying()) {
+      adapter.retries.run(task, writer, monitor);
+      adapter.quarantined.put(part, List.copyOf(writer.quarantined()));
+      retried.add(part);
+    }
+  }
+
+  private ReadModelWriter.Observer observer(int part) {
+    return new ReadModelWriter.Observer() {
+      @Override
+      public void blocked(ProjectionException failure) {
+        Throwable previous = adapter.blocked.put(part, failure);
+        if (previous == null) {
+          adapter.logger().log(Level.ERROR, failure.getMessage());
+        }
+        context.reporter().failed(name(), failure);
+      }
+
+      @Override
+      public void quarantined(Quarantined entry) {
+        adapter.retries.markFailed(entry);
+      }
+    };
   }
 
   private ReadModelWriter newWriter(Partition partition) throws SQLException {
@@ -180,13 +222,16 @@ final class ProjectionSession implements Adapter.CommittingSession {
     ReadModelWriter writer = writers.remove(part);
     try {
       writer = writer == null ? newWriter(new Partition(part, readers.size())) : writer;
-      int count = writer.write(events, commit.next(), readers.get(part).history(), monitor);
+      int count =
+          writer.write(events, commit.next(), readers.get(part).history(), monitor, observer(part));
+      retryUnreadable(part, writer, monitor);
       keep(part, writer);
       writer = null;
       return new Result.Committed(count);
     } catch (FencedException e) {
       return Result.REJECTED;
     } finally {
+      adapter.blocked.remove(part);
       if (writer != null) {
         writer.close();
       }

@@ -19,7 +19,13 @@ record ProjectionTask(
     ProjectionContext context,
     Projection projection,
     Ownership owner,
-    @Nullable Map<String, Long> quarantinedPositions) {
+    @Nullable Map<String, Long> quarantinedPositions,
+    SkippedErasures erasures) {
+
+  /** Creates a task for the current generation. */
+  ProjectionTask(ProjectionContext context, Projection projection, Ownership owner) {
+    this(context, projection, owner, null, new SkippedErasures());
+  }
 
   /**
    * Returns whether this is a rebuild and the current generation has handled, or will handle, the

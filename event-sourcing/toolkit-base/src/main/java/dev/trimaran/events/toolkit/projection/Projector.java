@@ -148,6 +148,7 @@ public final class Projector {
   }
 
   private RunningProjection reporting(Projection projection, ProjectionRun run) {
+    context.reporter().warnIfFormIsUnspecified(projection, context.events());
     startedProjections.putIfAbsent(projection.name(), RunningWorker.resetNumber(context.log()));
     return new ReportingRun(run, run::status, context.log()).start();
   }
@@ -210,6 +211,7 @@ public final class Projector {
    */
   public void rebuild(Projection projection, int workers, Consumer<Progress> watcher)
       throws InterruptedException {
+    context.reporter().warnIfFormIsUnspecified(projection, context.events());
     try {
       new Rebuild(context, clock, generations, validate(projection), watcher)
           .run(validate(workers));
@@ -239,6 +241,10 @@ public final class Projector {
   /**
    * Retries a {@linkplain Quarantined quarantined} stream by applying the failed event and the
    * events after it, in order.
+   *
+   * <p>These events are applied after later events of other streams. If several streams change the
+   * same rows, the result can be wrong until you {@linkplain #rebuild rebuild} the projection.
+   * {@link Options#withPoison} can make such a projection stop instead of quarantining a stream.
    *
    * @throws ProjectionException if an event fails; that event and all later events stay in
    *     quarantine

@@ -4,6 +4,7 @@ import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -18,9 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Releases a stream from quarantine. A projection quarantines (suspends) a stream when one of its
  * events fails. That event and all later events of the stream are left unapplied, while the
  * projection's checkpoint moves on. This class applies the waiting events in order, up to that
- * checkpoint. No other process writes to the read model while the retry runs.
+ * checkpoint. Nothing else writes the stream's partition while the retry runs.
  */
 final class QuarantineRetry {
+
+  static final String ORDER_NOTE =
+      "A retried stream is applied after later events of other streams, so rebuild the projection if"
+          + " streams share rows.";
 
   private final ProjectionContext context;
   private final TableGenerations generations;
@@ -59,6 +64,9 @@ final class QuarantineRetry {
 
   /** Runs the retry as the projection's owner. */
   void run(Ownership owner, boolean skip) throws SQLException {
+    projection
+        .sql()
+        .requireConversions(projection.name(), context.events(), generations.checkpoints(owner));
     Quarantined firstWaiting = context.database().read(db -> find(db, owner));
     if (skip && firstWaiting.error().equals(Quarantine.NOT_ATTEMPTED)) {
       throw new ProjectionException(
@@ -77,12 +85,14 @@ final class QuarantineRetry {
             return true;
           });
     }
-    var task = new ProjectionTask(context, projection, owner, null);
+    var task = new ProjectionTask(context, projection, owner);
     Partition partition = Partition.of(stream, generations.positions(owner).size());
     try (var writer = new ReadModelWriter(task, partition, new InterruptibleWaits(), () -> true)) {
-      writer.resumeStream(stream);
       replay(writer, owner, firstWaiting);
     }
+    ProjectionReporter.LOG.log(
+        Level.WARNING,
+        "projection %s has retried stream %s. %s".formatted(projection.name(), stream, ORDER_NOTE));
   }
 
   private Quarantined find(Connection db, Ownership owner) throws SQLException {
@@ -97,9 +107,10 @@ final class QuarantineRetry {
 
   /**
    * Applies the waiting events, one per transaction. Each transaction also records where to resume,
-   * so the replay can be interrupted at any point.
+   * so the replay can be interrupted at any point. The writer's entry for the stream follows the
+   * stored entry.
    */
-  private void replay(ReadModelWriter writer, Ownership owner, Quarantined firstWaiting)
+  void replay(ReadModelWriter writer, Ownership owner, Quarantined firstWaiting)
       throws SQLException {
     Coverage coverage = writer.coverage();
     List<String> own = projection.types(context.events());
@@ -144,6 +155,7 @@ final class QuarantineRetry {
               .formatted(stream),
           removalFailure);
     }
+    writer.resumeStream(stream);
   }
 
   /** Renews the lease if a renewal is due, and returns the time of the next renewal. */
@@ -160,11 +172,13 @@ final class QuarantineRetry {
       throws SQLException {
     long next = event.position() + 1;
     var nextEntry = new Quarantined(stream, event.revision() + 1, next, Quarantine.NOT_ATTEMPTED);
+    writer.moveQuarantine(nextEntry);
     Exception failure =
         attemptAtCheckpoint(writer, List.of(event), db -> Quarantine.update(db, owner, nextEntry));
     if (failure != null) {
       String text = Quarantine.describe(event, failure);
       var failedEntry = Quarantine.entry(event, failure, monitor.personalData());
+      writer.moveQuarantine(failedEntry);
       Exception updateFailure =
           attemptAtCheckpoint(writer, List.of(), db -> Quarantine.update(db, owner, failedEntry));
       if (updateFailure != null) {

@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A failed batch is halved and retried. This bisection finds the failing event in a few
  * transactions and commits all events before it. If the event keeps failing, its stream is
- * <em>quarantined</em>: the stream's remaining events are not applied until an operator retries the
- * stream.
+ * <em>quarantined</em>: the stream's remaining events are not applied until the stream is retried.
  */
 final class ReadModelWriter implements AutoCloseable {
   private static final String ADVANCE_CHECKPOINT =
@@ -50,7 +49,18 @@ final class ReadModelWriter implements AutoCloseable {
     void run(Connection db) throws SQLException;
   }
 
+  /** Observes the events that fail in {@link #write}. */
+  interface Observer {
+    Observer NONE = new Observer() {};
+
+    /** Called when an event has failed so often that the default options would quarantine it. */
+    default void blocked(ProjectionException failure) {}
+
+    default void quarantined(Quarantined entry) {}
+  }
+
   private final ProjectionTask task;
+  private final CheckpointDetails.Reading reading;
   private final Database database;
   private final Partition partition;
   private final InterruptibleWaits waits;
@@ -79,6 +89,7 @@ final class ReadModelWriter implements AutoCloseable {
       ProjectionTask task, Partition partition, InterruptibleWaits waits, BooleanSupplier isOwner)
       throws SQLException {
     this.task = task;
+    this.reading = CheckpointDetails.Reading.of(task);
     this.database = task.context().database();
     this.partition = partition;
     this.waits = waits;
@@ -130,7 +141,12 @@ final class ReadModelWriter implements AutoCloseable {
    * @param known the history of the log up to at least that position
    * @return the number of events that the checkpoint has passed
    */
-  int write(List<RecordedEvent> events, long next, @Nullable History known, CallMonitor monitor)
+  int write(
+      List<RecordedEvent> events,
+      long next,
+      @Nullable History known,
+      CallMonitor monitor,
+      Observer observer)
       throws SQLException, InterruptedException {
     history = known;
     // Events have been passed already if the response to the last commit was lost.
@@ -144,7 +160,7 @@ final class ReadModelWriter implements AutoCloseable {
       } else if (count == 0) {
         throw new SQLException("cannot save the checkpoint: " + failure.getMessage(), failure);
       } else if (count == 1) {
-        retrySingleEvent(events.getFirst(), end, failure, monitor);
+        retrySingleEvent(events.getFirst(), end, failure, monitor, observer);
       } else {
         maxEvents = count / 2;
       }
@@ -163,10 +179,11 @@ final class ReadModelWriter implements AutoCloseable {
 
   /** Retries a failed event on its own, and quarantines its stream if every attempt fails. */
   private void retrySingleEvent(
-      RecordedEvent event, long next, Exception first, CallMonitor monitor)
+      RecordedEvent event, long next, Exception first, CallMonitor monitor, Observer observer)
       throws SQLException, InterruptedException {
+    String advice = task.erasures().advice(event, task.projection());
     if (task.isHandledByCurrentGeneration(event.stream(), event.position())) {
-      throw new ProjectionException(Quarantine.describe(event, first), first);
+      throw new ProjectionException(Quarantine.describe(event, first) + advice, first);
     }
     if (event.position() < coverage.position()) {
       // A retry from this event on would apply the stream's later events a second time.
@@ -181,6 +198,14 @@ final class ReadModelWriter implements AutoCloseable {
         backoff.again(failed) && !(failure instanceof CallTimeoutException);
         failed++) {
       monitor.pause();
+      if (!Options.DEFAULT.poison().again(failed)) {
+        observer.blocked(
+            new ProjectionException(
+                "projection %s has stopped at an event, and keeps retrying it until you fix the cause: %s%s"
+                    .formatted(
+                        task.projection().name(), Quarantine.describe(event, failure), advice),
+                failure));
+      }
       waits.sleep(backoff.pause(failed));
       failure = attempt(List.of(event), next, null, monitor);
       if (failure == null) {
@@ -195,11 +220,21 @@ final class ReadModelWriter implements AutoCloseable {
     }
     quarantined.put(event.stream(), entry);
     timedOut.remove(event.position());
-    task.context().reporter().quarantined(task.projection().name(), entry, failure);
+    observer.quarantined(entry);
+    task.context().reporter().quarantined(task.projection().name(), entry, failure, advice);
   }
 
   Collection<Quarantined> quarantined() {
     return quarantined.values();
+  }
+
+  @Nullable Quarantined quarantined(String stream) {
+    return quarantined.get(stream);
+  }
+
+  /** Applies a stream's events before the entry's position, and omits the others. */
+  void moveQuarantine(Quarantined entry) {
+    quarantined.put(entry.stream(), entry);
   }
 
   /** Resumes applying the events of a quarantined stream. */
@@ -303,7 +338,7 @@ final class ReadModelWriter implements AutoCloseable {
       }
     }
     rows.flush();
-    CheckpointDetails.of(after, history).write(db, task.owner(), partition.number());
+    CheckpointDetails.of(after, history, reading).write(db, task.owner(), partition.number());
     return after;
   }
 
@@ -338,7 +373,10 @@ final class ReadModelWriter implements AutoCloseable {
   /** Passes an event to its handler. An {@code Error} counts as a failure of the event. */
   private void call(RecordedEvent event, ReadModel rows, CallMonitor monitor) throws Exception {
     try {
-      task.projection().apply(event, task.context().events(), rows, monitor);
+      boolean hadData = task.projection().apply(event, task.context().events(), rows, monitor);
+      if (!hadData) {
+        task.erasures().add(event);
+      }
     } catch (Exception e) {
       throw e;
     } catch (Throwable e) {

@@ -58,6 +58,7 @@ final class Rebuild {
   private final Projection projection;
   private final Consumer<Progress> watcher;
   private final InterruptibleWaits waits = new InterruptibleWaits();
+  private final SkippedErasures erasures = new SkippedErasures();
   private final long startNanos = System.nanoTime();
 
   Rebuild(
@@ -86,6 +87,9 @@ final class Rebuild {
     }
     Ownership current = generations.current(projection);
     projection.requireNotOlderThan(current.version());
+    projection
+        .sql()
+        .requireConversions(projection.name(), context.events(), generations.checkpoints(current));
     Ownership next = generations.createNext(projection, current, workers);
     try {
       int failures = 0;
@@ -192,7 +196,8 @@ final class Rebuild {
   }
 
   private ProjectionTask task(Ownership current, Ownership next) throws SQLException {
-    return new ProjectionTask(context, projection, next, generations.quarantinedPositions(current));
+    return new ProjectionTask(
+        context, projection, next, generations.quarantinedPositions(current), erasures);
   }
 
   /** Advances each partition to its target position, in parallel. */

@@ -1,11 +1,10 @@
 package dev.trimaran.events.toolkit.projection;
 
-import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * -- projection balances
+ * -- events current
  * CREATE TABLE {balances} (account VARCHAR PRIMARY KEY, amount BIGINT NOT NULL);
  *
  * -- on Opened
@@ -30,8 +30,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A named parameter such as {@code :amount} is bound to the JSON field of the same name in the
  * event's data. Use dots for nested fields, as in {@code :owner.name}. The parameters {@code
  * :$stream}, {@code :$revision}, {@code :$position}, {@code :$id}, {@code :$type} and {@code
- * :$created} refer to properties of the recorded event. A missing field is bound as NULL. An event
- * is skipped if it contained personal data that has been erased.
+ * :$created} refer to properties of the recorded event. A missing field is bound as NULL.
+ *
+ * <p>With {@code -- events current}, the statements receive events as Java code does: after the
+ * renames, upcasters and removals of the projector's {@code JsonEvents}. An erased event is skipped
+ * unless {@code JsonEvents.forgotten} replaces it. The parts of a split event have the same ID,
+ * position and revision. With {@code -- events stored}, the statements receive the stored names and
+ * fields, and no erased events. A file without either line gets the stored form, and causes a
+ * warning if one of its types was renamed, changed or removed.
  *
  * <p>An unquoted event type may contain Unicode letters, digits and the characters {@code
  * _$.:/+@#-}. Put other types in double quotes: {@code -- on "Order Placed"}.
@@ -49,6 +55,10 @@ public final class SqlProjection {
           "--\\s*(?<kind>projection|version|on)\\s+(?<words>(?:%1$s)(?:\\s*,\\s*(?:%1$s))*)\\s*"
               .formatted(WORD.pattern()),
           Pattern.UNICODE_CHARACTER_CLASS);
+
+  /** Any other comment that begins with "events" is an ordinary comment. */
+  private static final Pattern FORM =
+      SqlText.pattern("--\\s*events[\\s:=]+(current|stored)[\\s;]*(?:--.*)?");
 
   /** A comment that looks like a misspelled directive. */
   private static final Pattern MALFORMED_DIRECTIVE =
@@ -110,10 +120,36 @@ public final class SqlProjection {
         createProjection(name)
             .version(parseVersion(header.getOrDefault("version", "1")))
             .schema(schema(sections.removeFirst().sql()));
-    for (Map.Entry<String, List<Statement>> type : byType(sections).entrySet()) {
-      projection = projection.onType(type.getKey(), (event, db) -> run(type.getValue(), event, db));
+    Map<String, Handler<EventValues>> handlers = new LinkedHashMap<>();
+    byType(sections)
+        .forEach(
+            (type, statements) -> handlers.put(type, (values, db) -> run(statements, values, db)));
+    return projection.with(new SqlHandlers(form(script), handlers));
+  }
+
+  /**
+   * Returns whether a projection's text has the line {@code -- events current}. Its rows then
+   * depend on the projector's serializer.
+   */
+  public static boolean usesCurrentForms(Projection projection) {
+    return projection.sql().usesCurrentForms();
+  }
+
+  private static SqlHandlers.Form form(String script) {
+    List<SqlHandlers.Form> forms =
+        SqlText.OPAQUE
+            .matcher(script)
+            .results()
+            .map(token -> FORM.matcher(token.group()))
+            .filter(Matcher::matches)
+            .map(line -> SqlHandlers.Form.valueOf(line.group(1).toUpperCase(Locale.ROOT)))
+            .distinct()
+            .toList();
+    if (forms.size() > 1) {
+      throw new ProjectionException(
+          "'-- events current' and '-- events stored' each apply to the whole file: remove one");
     }
-    return projection;
+    return forms.isEmpty() ? SqlHandlers.Form.UNSPECIFIED : forms.getFirst();
   }
 
   /**
@@ -235,12 +271,8 @@ is an ordinary comment, start it with a different word\
         sql.append(text.substring(done)).toString(), List.copyOf(names), new TextParameters());
   }
 
-  private static void run(List<Statement> statements, RecordedEvent event, ReadModel db)
+  private static void run(List<Statement> statements, EventValues values, ReadModel db)
       throws Exception {
-    if (Shredded.is(event)) {
-      return; // the event's data has been erased
-    }
-    var values = new EventValues(event);
     for (Statement statement : statements) {
       db.enqueue(
           statement.sql(),

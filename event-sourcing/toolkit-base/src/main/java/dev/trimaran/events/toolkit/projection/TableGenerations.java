@@ -237,7 +237,11 @@ final class TableGenerations {
             throw new FencedException(owner);
           }
           ProjectionRegistry.createCheckpoints(db, owner, parts, furthest);
-          var details = CheckpointDetails.of(positions.getFirst(), rows.getFirst().history());
+          var details =
+              CheckpointDetails.of(
+                  positions.getFirst(),
+                  rows.getFirst().history(),
+                  CheckpointDetails.Reading.of(task));
           for (int part = 0; part < parts; part++) {
             details.write(db, owner, part);
           }

@@ -134,6 +134,14 @@ public final class JsonEvents implements EventSerializer {
     return mapper;
   }
 
+  EventTypes types() {
+    return types;
+  }
+
+  Upcasters upcasters() {
+    return upcasters;
+  }
+
   // ---- schema evolution
 
   /**
@@ -332,7 +340,7 @@ public final class JsonEvents implements EventSerializer {
    *
    * @param recorded the event that the value comes from, or null if the value is stored elsewhere
    */
-  private List<Object> upcast(@Nullable RecordedEvent recorded, VersionedEvent event) {
+  List<Object> upcast(@Nullable RecordedEvent recorded, VersionedEvent event) {
     List<Object> upcast = new ArrayList<>();
     for (VersionedEvent current : upcasters.upcast(event)) {
       String location = recorded == null ? "a stored value" : location(recorded);
@@ -437,7 +445,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
     }
   }
 
-  private static String location(RecordedEvent event) {
+  static String location(RecordedEvent event) {
     return String.format(Locale.ROOT, "event %d of %s", event.revision(), event.stream());
   }
 

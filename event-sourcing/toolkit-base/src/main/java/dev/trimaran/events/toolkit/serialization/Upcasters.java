@@ -131,6 +131,13 @@ final class Upcasters {
     return steps.getOrDefault(currentName(type), List.of()).size() + 1;
   }
 
+  /** Returns whether the last step of a type produces only events of other types. */
+  boolean isSplitIntoOthers(String type) {
+    List<Step> chain = steps.get(type);
+    return chain != null
+        && chain.getLast().into().stream().map(this::currentName).noneMatch(type::equals);
+  }
+
   boolean isRemoved(String type) {
     return removed.contains(type) || removed.contains(currentName(type));
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Under fire, a read model equals the fold of the log, each effect is there once, and readers
  * notice nothing.
  */
-abstract class FaultContract extends ProjectionContract {
+abstract class FaultContract extends DeploymentContract {
 
   /** Events that arrive during a rebuild: it ends when they do, if it was slower than them. */
   private static final int MAX = 10_000;

@@ -48,7 +48,7 @@ class PartitionWorkerTest {
     commits.set(0);
     try (var part =
         new PartitionWorker(
-            new ProjectionTask(context, deposits, owner, null),
+            new ProjectionTask(context, deposits, owner),
             Partition.ALL,
             new InterruptibleWaits())) {
       part.runTo(1);
