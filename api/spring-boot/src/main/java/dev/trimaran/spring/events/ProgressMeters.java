@@ -130,7 +130,40 @@ final class ProgressMeters {
   }
 
   static ProcessListener ofProcesses(MeterRegistry registry) {
-    return new Listener(new ProgressMeters(registry, "process"));
+    return new OfProcesses(registry);
+  }
+
+  private static final class OfProcesses extends Listener {
+    private final MeterRegistry registry;
+    private final Map<String, Counter> rejections = new ConcurrentHashMap<>();
+
+    OfProcesses(MeterRegistry registry) {
+      super(new ProgressMeters(registry, "process"));
+      this.registry = registry;
+    }
+
+    private Counter rejectionsOf(String process) {
+      return rejections.computeIfAbsent(
+          process,
+          name ->
+              Counter.builder("trimaran.process.rejections")
+                  .description(
+                      "Number of commands that were rejected after their process had ended")
+                  .tag("process", name)
+                  .register(registry));
+    }
+
+    @Override
+    public void progressed(String process, int events, long behind, int stuck) {
+      super.progressed(process, events, behind, stuck);
+      // An alert on an increase misses the first rejection unless the counter starts at zero.
+      rejectionsOf(process).increment(0);
+    }
+
+    @Override
+    public void rejected(String process, String key, Object command, String reason) {
+      rejectionsOf(process).increment();
+    }
   }
 
   static HandlerListener ofHandlers(MeterRegistry registry) {

@@ -24,6 +24,10 @@ public sealed interface Action {
   /** Records a fact in the process's state. This action has no other effect. */
   record Remember(Object fact) implements Action {}
 
-  /** Ends the process. It receives no more inputs, and its deadlines are canceled. */
+  /**
+   * Ends the process and cancels its deadlines. Its ID is retired permanently: a later event with
+   * that ID is ignored, and starts no new process. If one of its remaining commands is rejected,
+   * the worker calls {@link ProcessListener#rejected}.
+   */
   record End() implements Action {}
 }

@@ -4,6 +4,7 @@ import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.worker.core.Payload;
 import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An {@link Input} (an event, an expired deadline or a rejected command) that is being delivered to
@@ -13,6 +14,13 @@ import java.util.UUID;
  * @param at the time at which the input occurred; the delays of new deadlines are measured from
  *     this time
  * @param context the correlation and causation ids for the events that the input causes
+ * @param source the input's event if it has a data subject
  */
-record Delivery<E>(UUID id, Input<E> input, Instant at, EventContext context)
-    implements Payload.ProcessInput {}
+record Delivery<E>(
+    UUID id, Input<E> input, Instant at, EventContext context, @Nullable PersonalData source)
+    implements Payload.ProcessInput {
+
+  Delivery(UUID id, Input<E> input, Instant at, EventContext context) {
+    this(id, input, at, context, null);
+  }
+}

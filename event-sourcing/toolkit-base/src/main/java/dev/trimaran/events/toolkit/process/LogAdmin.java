@@ -117,13 +117,14 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
   public void reset(String name) {
     Stored stored = get(name);
     List<String> types = stored.details().types();
+    FinishedSteps.keep(stored.streams(), stored.progress());
     stored.streams().discardRequests();
     stored
         .streams()
         .writeLease(
             UUID.randomUUID(),
             ExpectedRevision.ANY,
-            ProcessProgress.at(0, types),
+            FinishedSteps.inherit(stored.streams(), ProcessProgress.at(0, types)),
             new WorkerLog.State(types, List.of(), List.of()));
   }
 
@@ -131,6 +132,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
   public void delete(String name) {
     Stored stored = get(name);
     WorkerLog streams = stored.streams();
+    FinishedSteps.keep(streams, stored.progress());
     streams.discardRequests();
     // A deletion keeps the revision, so only a write makes the holder's next checkpoint fail.
     streams.writeLease(

@@ -90,7 +90,7 @@ final class OwnWrites {
             Math.min(
                 writes.getLast().position() + 1 - write.position(),
                 (long) EVENTS_PER_WRITE * writes.size());
-        read(write.position(), span)
+        read(log, write.position(), span)
             .events()
             .forEach(event -> found.add(new Write(event.position(), event.id())));
         if (!found.contains(write)) {
@@ -103,14 +103,18 @@ final class OwnWrites {
 
   /** Checks an older write, which a scavenge may have removed. */
   boolean isReplaced(Write write) {
-    Page page = read(write.position(), 1);
+    return isReplaced(log, write);
+  }
+
+  static boolean isReplaced(EventLog log, Write write) {
+    Page page = read(log, write.position(), 1);
     return page.last() < write.position()
         || page.events().stream()
             .anyMatch(
                 event -> event.position() == write.position() && !event.id().equals(write.id()));
   }
 
-  private Page read(long from, long events) {
+  private static Page read(EventLog log, long from, long events) {
     return log.read(
         Read.matching(EventQuery.ALL)
             .upToDate()

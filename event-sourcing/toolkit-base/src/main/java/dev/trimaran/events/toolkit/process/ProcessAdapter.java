@@ -16,6 +16,7 @@ import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import dev.trimaran.events.toolkit.worker.core.Versions;
+import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +61,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   private final Setup<S, E> setup;
   private final ProcessDefinition<S, E> definition;
   private final JsonEvents json;
+  private final ProcessReports reports;
 
   ProcessAdapter(Setup<S, E> setup, WorkerClock clock, long restoredEvents) {
     super(
@@ -72,6 +74,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     this.setup = setup;
     this.definition = setup.definition();
     this.json = definition.json();
+    this.reports = new ProcessReports(definition.name(), this::notifyListeners);
   }
 
   @Override
@@ -122,6 +125,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   private final class Steps extends RoutingSession<E> {
     private final StepLog steps = new StepLog(log(), definition.name());
     private final InstanceCache<S, E> instances = new InstanceCache<>();
+    private final OpenCommands commands = new OpenCommands();
 
     Steps() {
       super(ProcessAdapter.this, definition, setup.events());
@@ -135,46 +139,81 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     void recover(
         ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {
       Map<String, OpenDeadlines> open = new LinkedHashMap<>();
-      Set<String> recent = new LinkedHashSet<>();
+      FinishedSteps kept = FinishedSteps.kept(streams);
+      FinishedSteps finished = kept.followedBy(progress);
+      Set<String> recent = new LinkedHashSet<>(finished.stuck().keySet());
       steps.readAll(
           Math.min(progress.deadlinesFrom(), progress.undoneFrom()),
           (step, event) -> {
             open.computeIfAbsent(
                     step.process(), unused -> new OpenDeadlines(definition::currentDeadlineName))
                 .apply(step, event);
-            if (event.position() >= progress.undoneFrom()) {
+            if (event.position() >= finished.before()) {
               recent.add(step.process());
             }
           });
       open.values().forEach(deadlines -> deadlines.all().forEach(each -> timers.add(timer(each))));
+      commands.load(kept.before(), finished, recent);
       recent.forEach(process ->
           unfinished.add(
               Item.untimed(process, position, new Payload.Resume(progress.undoneFrom(), null))));
     }
 
     @Override
-    @SuppressWarnings("unchecked") // This class has created the payload.
     public Result.OfCall call(Task.Call call, CallMonitor monitor) {
       Item item = call.item();
       if (item.payload() instanceof Payload.Unreadable(Result.Threw failure)) {
         return failure;
       }
+      Result.OfCall result = run(item, monitor);
+      if (result instanceof Result.Threw) {
+        monitor.checkNotAbandoned();
+        saveProgress(item.key(), monitor);
+      }
+      return result;
+    }
+
+    private void saveProgress(String process, CallMonitor monitor) {
+      OpenCommands.Work work = commands.fail(process);
+      try {
+        if (work != null) {
+          runner(newInstance(process), monitor).saveProgress(work);
+        }
+      } catch (RuntimeException e) {
+        // The process must get stuck with its own failure. Event IDs still identify its commands.
+        LOG.log(Level.DEBUG, label() + " cannot store the progress of process " + process, e);
+      }
+    }
+
+    private ProcessInstance<S, E> newInstance(String process) {
+      var history = new StepHistory(steps, process, definition::currentDeadlineName);
+      return new ProcessInstance<>(definition, json, history, reports);
+    }
+
+    private ProcessRunner<S, E> runner(ProcessInstance<S, E> instance, CallMonitor monitor) {
+      return new ProcessRunner<>(
+          instance, definition, json, setup.handler(), writes, commands, reports, monitor);
+    }
+
+    @SuppressWarnings("unchecked") // This class has created the payload.
+    private Result.OfCall run(Item item, CallMonitor monitor) {
       try {
         monitor.begin(item.key(), item.position());
         ProcessInstance<S, E> cached = instances.take(item.key());
-        var instance =
-            cached != null ? cached : new ProcessInstance<>(definition, json, steps, item.key());
-        var runner =
-            new ProcessRunner<>(instance, definition, json, setup.handler(), writes, monitor);
+        var instance = cached != null ? cached : newInstance(item.key());
         if (item.payload() instanceof Payload.Resume resume) {
-          runner.resume(resume.from(), resume.skipped());
+          runner(instance, monitor).resume(resume.skipped());
         } else {
-          runner.handle((Delivery<E>) item.payload());
+          runner(instance, monitor).handle((Delivery<E>) item.payload());
         }
-        instances.put(item.key(), instance);
+        StepHistory history = instance.history();
+        // The state of an erased process may still hold the erased data.
+        if (!history.isErased() && history.endMarkerRevision() < 0) {
+          instances.put(item.key(), instance);
+        }
         return new Result.Called(
-            instance.deadlines().all().stream().map(ProcessAdapter.this::timer).toList(),
-            instance.end());
+            history.deadlines().all().stream().map(ProcessAdapter.this::timer).toList(),
+            history.end());
       } catch (ProcessRunner.LostSteps e) {
         return rejected();
       } catch (MonitoredDecider.Failure e) {

@@ -41,6 +41,7 @@ public final class ProcessDefinition<S, E> {
   private final Map<Class<?>, Function<Object, @Nullable String>> followed = new LinkedHashMap<>();
   private final Map<Class<?>, Decider<?, ?, ?>> deciders = new LinkedHashMap<>();
   private final List<Class<?>> facts = new ArrayList<>();
+  private final List<Class<?>> withSubject = new ArrayList<>();
   private final Map<String, String> deadlines = new HashMap<>();
   private UnaryOperator<JsonEvents> typeChanges = UnaryOperator.identity();
   private Duration lease = LEASE;
@@ -61,6 +62,7 @@ public final class ProcessDefinition<S, E> {
     followed.putAll(other.followed);
     deciders.putAll(other.deciders);
     facts.addAll(other.facts);
+    withSubject.addAll(other.withSubject);
     deadlines.putAll(other.deadlines);
     typeChanges = other.typeChanges;
     lease = other.lease;
@@ -112,6 +114,22 @@ public final class ProcessDefinition<S, E> {
   public ProcessDefinition<S, E> remembers(Class<?>... classes) {
     var copy = new ProcessDefinition<>(this);
     copy.facts.addAll(List.of(classes));
+    return copy;
+  }
+
+  /**
+   * Names the person whom a remembered record or a command is about, as {@link JsonEvents#subject}
+   * does for an event. The function returns null for a value without personal data. It does not
+   * affect values that are already stored.
+   *
+   * <p>{@code EventStore.forget} erases such a value together with the other values of the same
+   * decision, and the process then {@linkplain ProcessListener#erased ends}. Process IDs and the
+   * names of streams and deadlines are not erased. A decision that names two subjects makes its
+   * process stuck.
+   */
+  public <T> ProcessDefinition<S, E> subject(Class<T> type, Function<T, @Nullable String> subject) {
+    ProcessDefinition<S, E> copy = since(json -> json.subject(type, subject));
+    copy.withSubject.add(type);
     return copy;
   }
 
@@ -243,6 +261,10 @@ public final class ProcessDefinition<S, E> {
     List<Class<?>> classes = new ArrayList<>(deciders.keySet());
     classes.addAll(facts);
     return typeChanges.apply(JsonEvents.of(classes.toArray(Class<?>[]::new)));
+  }
+
+  boolean declaresSubject(Object value) {
+    return withSubject.stream().anyMatch(type -> type.isInstance(value));
   }
 
   String currentDeadlineName(String deadline) {

@@ -2,19 +2,22 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.decider.Decider;
-import dev.trimaran.events.toolkit.log.KnownEvent;
-import dev.trimaran.events.toolkit.log.Page;
-import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.limits.SubjectMetadata;
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -26,86 +29,129 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProcessInstance<S, E> {
 
-  /** The estimated memory overhead of a step in addition to its JSON, in bytes. */
-  private static final int STEP_BYTES = 500;
-
-  /**
-   * A step that is stored in the log.
-   *
-   * @param context the correlation and causation ids for the events that the step's commands
-   *     produce
-   */
-  record RecordedStep(ProcessStep step, long position, UUID eventId, EventContext context) {}
-
   private final ProcessDefinition<S, E> definition;
   private final JsonEvents json;
-  private final StepLog log;
-  private final String process;
-  private final Map<UUID, RecordedStep> steps = new LinkedHashMap<>();
-  private final OpenDeadlines deadlines;
-  private Decider<Input<E>, S, Action> decider;
+  private final StepHistory history;
+  private final ProcessReports reports;
+
+  /** Only a decision updates the state, so the decider never sees the rest of an erased process. */
   private S state;
-  private long bytes;
 
-  /** The event that holds the last step applied to the state. */
-  private @Nullable RecordedEvent newestStepEvent;
-
-  /**
-   * Whether the current read has confirmed that the stream still contains {@link #newestStepEvent}.
-   * Newer steps can be applied to the cached state only after this confirmation.
-   */
-  private boolean newestStepConfirmed;
-
-  private long last = Page.NONE;
+  /** The state includes the steps before this position. */
+  private long appliedBefore;
 
   ProcessInstance(
-      ProcessDefinition<S, E> definition, JsonEvents json, StepLog log, String process) {
+      ProcessDefinition<S, E> definition,
+      JsonEvents json,
+      StepHistory history,
+      ProcessReports reports) {
     this.definition = definition;
     this.json = json;
-    this.log = log;
-    this.process = process;
-    this.deadlines = new OpenDeadlines(definition::currentDeadlineName);
-    this.decider = definition.decider();
-    this.state = decider.initial();
+    this.history = history;
+    this.reports = reports;
+    this.state = definition.decider().initial();
   }
 
-  String process() {
-    return process;
+  StepHistory history() {
+    return history;
   }
 
-  void monitorWith(CallMonitor monitor) {
-    decider = new MonitoredDecider<>(definition.decider(), monitor);
+  /** Returns the estimated memory usage in bytes. */
+  long bytes() {
+    return history.bytes();
+  }
+
+  /** Returns whether the process is running and, for a deadline, whether that is still pending. */
+  boolean accepts(Delivery<E> delivery) {
+    return !history.isEnded()
+        && !history.isErased()
+        && (!(delivery.input() instanceof Input.Expired<E>)
+            || history.deadlines().all().stream()
+                .anyMatch(open -> open.id().equals(delivery.id())));
   }
 
   /**
-   * Reads and applies new steps. Returns false if the last known step is gone, because the stream
-   * was deleted or the log has lost it. This instance must then be discarded.
+   * Calls the decider with an input and writes the resulting step. Returns false if nothing was
+   * written, because another worker or an erasure has changed the history.
    */
-  boolean catchUp() {
-    RecordedEvent lastEvent = newestStepEvent;
-    newestStepConfirmed = lastEvent == null;
-    last = log.read(process, lastEvent == null ? 0 : lastEvent.revision(), this::apply);
-    return newestStepConfirmed;
-  }
-
-  private void apply(ProcessStep step, RecordedEvent event) {
-    RecordedEvent lastEvent = newestStepEvent;
-    if (!newestStepConfirmed) {
-      newestStepConfirmed = lastEvent != null && KnownEvent.of(lastEvent).is(event);
-      return;
+  boolean decide(Delivery<E> delivery, CallMonitor monitor) {
+    var decider = new MonitoredDecider<>(definition.decider(), monitor);
+    for (RecordedStep recorded : history.stepsFrom(appliedBefore)) {
+      state = stateAfter(decider, recorded.step());
+      appliedBefore = recorded.position() + 1;
     }
-    newestStepEvent = event;
-    last = event.revision();
-    bytes += event.event().data().length + STEP_BYTES;
-    steps.put(
-        step.input(),
-        new RecordedStep(step, event.position(), event.id(), StepLog.contextOf(event)));
-    deadlines.apply(step, event);
-    state = stateAfter(state, step);
+    List<Action> actions = decider.decide(delivery.input(), state);
+    var step =
+        new ProcessStep(
+            definition.name(),
+            history.process(),
+            delivery.id(),
+            delivery.at(),
+            actions.stream().map(action -> entry(action, delivery.at())).toList(),
+            delivery.input() instanceof Input.Refused<E>
+                ? ProcessStep.Origin.REJECTION
+                : ProcessStep.Origin.INPUT);
+    checkLimits(step);
+    String subject = monitor.<@Nullable String, RuntimeException>run(() -> subjectOf(actions));
+    // Evolve before writing, so that an action never reaches the log if evolve() throws for it.
+    stateAfter(decider, step);
+    return write(
+        step, delivery, subject == null ? null : history.originOf(subject, delivery.source()));
   }
 
-  private S stateAfter(S before, ProcessStep step) {
-    S stateAfter = before;
+  private boolean write(ProcessStep step, Delivery<E> delivery, @Nullable PersonalData origin) {
+    try {
+      return history.write(StepLog.encode(step, delivery.context(), origin));
+    } catch (EventLogException e) {
+      if (e.kind() != EventLogException.Kind.INVALID || origin == null || !history.isGone(origin)) {
+        throw e;
+      }
+      if (origin.equals(delivery.source())) {
+        throw new ProcessRunner.LostSteps(); // A new read omits or replaces the erased event.
+      }
+      return false;
+    }
+  }
+
+  private @Nullable String subjectOf(List<Action> actions) {
+    List<Object> values = new ArrayList<>();
+    for (Action action : actions) {
+      if (action instanceof Action.Send send) {
+        values.add(send.command());
+      } else if (action instanceof Action.Remember remember) {
+        values.add(remember.fact());
+      }
+    }
+    Map<String, String> types = new TreeMap<>();
+    for (Object value : values) {
+      ProposedEvent written = json.write(new UUID(0, 0), value, EventContext.NONE);
+      String subject = SubjectMetadata.subjectOfNew(written.metadata());
+      if (subject != null) {
+        types.putIfAbsent(subject, written.type());
+      }
+    }
+    if (types.size() > 1) {
+      throw new IllegalStateException(
+          "a decision of process "
+              + history.process()
+              + " names "
+              + types.size()
+              + " data subjects, but it is erased as a whole and can have only one: store IDs instead of"
+              + " personal data in "
+              + new TreeSet<>(types.values())
+              + ", then retry the process");
+    }
+    if (types.isEmpty()) {
+      values.stream()
+          .filter(value -> !definition.declaresSubject(value))
+          .forEach(value -> reports.storedWithoutSubject(value.getClass()));
+      return null;
+    }
+    return types.keySet().iterator().next();
+  }
+
+  private S stateAfter(Decider<Input<E>, S, Action> decider, ProcessStep step) {
+    S stateAfter = state;
     for (ProcessStep.Entry entry : step.entries()) {
       for (Action action : actions(entry)) {
         stateAfter = decider.evolve(stateAfter, action);
@@ -114,99 +160,29 @@ final class ProcessInstance<S, E> {
     return stateAfter;
   }
 
-  /** Returns the step recorded for an input, or null if the input is new. */
-  @Nullable RecordedStep stepOf(UUID input) {
-    return steps.get(input);
-  }
-
-  /** Returns the steps at or after a position, in order. */
-  List<RecordedStep> stepsFrom(long position) {
-    return steps.values().stream().filter(recorded -> recorded.position() >= position).toList();
-  }
-
-  /** Returns the log position that follows the last step, or 0 if there are no steps. */
-  long end() {
-    RecordedEvent lastEvent = newestStepEvent;
-    return lastEvent == null ? 0 : lastEvent.position() + 1;
-  }
-
-  /** Returns the estimated memory usage in bytes. */
-  long bytes() {
-    return bytes;
-  }
-
-  /**
-   * Returns whether the input should still be delivered: the process has not ended and, if the
-   * input is a deadline, the deadline is still pending.
-   */
-  private boolean shouldDeliver(Delivery<E> delivery) {
-    return last != Page.ENDED
-        && !deadlines.isEnded()
-        && (!(delivery.input() instanceof Input.Expired<E>)
-            || deadlines.all().stream().anyMatch(open -> open.id().equals(delivery.id())));
-  }
-
-  /**
-   * Calls the decider with an input and writes the resulting step. If another worker has written a
-   * step first, nothing is written. Then call {@link #catchUp} to see which step was stored.
-   *
-   * @return false if the process does not accept the input
-   */
-  boolean decide(Delivery<E> delivery) {
-    if (!shouldDeliver(delivery)) {
-      return false;
-    }
-    List<ProcessStep.Entry> entries =
-        decider.decide(delivery.input(), state).stream()
-            .map(action -> entry(action, delivery.at()))
-            .toList();
-    var step = new ProcessStep(definition.name(), process, delivery.id(), delivery.at(), entries);
-    checkLimits(step);
-    // Evolve before writing, so that an action never reaches the log if evolve() throws for it.
-    stateAfter(state, step);
-    log.write(step, last, delivery.context(), this::apply);
-    return true;
-  }
-
-  /**
-   * Like {@link #decide}, but records that the input has no effect, without calling the decider.
-   */
-  boolean recordEmptyStep(UUID input) {
-    log.write(
-        new ProcessStep(definition.name(), process, input, Instant.EPOCH, List.of()),
-        last,
-        EventContext.NONE,
-        this::apply);
-    return last != Page.ENDED;
-  }
-
   private void checkLimits(ProcessStep step) {
     ProcessLimits limits = definition.limits();
-    if (steps.size() >= limits.steps()) {
+    if (history.size() >= limits.steps()) {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
               "process %s has reached the limit of %d steps: raise ProcessLimits.steps and retry"
                   + " the process; to avoid this, end long-running processes earlier and start new"
                   + " ones",
-              process,
-              steps.size()));
+              history.process(),
+              history.size()));
     }
-    int open = deadlines.sizeAfter(step);
+    int open = history.deadlines().sizeAfter(step);
     if (open > limits.deadlines()) {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
               "process %s would have %d pending deadlines, but the limit is %d: cancel unneeded"
                   + " deadlines or raise ProcessLimits.deadlines, then retry the process",
-              process,
+              history.process(),
               open,
               limits.deadlines()));
     }
-  }
-
-  OpenDeadlines deadlines() {
-    return deadlines;
   }
 
   // ---- actions in the log

@@ -27,6 +27,31 @@ public interface ProcessListener {
   default void failed(String process, Throwable reason) {}
 
   /**
+   * Called when a command is rejected after its process has ended, as in {@code [Send, End]}, so
+   * that the process receives no {@link Input.Refused}. The command is not retried. A crash can
+   * repeat this call. By default, it calls {@link #failed}.
+   *
+   * @param key the ID of the process instance
+   */
+  default void rejected(String process, String key, Object command, String reason) {
+    failed(
+        process,
+        new IllegalStateException(ProcessReports.describeRejection(process, key, command, reason)));
+  }
+
+  /**
+   * Called when a process ends because its {@linkplain ProcessDefinition#subject data was erased}.
+   * The worker notices that at the process's next event or deadline. A crash or an outage can
+   * repeat this call.
+   *
+   * @param key the ID of the process instance
+   * @param commands the erased commands that are not known to be finished, each as {@code TYPE to
+   *     STREAM}
+   * @param deadlines the names of the deadlines that were pending
+   */
+  default void erased(String process, String key, List<String> commands, List<String> deadlines) {}
+
+  /**
    * Called when the worker is no longer active, because it was closed or another worker took over.
    */
   default void ended(String process) {}

@@ -5,10 +5,11 @@ import dev.trimaran.events.toolkit.decider.ConflictException;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Decision;
 import dev.trimaran.events.toolkit.limits.EventIds;
+import dev.trimaran.events.toolkit.process.OpenCommands.Executed;
+import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -29,18 +30,25 @@ final class ProcessRunner<S, E> {
   /** The maximum number of attempts to write a step when other workers write concurrently. */
   private static final int MAX_WRITE_ATTEMPTS = 20;
 
-  /** Steps or commands have been lost or deleted, so the worker must reload its checkpoint. */
+  /**
+   * Steps, commands or the input have been lost or erased, so the worker must reload its
+   * checkpoint.
+   */
   static final class LostSteps extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
   private final ProcessInstance<S, E> instance;
+  private final StepHistory history;
   private final ProcessDefinition<S, E> definition;
   private final JsonEvents json;
   private final CommandHandler handler;
   private final OwnWrites writes;
+  private final OpenCommands open;
+  private final ProcessReports reports;
   private final CallMonitor monitor;
-  private final Deque<Delivery<E>> waiting = new ArrayDeque<>();
+  private final List<String> dropped = new ArrayList<>();
+  private int rejections;
 
   ProcessRunner(
       ProcessInstance<S, E> instance,
@@ -48,134 +56,225 @@ final class ProcessRunner<S, E> {
       JsonEvents json,
       CommandHandler handler,
       OwnWrites writes,
+      OpenCommands open,
+      ProcessReports reports,
       CallMonitor monitor) {
     this.instance = instance;
+    this.history = instance.history();
     this.definition = definition;
     this.json = json;
     this.handler = handler;
     this.writes = writes;
+    this.open = open;
+    this.reports = reports;
     this.monitor = monitor;
-    instance.monitorWith(monitor);
   }
 
   /**
    * Passes an input to the process. If a command that the process sends is rejected, the rejection
    * is passed to the process as a further input. For a duplicate input, the decider is not called
-   * again, but the recorded commands are resent in case some were not executed.
+   * again, and only the unfinished commands are executed.
    */
   void handle(Delivery<E> input) {
     monitor.input(input.id().toString());
     catchUp();
-    waiting.add(input);
-    handleWaiting();
+    OpenCommands.Work work = open.begin(history, history.stepOf(input.id()));
+    long next = executeFrom(work.from(), work);
+    if (input.source() != null) {
+      reports.receivedSubject();
+    }
+    decide(input);
+    executeFrom(next, work);
+    finish();
   }
 
   /**
-   * Resends the commands of the steps from a position on, in case some were not executed.
+   * Executes the unfinished commands.
    *
    * @param skipped an input to omit, or whose remaining commands to omit if it has a step
    */
-  void resume(long from, @Nullable UUID skipped) {
+  void resume(@Nullable UUID skipped) {
     catchUp();
+    OpenCommands.Work work = open.begin(history, null);
     if (skipped != null) {
-      UUID id = instance.stepOf(skipped) == null ? skipped : skipMarker(skipped);
-      recordedStep(id, () -> instance.recordEmptyStep(id));
+      UUID id = history.stepOf(skipped) == null ? skipped : ProcessStep.skipOf(skipped);
+      monitor.input(id.toString());
+      write(
+          () -> history.stepOf(id) == null,
+          () -> history.write(ProcessStep.empty(definition.name(), history.process(), id)));
     }
-    for (ProcessInstance.RecordedStep recordedStep : instance.stepsFrom(from)) {
-      execute(recordedStep);
-      handleWaiting();
-    }
+    executeFrom(work.from(), work);
+    finish();
   }
 
-  private static UUID skipMarker(UUID input) {
-    return DerivedIds.id(input, "skipped");
+  /**
+   * Stores the progress of a process that is getting stuck. Its retry may come much later, when the
+   * events that identify a repeated command have been truncated.
+   */
+  void saveProgress(OpenCommands.Work work) {
+    catchUp();
+    List<UUID> finished = new ArrayList<>();
+    for (RecordedStep recorded : history.stepsFrom(history.chainBefore(work.from()))) {
+      if (recorded.position() < work.from() && !history.isFinished(recorded)) {
+        finished.add(recorded.step().input());
+      }
+    }
+    work.executed().keySet().stream().filter(id -> !history.hasOutcome(id)).forEach(finished::add);
+    List<OwnWrites.Write> unsaved = writes.unsaved();
+    if (!finished.isEmpty() && writes.areStored(unsaved)) {
+      write(new StepLog.Outcome(finished, unsaved.isEmpty() ? null : unsaved.getLast()));
+    }
   }
 
   private void catchUp() {
-    long confirmedBefore = instance.end();
-    if (!instance.catchUp() || writes.isLost(instance.process(), confirmedBefore)) {
+    long confirmedBefore = history.end();
+    boolean isIntact = history.catchUp();
+    if (!isIntact || writes.isLost(history.process(), confirmedBefore)) {
       throw new LostSteps();
     }
   }
 
-  private void handleWaiting() {
-    for (int steps = 0; !waiting.isEmpty(); steps++) {
-      if (steps > MAX_REJECTIONS) {
-        throw new IllegalStateException(
-            "the process had "
-                + MAX_REJECTIONS
-                + " commands rejected in a row: it responds to each rejection with"
-                + " another command that is rejected");
+  private void decide(Delivery<E> input) {
+    monitor.input(input.id().toString());
+    write(
+        () -> history.stepOf(input.id()) == null && instance.accepts(input),
+        () -> instance.decide(input, monitor));
+  }
+
+  /** Repeats a conditional write until it succeeds, or another worker has made it unnecessary. */
+  private void write(BooleanSupplier isNeeded, BooleanSupplier attempt) {
+    for (int attempts = 0; !history.isTombstoned() && isNeeded.getAsBoolean(); attempts++) {
+      if (attempts > MAX_WRITE_ATTEMPTS) {
+        throw new ConflictException("a process of " + definition.name(), MAX_WRITE_ATTEMPTS);
       }
-      Delivery<E> delivery = waiting.remove();
-      ProcessInstance.RecordedStep recordedStep =
-          recordedStep(delivery.id(), () -> instance.decide(delivery));
-      if (recordedStep != null) {
-        execute(recordedStep);
+      boolean isWritten = attempt.getAsBoolean();
+      if (isWritten) {
+        writes.add(history.process(), history.end() - 1, history.lastId());
+        return;
       }
+      catchUp();
     }
   }
 
-  /**
-   * Returns the step for an input, or null if the process does not accept the input.
-   *
-   * @param record tries to write the step, and returns false if the input is not accepted
-   */
-  private ProcessInstance.@Nullable RecordedStep recordedStep(UUID input, BooleanSupplier record) {
-    monitor.input(input.toString());
-    for (int attempt = 0; attempt <= MAX_WRITE_ATTEMPTS; attempt++) {
-      ProcessInstance.RecordedStep recordedStep = instance.stepOf(input);
-      if (recordedStep != null) {
-        writes.add(instance.process(), recordedStep.position(), recordedStep.eventId());
-        return recordedStep;
-      }
-      if (!record.getAsBoolean()) {
-        return null;
-      }
-      if (instance.stepOf(input) == null) {
-        catchUp();
-      }
-    }
-    throw new ConflictException("a process of " + definition.name(), MAX_WRITE_ATTEMPTS);
+  private void write(StepLog.Outcome outcome) {
+    write(
+        () -> !outcome.finished().stream().allMatch(history::hasOutcome),
+        () -> history.write(StepLog.encode(outcome)));
   }
 
-  private void execute(ProcessInstance.RecordedStep recordedStep) {
-    ProcessStep step = recordedStep.step();
+  private void finish() {
+    if (history.isErased() && (!history.isEnded() || !dropped.isEmpty())) {
+      // The report comes first, because a crash may repeat a report but must not lose it.
+      reports.erased(
+          history.process(),
+          List.copyOf(dropped),
+          history.deadlines().all().stream().map(Deadline::name).toList());
+      write(
+          () -> history.endMarkerRevision() < 0,
+          () -> history.write(ProcessStep.endMarker(definition.name(), history.process())));
+    }
+    monitor.checkNotAbandoned();
+    open.finish(history.process());
+  }
+
+  /** Executes the steps from a position on, including new ones. Returns the position after them. */
+  private long executeFrom(long from, OpenCommands.Work work) {
+    for (RecordedStep recorded = history.firstStepFrom(from);
+        recorded != null;
+        recorded = history.firstStepFrom(recorded.position() + 1)) {
+      writes.add(history.process(), recorded.position(), recorded.eventId());
+      if (!history.isFinished(recorded)) {
+        execute(recorded, work);
+      }
+    }
+    return history.end();
+  }
+
+  private void execute(RecordedStep recorded, OpenCommands.Work work) {
+    ProcessStep step = recorded.step();
     monitor.input(step.input().toString());
-    if (instance.stepOf(skipMarker(step.input())) != null) {
-      return;
-    }
-    for (int i = 0; i < step.entries().size(); i++) {
-      if (step.entries().get(i) instanceof ProcessStep.Entry.Sent(String stream, var stored)) {
-        List<Object> commands = json.fromJson(stored);
-        for (int part = 0; part < commands.size(); part++) {
-          Object command = commands.get(part);
-          // An upcaster may split a stored command into parts. The first part keeps the original
-          // id, so that it is recognized as a duplicate if the original command was executed.
-          UUID id =
-              DerivedIds.id(step.input(), "command " + i + (part == 0 ? "" : " part " + part));
-          UUID rejection = DerivedIds.id(id, "refused");
-          // Once a rejection is recorded, the command stays rejected even if it would now succeed.
-          String reason =
-              instance.stepOf(rejection) != null
-                  ? "the command was already rejected"
-                  : recordedStep.context().call(() -> executeCommand(stream, command, id));
-          if (reason != null) {
-            waiting.add(
-                new Delivery<>(
-                    rejection,
-                    new Input.Refused<>(command, reason),
-                    step.at(),
-                    recordedStep.context()));
+    MonitoredDecider.Failure failure = null;
+    String failedInput = "";
+    for (int entry = 0; entry < step.entries().size(); entry++) {
+      if (!(step.entries().get(entry) instanceof ProcessStep.Entry.Sent sent)) {
+        continue;
+      }
+      // The outline stands in for an erased command, which is only reported.
+      List<Object> commands = recorded.isErased() ? List.of(sent) : json.fromJson(sent.command());
+      for (int part = 0; part < commands.size(); part++) {
+        UUID id = step.commandId(entry, part);
+        Executed result =
+            history.hasOutcome(id) || history.endMarkerRevision() >= 0
+                ? null
+                : executeOnce(recorded, sent, commands.get(part), id, work);
+        if (result instanceof Executed.WithoutEvents) {
+          write(new StepLog.Outcome(List.of(id), null));
+        } else if (result instanceof Executed.Rejected(String reason) && failure == null) {
+          try {
+            reject(recorded, new Input.Refused<>(commands.get(part), reason), id, work);
+          } catch (MonitoredDecider.Failure e) {
+            // The step's other commands were decided before the rejection, and do not wait for it.
+            failure = e;
+            failedInput = ProcessStep.rejectionOf(id).toString();
           }
+          monitor.input(step.input().toString());
         }
       }
     }
+    if (failure != null) {
+      monitor.input(failedInput);
+      throw failure;
+    }
   }
 
-  /** Executes a command. Returns the reason if the command is rejected, or null if it succeeds. */
+  /** Returns the result of a command, or null if the command is dropped because it is erased. */
+  private @Nullable Executed executeOnce(
+      RecordedStep recorded,
+      ProcessStep.Entry.Sent sent,
+      Object command,
+      UUID id,
+      OpenCommands.Work work) {
+    Executed result = work.executed().get(id);
+    if (result != null && !(recorded.isErased() && result instanceof Executed.Rejected)) {
+      return result;
+    }
+    history.findErasures();
+    if (Objects.requireNonNull(history.stepOf(recorded.step().input())).isErased()) {
+      dropped.add(sent.command().type() + " to " + sent.stream());
+      return null;
+    }
+    result = recorded.context().call(() -> executeCommand(sent.stream(), command, id));
+    work.executed().put(id, result);
+    return result;
+  }
+
+  /**
+   * Stores a rejection at once, so that the failure of a later command cannot repeat its command.
+   */
+  private void reject(
+      RecordedStep recorded, Input.Refused<E> refused, UUID command, OpenCommands.Work work) {
+    var input =
+        new Delivery<>(
+            ProcessStep.rejectionOf(command), refused, recorded.step().at(), recorded.context());
+    history.findErasures();
+    rejections++;
+    if (rejections > MAX_REJECTIONS && instance.accepts(input)) {
+      throw new IllegalStateException(
+          "the process had "
+              + MAX_REJECTIONS
+              + " commands rejected in a row: it responds to each rejection with"
+              + " another command that is rejected");
+    }
+    decide(input);
+    if (!history.hasOutcome(command)) {
+      reports.rejected(history.process(), refused.command(), refused.reason());
+      work.executed().put(command, new Executed.WithoutEvents());
+      write(new StepLog.Outcome(List.of(command), null));
+    }
+  }
+
   @SuppressWarnings("unchecked") // The definition pairs each decider with its command class.
-  private <X, Y> @Nullable String executeCommand(String stream, Object command, UUID id) {
+  private <X, Y> Executed executeCommand(String stream, Object command, UUID id) {
     var decider =
         new MonitoredDecider<>((Decider<Object, X, Y>) definition.deciderOf(command), monitor);
     var hasNoEvents = new AtomicBoolean();
@@ -193,21 +292,22 @@ final class ProcessRunner<S, E> {
       if (decision.events().isEmpty() && !hasNoEvents.get()) {
         // The command is a duplicate, whose events can be lost too. If it is still a duplicate
         // afterward, the stream's last event vouches for them.
-        writes.addLastEvent(instance.process(), stream);
+        writes.addLastEvent(history.process(), stream);
         decision = handler.handle(stream, observed, command, id);
       }
       // No query finds the events of a system stream.
       if (!decision.events().isEmpty() && !stream.startsWith("$")) {
         writes.add(
-            instance.process(), decision.position(), EventIds.of(id, decision.events().size() - 1));
+            history.process(), decision.position(), EventIds.of(id, decision.events().size() - 1));
       }
-      return null;
+      return hasNoEvents.get() ? new Executed.WithoutEvents() : new Executed.WithEvents();
     } catch (MonitoredDecider.Failure e) {
       if (!e.isRejection()) {
         throw e;
       }
-      return Objects.requireNonNullElse(
-          e.thrown().getMessage(), e.thrown().getClass().getSimpleName());
+      return new Executed.Rejected(
+          Objects.requireNonNullElse(
+              e.thrown().getMessage(), e.thrown().getClass().getSimpleName()));
     }
   }
 }

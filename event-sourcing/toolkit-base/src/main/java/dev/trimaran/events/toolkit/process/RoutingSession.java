@@ -58,7 +58,8 @@ abstract class RoutingSession<E> extends LogSession {
                 id,
                 new Input.Happened<>((E) values.get(part)),
                 event.created(),
-                events.contextOf(event).causedBy(event.id()));
+                events.contextOf(event).causedBy(event.id()),
+                PersonalData.of(event));
         inputs.add(item(process, stream, event, delivery));
       }
     }

@@ -1,17 +1,26 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.serialization.Shredded;
+import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores the steps of all processes of one {@link ProcessDefinition}. A <em>process</em> is one
@@ -21,8 +30,34 @@ import java.util.function.BiConsumer;
  */
 final class StepLog {
 
+  /**
+   * A step that is stored in the log.
+   *
+   * @param step only the {@linkplain ProcessStep#outline outline} if the step is erased
+   * @param context the correlation and causation IDs for the events that the step's commands
+   *     produce
+   */
+  record RecordedStep(
+      ProcessStep step, long position, UUID eventId, EventContext context, boolean isErased) {}
+
+  /**
+   * Records that commands are finished.
+   *
+   * @param finished the IDs of commands, and the inputs of steps whose commands are all finished
+   * @param after a write without which this record is void, because a failover can lose the
+   *     commands' events just before the record is written
+   */
+  record Outcome(List<UUID> finished, OwnWrites.@Nullable Write after) {}
+
+  private static final String STEP = "ProcessStep";
+  private static final String OUTCOME = "TrimaranCommandOutcome";
+
+  /** The metadata field with the part of a step that survives an erasure. */
+  private static final String OUTLINE = "outline";
+
   private static final JsonEvents JSON =
-      JsonEvents.of(ProcessStep.class)
+      JsonEvents.of(ProcessStep.class, Outcome.class)
+          .named(Outcome.class, OUTCOME)
           .tagged(ProcessStep.class, step -> List.of("process:" + step.definition()));
 
   private final EventLog log;
@@ -49,16 +84,43 @@ final class StepLog {
     return JSON.contextOf(event).causedBy(event.id());
   }
 
-  private String streamOf(String process) {
+  EventLog log() {
+    return log;
+  }
+
+  String streamOf(String process) {
     return "process:" + definition + "-" + process;
   }
 
+  /** Returns an event's step or outline, or null if it is no step or a scavenge has emptied it. */
+  static @Nullable ProcessStep stepOf(RecordedEvent event) {
+    if (Shredded.is(event)) {
+      JsonNode outline = JSON.mapper().readTree(event.event().metadata()).path(OUTLINE);
+      return outline.isString()
+          ? JSON.mapper().readValue(outline.stringValue(), ProcessStep.class)
+          : null;
+    }
+    List<Object> values = JSON.read(event);
+    return !values.isEmpty() && values.getFirst() instanceof ProcessStep step ? step : null;
+  }
+
+  /** Returns the IDs that an event records as {@linkplain Outcome#finished finished}. */
+  List<UUID> finishedBy(RecordedEvent event) {
+    if (!event.type().equals(OUTCOME) || Shredded.is(event)) {
+      return List.of();
+    }
+    var outcome = (Outcome) JSON.read(event).getFirst();
+    return outcome.after() != null && OwnWrites.isReplaced(log, outcome.after())
+        ? List.of()
+        : outcome.finished();
+  }
+
   /**
-   * Passes each step of one process to the consumer, starting at the stream revision {@code from}.
+   * Passes each event of one process to the consumer, starting at the stream revision {@code from}.
    *
    * @return the last revision of the process's stream, as defined by {@link Page#last}
    */
-  long read(String process, long from, BiConsumer<ProcessStep, RecordedEvent> consumer) {
+  long read(String process, long from, Consumer<RecordedEvent> consumer) {
     return read(Read.stream(streamOf(process)), from, consumer);
   }
 
@@ -66,46 +128,68 @@ final class StepLog {
    * Passes the steps of all processes to the consumer, starting at the log position {@code from}.
    */
   void readAll(long from, BiConsumer<ProcessStep, RecordedEvent> consumer) {
-    var steps = new EventQuery.Item(List.of("ProcessStep"), List.of("process:" + definition));
-    read(Read.matching(new EventQuery(List.of(steps))), from, consumer);
+    var steps = new EventQuery.Item(List.of(STEP), List.of("process:" + definition));
+    read(
+        Read.matching(new EventQuery(List.of(steps))),
+        from,
+        event -> {
+          ProcessStep step = stepOf(event);
+          if (step != null) {
+            consumer.accept(step, event);
+          }
+        });
   }
 
-  private long read(Read request, long from, BiConsumer<ProcessStep, RecordedEvent> consumer) {
+  private long read(Read request, long from, Consumer<RecordedEvent> consumer) {
     Page page;
     long next = from;
     do {
       page = log.read(request.upToDate().from(next));
-      for (RecordedEvent event : page.events()) {
-        JSON.read(event).forEach(step -> consumer.accept((ProcessStep) step, event));
-      }
+      page.events().forEach(consumer);
       next = page.next();
     } while (!page.end());
     return page.last();
   }
 
+  static ProposedEvent encode(Outcome outcome) {
+    return JSON.write(UUID.randomUUID(), outcome, EventContext.NONE);
+  }
+
+  static ProposedEvent encode(ProcessStep step, EventContext context, @Nullable PersonalData data) {
+    // A process whose stream was deleted begins again, and may need another end marker.
+    UUID id = step.isEndMarker() ? UUID.randomUUID() : DerivedIds.id(step.input(), step.process());
+    ProposedEvent event = JSON.write(id, step, context);
+    if (data == null) {
+      return event;
+    }
+    // The outline is a string, because a log may rewrite the metadata, and PostgreSQL rejects NUL.
+    ObjectNode metadata =
+        ((ObjectNode) JSON.mapper().readTree(event.metadata()))
+            .put(SubjectMetadata.SUBJECT, data.subject())
+            .put(OUTLINE, JSON.mapper().writeValueAsString(step.outline()));
+    return new ProposedEvent(
+        id,
+        STEP,
+        event.contentType(),
+        event.data(),
+        SubjectMetadata.derived(JSON.mapper().writeValueAsBytes(metadata), data.position()),
+        event.tags());
+  }
+
   /**
-   * Appends a step to its process's stream, unless another worker has appended a step since the
-   * stream was read. The consumer receives the step as a read would return it, unless it was not
-   * written.
+   * Appends an event to a process's stream, and returns it without its timestamp. Returns null if
+   * the stream has changed since it was read.
    *
    * @param last the stream's last revision when it was read, as defined by {@link Page#last}
    */
-  void write(
-      ProcessStep step,
-      long last,
-      EventContext context,
-      BiConsumer<ProcessStep, RecordedEvent> consumer) {
+  @Nullable RecordedEvent write(String process, long last, ProposedEvent event) {
     var expected = last == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last);
-    var event = JSON.write(DerivedIds.id(step.input(), step.process()), step, context);
-    String stream = streamOf(step.process());
+    String stream = streamOf(process);
+    AppendResult result = log.append(Append.to(stream, expected, List.of(event)));
     // A repeated append has the ID of the stored step, but possibly another decision.
-    if (log.append(Append.to(stream, expected, List.of(event)))
-            instanceof AppendResult.Written written
-        && !written.repeated()) {
-      var recorded =
-          new RecordedEvent(
-              written.position(), stream, written.revisions().getFirst(), step.at(), event);
-      consumer.accept((ProcessStep) JSON.read(recorded).getFirst(), recorded);
-    }
+    return result instanceof AppendResult.Written written && !written.repeated()
+        ? new RecordedEvent(
+            written.position(), stream, written.revisions().getFirst(), Instant.EPOCH, event)
+        : null;
   }
 }

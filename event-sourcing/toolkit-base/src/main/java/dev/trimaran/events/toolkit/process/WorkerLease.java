@@ -85,7 +85,7 @@ final class WorkerLease {
     }
     if (event == null
         && !write(
-            ProcessProgress.at(fromNow ? streams.end() : 0, types),
+            FinishedSteps.inherit(streams, ProcessProgress.at(fromNow ? streams.end() : 0, types)),
             new WorkerLog.State(types, List.of(), List.of()))) {
       refresh();
     }

@@ -1,0 +1,101 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the processes that may have unfinished commands during one tenure: those that the previous
+ * holder has left so, and those whose last call has not succeeded. This class is thread-safe.
+ */
+final class OpenCommands {
+
+  /** The result of a command. */
+  sealed interface Executed {
+    /** The IDs of the command's events show that it is finished. */
+    record WithEvents() implements Executed {}
+
+    /** The command has produced no events, or its rejection has been reported. */
+    record WithoutEvents() implements Executed {}
+
+    record Rejected(String reason) implements Executed {}
+  }
+
+  /**
+   * The unfinished work of a process.
+   *
+   * @param from the position of the first step that may be unfinished
+   * @param executed the results so far, which a call that is repeated after an outage uses
+   */
+  record Work(long from, Map<UUID, Executed> executed) {}
+
+  private final Set<String> inherited = ConcurrentHashMap.newKeySet();
+  private final Map<String, Work> open = new ConcurrentHashMap<>();
+  private volatile long resetAt;
+  private volatile FinishedSteps finished = FinishedSteps.NONE;
+
+  /**
+   * Begins the tenure.
+   *
+   * @param resetAt the {@link FinishedSteps#before} of the last reset or deletion
+   */
+  void load(long resetAt, FinishedSteps finished, Set<String> inherited) {
+    this.resetAt = resetAt;
+    this.finished = finished;
+    this.inherited.addAll(inherited);
+  }
+
+  /**
+   * Begins or continues the work of a process.
+   *
+   * @param repeated the step of an input that is delivered again
+   */
+  Work begin(StepHistory history, @Nullable RecordedStep repeated) {
+    String process = history.process();
+    Work work = open.get(process);
+    if (work == null) {
+      long from =
+          inherited.contains(process)
+              ? Math.min(finished.before(history), history.end())
+              : history.end();
+      work = new Work(from, new ConcurrentHashMap<>());
+    }
+    if (repeated != null && repeated.position() < work.from() && !isFinished(history, repeated)) {
+      work = new Work(repeated.position(), work.executed());
+    }
+    open.put(process, work);
+    return work;
+  }
+
+  /**
+   * A former holder can write a step late, so a checkpoint can pass a step that nobody has
+   * executed. Resending its commands is safe if the step records its outcomes.
+   */
+  private boolean isFinished(StepHistory history, RecordedStep repeated) {
+    long before =
+        repeated.step().isFromEarlierRelease() || history.isErased()
+            ? finished.before()
+            : Math.max(resetAt, history.chainBefore(finished.before()));
+    return repeated.position() < before;
+  }
+
+  /**
+   * Returns the work of a process that has failed. A rejection that the process could not handle
+   * leaves its command unfinished, so a retry executes that command again.
+   */
+  @Nullable Work fail(String process) {
+    Work work = open.get(process);
+    if (work != null) {
+      work.executed().values().removeIf(Executed.Rejected.class::isInstance);
+    }
+    return work;
+  }
+
+  void finish(String process) {
+    inherited.remove(process);
+    open.remove(process);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.trimaran.events.toolkit.process;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the outcomes that no process can react to. This class is thread-safe. */
+final class ProcessReports {
+  private static final System.Logger LOG = System.getLogger(ProcessWorker.class.getName());
+
+  private final String name;
+  private final Consumer<Consumer<ProcessListener>> listeners;
+  private boolean followsSubjects;
+  private @Nullable Class<?> storedWithoutSubject;
+  private boolean hasWarned;
+
+  ProcessReports(String name, Consumer<Consumer<ProcessListener>> listeners) {
+    this.name = name;
+    this.listeners = listeners;
+  }
+
+  static String describeRejection(String name, String key, Object command, String reason) {
+    return "the command %s was rejected, and process %s of %s cannot react because it has ended: %s"
+        .formatted(command.getClass().getSimpleName(), key, name, reason);
+  }
+
+  void rejected(String key, Object command, String reason) {
+    LOG.log(
+        Level.WARNING,
+        describeRejection(name, key, command, reason)
+            + ". To receive Refused, end the process on the command's event instead");
+    listeners.accept(listener -> listener.rejected(name, key, command, reason));
+  }
+
+  void erased(String key, List<String> commands, List<String> deadlines) {
+    LOG.log(
+        Level.WARNING,
+        "process %s of %s has ended, because its data was erased. Dropped commands: %s. Dropped deadlines: %s"
+            .formatted(key, name, commands, deadlines));
+    listeners.accept(listener -> listener.erased(name, key, commands, deadlines));
+  }
+
+  synchronized void receivedSubject() {
+    followsSubjects = true;
+    warnOnce();
+  }
+
+  synchronized void storedWithoutSubject(Class<?> record) {
+    storedWithoutSubject = record;
+    warnOnce();
+  }
+
+  private void warnOnce() {
+    if (followsSubjects && storedWithoutSubject != null && !hasWarned) {
+      hasWarned = true;
+      LOG.log(
+          Level.WARNING,
+          "process "
+              + name
+              + " follows events with a data subject, but stores "
+              + storedWithoutSubject.getSimpleName()
+              + " without one, so forget does not erase that copy. Call ProcessDefinition.subject for"
+              + " each command and remembered record, and return null if it has no personal data");
+    }
+  }
+}

@@ -1,0 +1,324 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.log.KnownEvent;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
+import dev.trimaran.events.toolkit.serialization.Shredded;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stream of one process, as far as it can be understood without the application's code. The
+ * steps form <em>chains</em>: a step for an event or a deadline, followed by the steps for the
+ * rejections that it has caused. A worker finishes a chain before it begins the next.
+ */
+final class StepHistory {
+
+  /** The estimated memory overhead of an event in addition to its JSON, in bytes. */
+  private static final int EVENT_BYTES = 500;
+
+  /** With more subjects, one read of the stream is cheaper than a read for each subject. */
+  private static final int MAX_PROBED_SUBJECTS = 8;
+
+  /** A rejection is traced to a command that an upcaster has split into at most so many parts. */
+  private static final int MAX_PARTS = 32;
+
+  private final StepLog log;
+  private final String process;
+  private final OpenDeadlines deadlines;
+  private final Map<UUID, RecordedStep> byInput = new HashMap<>();
+  private final NavigableMap<Long, RecordedStep> byPosition = new TreeMap<>();
+
+  /** The position of the first step of each chain. */
+  private final NavigableSet<Long> chains = new TreeSet<>();
+
+  private final Set<UUID> finished = new HashSet<>();
+
+  /** The first readable step of each subject. An erasure of the subject includes that step. */
+  private final Map<String, PersonalData> subjects = new HashMap<>();
+
+  /** The stream alone proves that the steps before this position are finished. */
+  private long provenBefore;
+
+  private @Nullable KnownEvent newest;
+
+  /**
+   * Whether the current read has found {@link #newest}, after which it may apply further events.
+   */
+  private boolean isConfirmed;
+
+  private long last = Page.NONE;
+  private long end;
+  private long endMarkerRevision = -1;
+  private boolean isErased;
+  private boolean isLastChainFromEarlierRelease;
+  private long bytes;
+
+  StepHistory(StepLog log, String process, UnaryOperator<String> currentDeadlineName) {
+    this.log = log;
+    this.process = process;
+    this.deadlines = new OpenDeadlines(currentDeadlineName);
+  }
+
+  // ---- reading and writing
+
+  /**
+   * Reads new steps and erasures. Returns false if the last known event is gone, because the stream
+   * was deleted or the log has lost it. This object must then be discarded.
+   */
+  boolean catchUp() {
+    findErasures();
+    isConfirmed = newest == null;
+    last = log.read(process, newest == null ? 0 : newest.revision(), this::apply);
+    return isConfirmed;
+  }
+
+  /** Replaces the steps that have been erased since they were read with their outlines. */
+  void findErasures() {
+    if (subjects.size() > MAX_PROBED_SUBJECTS
+        || subjects.values().stream().anyMatch(this::isGone)) {
+      log.read(
+          process,
+          0,
+          event -> {
+            if (Shredded.is(event) && byPosition.containsKey(event.position())) {
+              subjects.values().removeIf(first -> first.position() == event.position());
+              index(event);
+            }
+          });
+    }
+  }
+
+  boolean isGone(PersonalData data) {
+    return data.isGone(log.log());
+  }
+
+  private void apply(RecordedEvent event) {
+    if (!isConfirmed) {
+      if (KnownEvent.of(event).equals(newest)) {
+        isConfirmed = true;
+        return;
+      }
+      // An operator's erasure truncates the stream before an end marker, which supersedes all
+      // steps.
+      ProcessStep first = StepLog.stepOf(event);
+      if (first == null || !first.isEndMarker()) {
+        return;
+      }
+      isConfirmed = true;
+    }
+    finished.addAll(log.finishedBy(event));
+    newest = KnownEvent.of(event);
+    last = event.revision();
+    end = event.position() + 1;
+    bytes += event.event().data().length + EVENT_BYTES;
+    ProcessStep step = index(event);
+    if (step == null) {
+      return;
+    }
+    deadlines.apply(step, event);
+    PersonalData data = PersonalData.of(event);
+    if (data != null) {
+      subjects.putIfAbsent(data.subject(), data);
+    }
+    if (step.isEndMarker()) {
+      endMarkerRevision = event.revision();
+      provenBefore = event.position();
+    } else if (beginsChain(step)) {
+      // Between steps that record their outcomes, this proof waits for a checkpoint, because a
+      // failover can lose a command's events just before the next step is written.
+      if (step.isFromEarlierRelease() || isLastChainFromEarlierRelease) {
+        provenBefore = event.position();
+      }
+      chains.add(event.position());
+      isLastChainFromEarlierRelease = step.isFromEarlierRelease();
+    }
+  }
+
+  private @Nullable ProcessStep index(RecordedEvent event) {
+    boolean isShredded = Shredded.is(event);
+    if (isShredded) {
+      isErased = true;
+    }
+    ProcessStep step = StepLog.stepOf(event);
+    if (step != null) {
+      var recorded =
+          new RecordedStep(
+              step, event.position(), event.id(), StepLog.contextOf(event), isShredded);
+      byInput.put(step.input(), recorded);
+      byPosition.put(event.position(), recorded);
+    }
+    return step;
+  }
+
+  private boolean beginsChain(ProcessStep step) {
+    if (!step.isFromEarlierRelease()) {
+      return step.origin() == ProcessStep.Origin.INPUT;
+    }
+    // A rejection has the time of its command's step.
+    return !step.isMarker()
+        && stepsFrom(chainBefore(end)).stream()
+            .map(RecordedStep::step)
+            .filter(
+                earlier -> earlier.at().equals(step.at()) && !earlier.input().equals(step.input()))
+            .noneMatch(earlier -> isRejectionOf(earlier, step.input()));
+  }
+
+  private static boolean isRejectionOf(ProcessStep step, UUID input) {
+    for (int part = 0; part < MAX_PARTS; part++) {
+      for (int entry = 0; entry < step.entries().size(); entry++) {
+        if (step.entries().get(entry) instanceof ProcessStep.Entry.Sent
+            && ProcessStep.rejectionOf(step.commandId(entry, part)).equals(input)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Appends a marker. Returns false if the stream has changed since it was read. */
+  boolean write(ProcessStep marker) {
+    return write(StepLog.encode(marker, EventContext.NONE, null));
+  }
+
+  /** Appends an event. Returns false if the stream has changed since it was read. */
+  boolean write(ProposedEvent event) {
+    RecordedEvent written = log.write(process, last, event);
+    if (written != null) {
+      apply(written);
+    }
+    return written != null;
+  }
+
+  // ---- steps
+
+  String process() {
+    return process;
+  }
+
+  /** Returns the step recorded for an input, or null if the input is new. */
+  @Nullable RecordedStep stepOf(UUID input) {
+    return byInput.get(input);
+  }
+
+  /** Returns a view of the steps at or after a position, in order. */
+  Collection<RecordedStep> stepsFrom(long position) {
+    return byPosition.tailMap(position).values();
+  }
+
+  @Nullable RecordedStep firstStepFrom(long position) {
+    var first = byPosition.ceilingEntry(position);
+    return first == null ? null : first.getValue();
+  }
+
+  int size() {
+    return byInput.size();
+  }
+
+  /** Returns the log position that follows the stream's last event, or 0 if there is none. */
+  long end() {
+    return end;
+  }
+
+  /** Returns the ID of the stream's last event, which must exist. */
+  UUID lastId() {
+    return Objects.requireNonNull(newest).id();
+  }
+
+  /** Returns the estimated memory usage in bytes. */
+  long bytes() {
+    return bytes;
+  }
+
+  OpenDeadlines deadlines() {
+    return deadlines;
+  }
+
+  // ---- finished commands
+
+  /** Returns the start of the last chain that begins before a position, or 0. */
+  long chainBefore(long position) {
+    return Objects.requireNonNullElse(chains.lower(position), 0L);
+  }
+
+  /**
+   * Returns the start of the chain to which a failed input belongs, or -1 if it would begin one.
+   */
+  long chainOf(UUID input) {
+    RecordedStep own = stepOf(input);
+    if (own != null && !own.step().isMarker()) {
+      return chainBefore(own.position() + 1);
+    }
+    long chain = chainBefore(end);
+    return stepsFrom(chain).stream()
+            .map(RecordedStep::step)
+            .anyMatch(step ->
+                isRejectionOf(step, input) || ProcessStep.skipOf(step.input()).equals(input))
+        ? chain
+        : -1;
+  }
+
+  boolean isLastChainFromEarlierRelease() {
+    return isLastChainFromEarlierRelease;
+  }
+
+  /** Returns whether the stream alone shows that a step has no command left to execute. */
+  boolean isFinished(RecordedStep recorded) {
+    ProcessStep step = recorded.step();
+    return recorded.position() < provenBefore
+        || !step.hasCommands()
+        || finished.contains(step.input())
+        || stepOf(ProcessStep.skipOf(step.input())) != null;
+  }
+
+  /** Returns whether the stream has the outcome of a command. */
+  boolean hasOutcome(UUID command) {
+    return finished.contains(command) || stepOf(ProcessStep.rejectionOf(command)) != null;
+  }
+
+  // ---- the end of a process
+
+  /** Returns whether the stream is permanently deleted, so that nothing can be written. */
+  boolean isTombstoned() {
+    return last == Page.ENDED;
+  }
+
+  boolean isEnded() {
+    return isTombstoned() || deadlines.isEnded();
+  }
+
+  /** Returns the revision of the {@linkplain ProcessStep#endMarker end marker}, or -1. */
+  long endMarkerRevision() {
+    return endMarkerRevision;
+  }
+
+  /** Returns whether any step is erased. */
+  boolean isErased() {
+    return isErased;
+  }
+
+  /** Returns the oldest known copy of a subject's data, among the steps and the current input. */
+  PersonalData originOf(String subject, @Nullable PersonalData input) {
+    PersonalData step = subjects.get(subject);
+    if (input != null
+        && input.subject().equals(subject)
+        && (step == null || input.position() < step.position())) {
+      return input;
+    }
+    return step != null ? step : new PersonalData(subject, -1);
+  }
+}
