@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
       "",
       "A projection is defined in a SQL file such as this balances.sql:",
       "  -- projection balances",
+      "  -- events current",
       "  CREATE TABLE {balances} (account VARCHAR PRIMARY KEY, amount BIGINT);",
       "  -- on Opened",
       "  INSERT INTO {balances} VALUES (:account, 0);",

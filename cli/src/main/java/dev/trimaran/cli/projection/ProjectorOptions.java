@@ -1,6 +1,7 @@
 package dev.trimaran.cli.projection;
 
 import dev.trimaran.base.file.TextInput;
+import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -40,8 +41,14 @@ final class ProjectorOptions {
           "SQL file that defines the projection. See trimaran proj --help for the format.")
   Path file = Path.of("");
 
-  Projection projection() {
-    return read(file);
+  Projection projection(Output output) {
+    Projection projection = read(file);
+    if (SqlProjection.usesCurrentForms(projection)) {
+      output.note(
+          "note: the CLI has no renames or upcasters. If your application declares any for these"
+              + " events, run the projection in the application.");
+    }
+    return projection;
   }
 
   static Projection read(Path file) {

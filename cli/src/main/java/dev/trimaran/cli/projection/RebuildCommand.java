@@ -28,7 +28,7 @@ final class RebuildCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    Projection projection = projector.projection();
+    Projection projection = projector.projection(output());
     projector.database.state(projection.name()); // Fails if the projection does not exist.
     DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.connect().log();

@@ -15,6 +15,9 @@ import picocli.CommandLine.Parameters;
 
 /** {@code trimaran proj retry} and {@code trimaran proj skip}. */
 abstract class RetryCommand extends ConsoleCommand {
+  private static final String ORDER =
+      "The stream's events are applied after later events of other streams. If several streams"
+          + " change the same rows, rebuild the projection afterward.";
   private static final String BY_NAME =
       "Instead of FILE, you can give the projection's name. The request is then stored in the"
           + " database, and the application executes it when it runs. That works for projections in"
@@ -25,6 +28,7 @@ abstract class RetryCommand extends ConsoleCommand {
       description = {
         "Reprocesses the events of a quarantined stream in order.",
         "A stream is quarantined (set aside) when the projection fails to process one of its events.",
+        ORDER,
         BY_NAME
       },
       footer = {
@@ -67,9 +71,10 @@ abstract class RetryCommand extends ConsoleCommand {
           projector.database.admin(admin ->
               WorkerOutput.request(admin, admin.status(name).name(), stream, skip, "proj"));
       WorkerOutput.printRequest(output(), name, "stream", stuck, skip);
+      output().note(ORDER);
       return;
     }
-    Projection projection = projector.projection();
+    Projection projection = projector.projection(output());
     if (projector.database.state(projection.name()).quarantined().stream()
         .noneMatch(each -> each.stream().equals(stream))) {
       throw TrimaranException.wrongState(
@@ -90,5 +95,6 @@ abstract class RetryCommand extends ConsoleCommand {
       }
     });
     output().result(Map.of("stream", stream, "quarantined", false), "OK");
+    output().note(ORDER);
   }
 }

@@ -46,7 +46,7 @@ final class RunCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    Projection projection = projector.projection();
+    Projection projection = projector.projection(output());
     DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.connect().log();
           RunningProjection running = projector.projector(log).async(projection, workers.count)) {

@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.process.HandlerListener;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
+import dev.trimaran.events.toolkit.projection.Options;
 import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import dev.trimaran.events.toolkit.projection.Projector;
@@ -14,6 +15,7 @@ import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.spring.selection.ClusterSelection;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -126,8 +128,17 @@ class EventStoreAutoConfiguration {
   @ConditionalOnBean(EventStore.class)
   @ConditionalOnSingleCandidate(DataSource.class)
   Projector projector(
-      EventStore store, DataSource database, ObjectProvider<ProjectionListener> listeners) {
-    Projector projector = Projector.of(store.log(), store.events(), database);
+      EventStore store,
+      DataSource database,
+      ObjectProvider<Options> options,
+      ObjectProvider<ProjectionListener> listeners) {
+    Projector projector =
+        Projector.of(
+            store.log(),
+            store.events(),
+            database,
+            options.getIfUnique(() -> Options.DEFAULT),
+            InstantSource.system());
     for (ProjectionListener listener : listeners.orderedStream().toList()) {
       projector = projector.reportingTo(listener);
     }

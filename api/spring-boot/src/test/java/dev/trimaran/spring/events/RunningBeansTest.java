@@ -12,10 +12,14 @@ import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
+import dev.trimaran.events.toolkit.projection.Options;
 import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
+import dev.trimaran.events.toolkit.projection.SqlProjection;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.spring.health.HealthCheck;
 import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.List;
@@ -119,6 +123,25 @@ class RunningBeansTest {
       assertThat(context.getBean(RunningProcesses.class).get("shipping").stuck()).isEmpty();
     });
     Await.asserted(() -> assertThat(projectionThreads()).isEmpty());
+  }
+
+  @Test
+  void anOptionsBeanCanMakeAProjectionStopAtAFailingEvent() {
+    String sql = "-- projection broken\n-- events current\n-- on Shipped\nDELETE FROM missing";
+    runner
+        .withBean(Options.class, () -> Options.DEFAULT.withPoison(Backoff.FOREVER))
+        .withBean("broken", Projection.class, () -> SqlProjection.parse(sql))
+        .run(context -> {
+          context
+              .getBean(EventStore.class)
+              .append("parcels", ExpectedRevision.ANY, List.of(new Shipped("7")));
+          RunningProjection broken = context.getBean(RunningProjections.class).get("broken");
+
+          assertThat(Await.value("the failure", broken::failure))
+              .hasMessageContaining("has stopped");
+          assertThat(new WorkersHealth(context.getBeanFactory()).run().status())
+              .isEqualTo(HealthCheck.Status.DOWN);
+        });
   }
 
   @Test

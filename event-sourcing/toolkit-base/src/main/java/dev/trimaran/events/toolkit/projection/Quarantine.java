@@ -68,29 +68,36 @@ final class Quarantine {
 
   /**
    * Updates the row of a quarantined stream with its first unapplied event and the failure text.
+   * The bound on the primary key keeps a retry of all streams, oldest first, from scanning all rows
+   * for each.
    */
   static void update(Connection db, Ownership owner, Quarantined event) throws SQLException {
     Database.update(
         db,
         """
         UPDATE trimaran_quarantine SET revision = ?, from_position = ?, failure = ?
-        WHERE projection = ? AND generation = ? AND stream = ?\
+        WHERE projection = ? AND generation = ? AND stream = ? AND failed_position <= ?\
         """,
         event.revision(),
         event.position(),
         event.error(),
         owner.projection(),
         owner.generation(),
-        encode(event.stream()));
+        encode(event.stream()),
+        event.position());
   }
 
-  static void remove(Connection db, Ownership owner, String stream) throws SQLException {
+  static void remove(Connection db, Ownership owner, Quarantined event) throws SQLException {
     Database.update(
         db,
-        "DELETE FROM trimaran_quarantine WHERE projection = ? AND generation = ? AND stream = ?",
+        """
+        DELETE FROM trimaran_quarantine
+        WHERE projection = ? AND generation = ? AND stream = ? AND failed_position <= ?\
+        """,
         owner.projection(),
         owner.generation(),
-        encode(stream));
+        encode(event.stream()),
+        event.position());
   }
 
   /** An event that an operator has chosen to skip. Later rebuilds skip it too. */

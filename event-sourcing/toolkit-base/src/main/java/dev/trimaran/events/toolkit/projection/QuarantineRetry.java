@@ -148,7 +148,7 @@ final class QuarantineRetry {
       }
     }
     Exception removalFailure =
-        attemptAtCheckpoint(writer, List.of(), db -> Quarantine.remove(db, owner, stream));
+        attemptAtCheckpoint(writer, List.of(), db -> Quarantine.remove(db, owner, firstWaiting));
     if (removalFailure != null) {
       throw new ProjectionException(
           "all events of %s were handled, but the stream could not be removed from quarantine: retry it"
