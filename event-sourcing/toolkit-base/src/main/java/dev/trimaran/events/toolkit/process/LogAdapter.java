@@ -84,7 +84,7 @@ abstract class LogAdapter implements Adapter {
 
   @Override
   public void announce() {
-    lease.announce();
+    lease.announce(settings.versions());
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
-import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.time.Instant;
 import java.util.List;
@@ -23,9 +22,8 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
       List<StoredBacklog> backlogs) {
 
     WorkerStatus status() {
-      List<Stuck> stuck = WorkerLog.stuck(backlogs);
-      long position =
-          new Coverage(progress.position(), details.types(), details.missed()).readFrom();
+      List<Stuck> stuck = WorkerLog.explained(backlogs);
+      long position = details.coverage(progress.position(), details.types()).readFrom();
       // Earlier releases do not record the types of a process manager.
       OptionalLong lag =
           details.types().isEmpty()
@@ -40,7 +38,10 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
           lag,
           stuck,
           details.hung(),
-          details.missed().keySet().stream().sorted().toList());
+          details.missed().keySet().stream()
+              .filter(type -> !details.types().contains(type))
+              .sorted()
+              .toList());
     }
   }
 
@@ -110,7 +111,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
               + " that could be skipped: retry the process first");
     }
     stored.streams().request(new WorkerLog.Request(key, stuck.position(), skip, stuck.input()));
-    return WorkerLog.stuck(List.of(stuck)).getFirst();
+    return WorkerLog.explained(List.of(stuck)).getFirst();
   }
 
   @Override

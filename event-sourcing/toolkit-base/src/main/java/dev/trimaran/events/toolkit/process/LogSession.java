@@ -10,10 +10,11 @@ import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Item;
-import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
+import dev.trimaran.events.toolkit.worker.core.Versions;
+import dev.trimaran.events.toolkit.worker.core.Waiting;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import dev.trimaran.events.toolkit.worker.history.History;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
@@ -35,6 +36,7 @@ abstract class LogSession implements Adapter.CallingSession {
   final WorkerLog streams;
   final List<String> types;
   final OwnWrites writes;
+  private final Versions versions;
   private final WorkerLease lease;
   private final ProcessProgress claimed;
   private final Read request;
@@ -54,6 +56,7 @@ abstract class LogSession implements Adapter.CallingSession {
     streams = adapter.streams;
     types = adapter.settings().types();
     writes = new OwnWrites(streams.log(), adapter.lease.lastWrite());
+    versions = adapter.settings().versions();
     lease = adapter.lease;
     claimed = lease.progress();
     previous = claimed;
@@ -66,6 +69,9 @@ abstract class LogSession implements Adapter.CallingSession {
   /** Adds the inputs that an event causes. */
   abstract void route(RecordedEvent event, CallMonitor monitor, List<Item> items);
 
+  /** Receives each stored request before the core does. Any lane may call this method. */
+  void requested(WorkerInput.Retry request) {}
+
   /** Adds the pending deadlines, and the calls that the previous holder may not have finished. */
   void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {}
 
@@ -75,11 +81,14 @@ abstract class LogSession implements Adapter.CallingSession {
     ProcessProgress.Details details = Objects.requireNonNull(progress.details());
     savedState = streams.state();
     List<StoredBacklog> backlogs = WorkerLog.backlogs(progress, savedState);
-    long handledBefore =
-        backlogs.stream().mapToLong(StoredBacklog::position).reduce(progress.position(), Math::min);
-    Coverage coverage =
-        new Coverage(progress.position(), details.types(), details.missed())
-            .adopt(types, handledBefore);
+    Coverage coverage = details.coverage(progress.position(), types).adopt(types, backlogs);
+    Waiting waiting = details.waiting(types);
+    List<WorkerInput.Retry> requests = new ArrayList<>();
+    if (!backlogs.isEmpty() || coverage.isReplaying()) {
+      long next = streams.readRequests(0, requests);
+      requests.forEach(this::requested);
+      nextRequest = backlogs.isEmpty() ? 0 : next;
+    }
     List<Item> timers = new ArrayList<>();
     List<Item> unfinished = new ArrayList<>();
     recover(progress, coverage.readFrom(), timers, unfinished);
@@ -87,15 +96,23 @@ abstract class LogSession implements Adapter.CallingSession {
     timers.removeIf(item -> keys.contains(item.key()));
     unfinished.removeIf(item -> keys.contains(item.key()));
     undoneFrom = progress.undoneFrom();
-    previous = progress.with(progress.owner(), details.withMissed(coverage.missed()));
+    previous =
+        progress.with(progress.owner(), details.withMissed(toStore(coverage, waiting).missed()));
     boolean isChanged =
         details.dueUs() == 0
             || !backlogs.isEmpty()
             || !details.types().equals(types)
+            || !details.versions().equals(versions)
             || !details.hung().isEmpty()
             || !progress.equals(claimed);
     List<String> dropped = details.types().stream().filter(type -> !types.contains(type)).toList();
-    return new Result.Loaded(List.of(coverage), backlogs, timers, unfinished, isChanged, dropped);
+    return new Result.Loaded(
+        List.of(coverage), backlogs, timers, unfinished, isChanged, dropped, waiting, requests);
+  }
+
+  /** Waiting events are also stored as missed, so that release 0.5.0 delivers them. */
+  private static Coverage toStore(Coverage coverage, @Nullable Waiting waiting) {
+    return waiting == null ? coverage : coverage.rewind(waiting.from());
   }
 
   /** Returns a checkpoint, moved back if the log lost its tail just before it was written. */
@@ -136,13 +153,10 @@ abstract class LogSession implements Adapter.CallingSession {
     List<Item> items = new ArrayList<>(page.events().size());
     for (RecordedEvent event : page.events()) {
       if (streams.isAnnouncement(event)) {
-        var peer = WorkerLog.decode(event, WorkerLog.Announcement.class);
+        var announcement = WorkerLog.decode(event, WorkerLog.Announcement.class);
         items.add(
             Item.untimed(
-                "",
-                event.position(),
-                new Payload.Peer(
-                    peer.instance(), peer.types(), event.position() > lease.joinedAt())));
+                "", event.position(), announcement.peer(event.position() > lease.joinedAt())));
       } else {
         route(event, monitor, items);
       }
@@ -190,6 +204,7 @@ abstract class LogSession implements Adapter.CallingSession {
     List<WorkerInput.Retry> requests = new ArrayList<>();
     if (readsRequests) {
       nextRequest = streams.readRequests(nextRequest, requests);
+      requests.forEach(this::requested);
     }
     return new Result.Polled(requests);
   }
@@ -253,16 +268,20 @@ abstract class LogSession implements Adapter.CallingSession {
     checkpoint.backlogs().stream()
         .filter(each -> !each.input().isEmpty())
         .forEach(each -> inputs.put(each.key(), each.input()));
+    Coverage coverage = toStore(checkpoint.coverage(), checkpoint.waiting());
+    List<StoredBacklog> processes =
+        streams.kind() == WorkerLog.Kind.PROCESS ? checkpoint.backlogs() : List.of();
     var details =
         new ProcessProgress.Details(
             types,
-            checkpoint.coverage().missed(),
+            coverage.missed(),
             checkpoint.dueUs(),
             checkpoint.backlogs().isEmpty() ? -1 : nextRequest,
             inputs,
             own.resuming().stream().map(Stuck::key).toList(),
             hung,
-            evidence);
+            evidence,
+            Deployment.of(versions, checkpoint, coverage, processes));
     return new ProcessProgress(
         owner,
         checkpoint.coverage().position(),

@@ -101,7 +101,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   public void report(Notice notice) {
     super.report(notice);
     if (notice instanceof Notice.KeyStuck failed) {
-      WorkerLog.stuck(List.of(failed.backlog())).forEach(setup.onStuck());
+      WorkerLog.explained(List.of(failed.backlog())).forEach(setup.onStuck());
     }
   }
 

@@ -4,6 +4,8 @@ import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
+import dev.trimaran.events.toolkit.worker.core.Versions;
+import dev.trimaran.events.toolkit.worker.core.Waiting;
 import dev.trimaran.events.toolkit.worker.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,7 @@ record ProcessProgress(
    * @param nextRequest the revision of the first unread request, or -1 if nothing is stuck
    * @param inputs the ID of each stuck process's failed input
    * @param resuming the processes in {@code stuck} that are catching up
+   * @param deployment null unless a holder of release 0.6.0 or later wrote the checkpoint
    */
   record Details(
       List<String> types,
@@ -54,15 +57,36 @@ record ProcessProgress(
       Map<String, String> inputs,
       List<String> resuming,
       List<HungCall> hung,
-      @Nullable Evidence evidence) {
+      @Nullable Evidence evidence,
+      @Nullable Deployment deployment) {
+
+    Versions versions() {
+      return deployment == null ? Versions.UNKNOWN : new Versions(deployment.versions());
+    }
+
+    /**
+     * Returns the waiting events. For a definition with other types, they count as missed instead.
+     */
+    @Nullable Waiting waiting(List<String> followed) {
+      return deployment != null && followed.equals(types) ? deployment.waiting() : null;
+    }
+
+    /** Returns the stored coverage, apart from the events that {@link #waiting} returns. */
+    Coverage coverage(long position, List<String> followed) {
+      var stored =
+          new Coverage(
+              position, types, missed, deployment == null ? Map.of() : deployment.scopesByType());
+      return waiting(followed) == null ? stored : stored.advance(position);
+    }
 
     Details withMissed(Map<String, Long> other) {
-      return new Details(types, other, dueUs, nextRequest, inputs, resuming, hung, evidence);
+      return new Details(
+          types, other, dueUs, nextRequest, inputs, resuming, hung, evidence, deployment);
     }
 
     /** Returns the details of a checkpoint that no instance of this release has loaded yet. */
     static Details of(List<String> types, Map<String, Long> missed) {
-      return new Details(types, missed, 0, -1, Map.of(), List.of(), List.of(), null);
+      return new Details(types, missed, 0, -1, Map.of(), List.of(), List.of(), null, null);
     }
   }
 
@@ -112,7 +136,10 @@ record ProcessProgress(
     inputs.keySet().removeAll(resumed.keySet());
     List<String> resuming =
         Stream.concat(stored.resuming().stream(), resumed.keySet().stream()).distinct().toList();
-    var earlier = new Details(stored.types(), missed, 0, -1, inputs, resuming, List.of(), null);
+    Deployment deployment =
+        stored.deployment() == null ? null : stored.deployment().fallBack(resumed.keySet());
+    var earlier =
+        new Details(stored.types(), missed, 0, -1, inputs, resuming, List.of(), null, deployment);
     return new ProcessProgress(owner, safe, 0, safe, backlogs, earlier);
   }
 

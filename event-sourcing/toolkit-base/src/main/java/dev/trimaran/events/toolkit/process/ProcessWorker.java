@@ -30,7 +30,8 @@ import java.util.function.Function;
  *
  * <p>Expired deadlines and events are delivered in time order, even if the worker was down or busy.
  * A deadline can overtake an event only if the application's clock is ahead of the log's clock, or
- * if the event was stamped before the deadline but committed after it.
+ * if the event was stamped before the deadline but committed after it. While an event cannot be
+ * read or routed, all deadlines after it wait, and so do the later inputs of their processes.
  */
 public final class ProcessWorker<S, E> implements AutoCloseable {
 
@@ -227,7 +228,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * processes are stuck.
    */
   public List<Stuck> stuck() {
-    return WorkerLog.stuck(running.runner().worker().query(WorkerCore::backlogs));
+    return WorkerLog.explained(running.runner().worker().query(WorkerCore::backlogs));
   }
 
   /**

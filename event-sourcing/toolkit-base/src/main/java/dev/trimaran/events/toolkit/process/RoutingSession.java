@@ -7,13 +7,17 @@ import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Item;
+import dev.trimaran.events.toolkit.worker.core.Obstacle;
 import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
+import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The reading half of a process manager's tenure: routes events to processes. The process of an
@@ -25,6 +29,12 @@ abstract class RoutingSession<E> extends LogSession {
   private final ProcessDefinition<?, E> definition;
   private final EventSerializer events;
 
+  /**
+   * A skipped event leaves no step, so only its request prevents its delivery when it is read
+   * again.
+   */
+  private final Set<WorkerInput.Retry> skips = ConcurrentHashMap.newKeySet();
+
   RoutingSession(LogAdapter adapter, ProcessDefinition<?, E> definition, EventSerializer events) {
     super(adapter);
     this.definition = definition;
@@ -32,8 +42,18 @@ abstract class RoutingSession<E> extends LogSession {
   }
 
   @Override
+  void requested(WorkerInput.Retry request) {
+    if (request.skip() && request.input().isEmpty()) {
+      skips.add(request);
+    }
+  }
+
+  @Override
   void route(RecordedEvent event, CallMonitor monitor, List<Item> items) {
     String stream = STREAM_PREFIX + event.stream();
+    if (skips.contains(new WorkerInput.Retry(stream, event.position(), "", true))) {
+      return;
+    }
     try {
       monitor.begin(stream, event.position());
       items.addAll(monitor.run(() -> inputsOf(event, stream)));
@@ -74,7 +94,7 @@ abstract class RoutingSession<E> extends LogSession {
   @Override
   public Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
     StoredBacklog backlog = fetch.backlog();
-    boolean isStream = backlog.key().startsWith(STREAM_PREFIX) && backlog.input().isEmpty();
+    boolean isStream = backlog.obstacle() instanceof Obstacle.UnreadableEvent;
     long from = backlog.position() + (isStream && fetch.skip() ? 1 : 0);
     Page page =
         streams
@@ -94,8 +114,9 @@ abstract class RoutingSession<E> extends LogSession {
     page.events().stream()
         .filter(event -> event.position() <= fetch.last())
         .forEach(event -> route(event, monitor, items));
-    items.removeIf(
-        item -> !item.key().equals(backlog.key()) && !item.streamKey().equals(backlog.key()));
+    // An unreadable event may be one that a newer definition has added to this backlog.
+    items.removeIf(item ->
+        !item.key().equals(backlog.key()) && !(item.payload() instanceof Payload.Unreadable));
     return monitor.fetched(
         items,
         new Page(

@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Result;
+import dev.trimaran.events.toolkit.worker.core.Versions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -149,7 +150,12 @@ final class WorkerLease {
     String owner = isRestored ? "" : progress.owner();
     boolean isOwn = owner.equals(id);
     return new Result.Observed(
-        owner, isOwn, revision, !owner.isEmpty() && !isOwn && hasWork(wallUs), details().types());
+        owner,
+        isOwn,
+        revision,
+        !owner.isEmpty() && !isOwn && hasWork(wallUs),
+        details().types(),
+        details().versions());
   }
 
   private boolean hasWork(long wallUs) {
@@ -163,9 +169,11 @@ final class WorkerLease {
             .isEmpty();
   }
 
-  void announce() {
-    expectsHandover |= !details().types().containsAll(types);
-    joinedAt = Math.min(joinedAt, streams.announce(id, types));
+  void announce(Versions versions) {
+    if (!details().types().containsAll(types) || !versions.equals(details().versions())) {
+      expectsHandover = true;
+    }
+    joinedAt = Math.min(joinedAt, streams.announce(id, types, versions));
   }
 
   boolean claim() {

@@ -13,10 +13,14 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.worker.core.Obstacle;
+import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
+import dev.trimaran.events.toolkit.worker.core.Versions;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,7 +66,14 @@ record WorkerLog(EventLog log, Kind kind, String name) {
 
   record Registration(String name) {}
 
-  record Announcement(String stream, String instance, List<String> types) {}
+  /** Release 0.5.0 announces no versions. */
+  record Announcement(
+      String stream, String instance, List<String> types, @Nullable Map<String, Integer> versions) {
+    Payload.Peer peer(boolean isRecent) {
+      return new Payload.Peer(
+          instance, types, versions == null ? Versions.UNKNOWN : new Versions(versions), isRecent);
+    }
+  }
 
   private static final int MAX_COUNTED_LAG = 1_000;
   private static final int MAX_REQUESTS = 10 * Settings.MAX_STUCK;
@@ -141,10 +152,10 @@ record WorkerLog(EventLog log, Kind kind, String name) {
   }
 
   /** Returns the announcement's position. */
-  long announce(String instance, List<String> types) {
+  long announce(String instance, List<String> types, Versions versions) {
     String stream = stream("instances");
     log.append(Append.limit(stream, MAX_ANNOUNCEMENTS));
-    return append(stream, new Announcement(stream, instance, types));
+    return append(stream, new Announcement(stream, instance, types, versions.byType()));
   }
 
   boolean isAnnouncement(RecordedEvent event) {
@@ -186,9 +197,12 @@ record WorkerLog(EventLog log, Kind kind, String name) {
     backlogs.removeIf(each -> each.position() >= progress.position());
     for (Stuck each : progress.stuck()) {
       String reason = details.resuming().contains(each.key()) ? null : each.reason();
-      backlogs.add(
-          new StoredBacklog(
-              each.key(), each.position(), reason, details.inputs().getOrDefault(each.key(), "")));
+      String input = details.inputs().getOrDefault(each.key(), "");
+      Obstacle obstacle =
+          details.deployment() == null
+              ? Deployment.obstacleOfEarlierRelease(each, input)
+              : details.deployment().obstacle(each.key());
+      backlogs.add(new StoredBacklog(each.key(), each.position(), reason, input, obstacle));
     }
     return backlogs;
   }
@@ -199,6 +213,16 @@ record WorkerLog(EventLog log, Kind kind, String name) {
         .filter(each -> each.reason() != null)
         .map(each -> new Stuck(each.key(), each.position(), String.valueOf(each.reason())))
         .toList();
+  }
+
+  /** Like {@link #stuck}, for operators. The events that hold deadlines come first, and say so. */
+  static List<Stuck> explained(List<StoredBacklog> backlogs) {
+    return stuck(
+        backlogs.stream()
+            .filter(each -> each.reason() != null)
+            .sorted(Comparator.comparingLong(StoredBacklog::holdsAfterUs))
+            .map(each -> each.withReason(each.reason() + each.consequence()))
+            .toList());
   }
 
   /** Writes the lease, and with it a handler's state unless that is null. */

@@ -66,13 +66,7 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
 
   @Override
   public Result.OfLoad load(CallMonitor monitor) {
-    return new Result.Loaded(
-        List.of(Coverage.at(position, settings().types())),
-        List.of(),
-        List.of(),
-        List.of(),
-        false,
-        List.of());
+    return new Result.Loaded(List.of(Coverage.at(position, settings().types())), List.of());
   }
 
   @Override

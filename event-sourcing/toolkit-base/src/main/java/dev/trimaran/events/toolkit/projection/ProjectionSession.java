@@ -124,7 +124,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
       if (isInline()) {
         context.reporter().progressed(name(), 0, 0, adapter.quarantined().size());
       }
-      return new Result.Loaded(partitions, List.of(), List.of(), List.of(), false, dropped);
+      return new Result.Loaded(partitions, dropped);
     } catch (FencedException e) {
       return Result.REJECTED;
     }

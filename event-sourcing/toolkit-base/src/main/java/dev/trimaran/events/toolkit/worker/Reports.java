@@ -4,6 +4,9 @@ import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.core.Activity;
 import dev.trimaran.events.toolkit.worker.core.Notice;
+import dev.trimaran.events.toolkit.worker.core.Obstacle;
+import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
@@ -35,16 +38,7 @@ record Reports(Adapter adapter, WorkerClock clock) {
       case Notice.Failed(Throwable cause, int count) ->
           log(count % 100 == 1 ? Level.WARNING : Level.DEBUG, "failed and will be retried", cause);
       case Notice.Stopped(Throwable cause) -> log(Level.ERROR, "has stopped", cause);
-      case Notice.KeyStuck(var backlog, Throwable cause, int attempt, boolean isRetried) ->
-          log(
-              !isRetried ? Level.ERROR : attempt == 1 ? Level.WARNING : Level.DEBUG,
-              "failed at position %s (attempt %s), so %s is stuck %s"
-                  .formatted(
-                      backlog.position(),
-                      attempt,
-                      backlog.key(),
-                      isRetried ? "and will be retried" : "until you retry it or skip the input"),
-              cause);
+      case Notice.KeyStuck stuck -> logStuck(stuck);
       case Notice.Hanging(var calls) -> {
         List<HungCall> hung = describe(calls);
         hung.forEach(call -> log(Level.WARNING, "hangs: " + call, null));
@@ -66,6 +60,26 @@ record Reports(Adapter adapter, WorkerClock clock) {
       case Notice.Ended() -> log(Level.DEBUG, "is not active on this instance", null);
       case Notice.Progressed ignored -> {}
     }
+  }
+
+  private void logStuck(Notice.KeyStuck stuck) {
+    StoredBacklog backlog = stuck.backlog();
+    Level level = Level.ERROR;
+    if (stuck.isRetried()) {
+      level = stuck.attempt() == 1 ? Level.WARNING : Level.DEBUG;
+    } else if (backlog.obstacle().equals(new Obstacle.UnreadableEvent(Settings.NEVER))) {
+      level = Level.WARNING;
+    }
+    log(
+        level,
+        "failed at position %s (attempt %s), so %s is stuck %s%s"
+            .formatted(
+                backlog.position(),
+                stuck.attempt(),
+                backlog.key(),
+                stuck.isRetried() ? "and will be retried" : "until you retry it or skip the input",
+                backlog.consequence()),
+        stuck.cause());
   }
 
   private void log(Level level, String text, @Nullable Throwable cause) {

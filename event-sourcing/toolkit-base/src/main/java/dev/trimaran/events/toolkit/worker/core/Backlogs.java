@@ -1,17 +1,18 @@
 package dev.trimaran.events.toolkit.worker.core;
 
+import dev.trimaran.events.toolkit.serialization.SerializationException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The waiting inputs of the stuck keys. While a key has a backlog, only the {@link Retrier}
  * delivers its inputs, which keeps them in order. A backlog is a range of positions, so it takes
- * little memory.
+ * little memory. The backlog of an unreadable event belongs to {@link Holds} instead.
  */
 final class Backlogs {
 
@@ -25,6 +26,7 @@ final class Backlogs {
     @Nullable String reason;
 
     String input = "";
+    Obstacle obstacle = new Obstacle.FailedCall();
     int attempts;
 
     /** The time of the next turn on both clocks, or {@link Settings#NEVER}. */
@@ -43,11 +45,23 @@ final class Backlogs {
     }
 
     StoredBacklog stored() {
-      return new StoredBacklog(key, from, reason, input);
+      return new StoredBacklog(key, from, reason, input, obstacle);
+    }
+
+    /** Returns whether the key is a stream whose events have not reached their processes. */
+    boolean isUnrouted() {
+      return obstacle instanceof Obstacle.UnreadableEvent;
+    }
+
+    boolean isReleased() {
+      return isUnrouted() && reason == null;
     }
 
     /** Requested retries come first, and then the most overdue. */
     long turnMs() {
+      if (isReleased()) {
+        return Settings.NEVER; // The cursor delivers this backlog.
+      }
       return isRequested ? Long.MIN_VALUE : dueMs;
     }
   }
@@ -68,8 +82,11 @@ final class Backlogs {
     var backlog = new Backlog(stored.key(), stored.position(), position - 1);
     backlog.reason = stored.reason();
     backlog.input = stored.input();
+    backlog.obstacle = stored.obstacle();
     all.put(backlog.key, backlog);
-    schedule(backlog, stored.reason() == null ? 0 : step.settings.retryDelayMs().applyAsLong(0));
+    // Rule 11: this holder may be able to read what its predecessor could not.
+    boolean isDue = stored.reason() == null || !(stored.obstacle() instanceof Obstacle.FailedCall);
+    schedule(backlog, isDue ? 0 : step.settings.retryDelayMs().applyAsLong(0));
   }
 
   @Nullable Backlog get(String key) {
@@ -80,14 +97,19 @@ final class Backlogs {
     return all.values();
   }
 
+  /** A released stream does not count, because the cursor must run to end its backlog. */
   boolean isFull() {
-    return all.size() >= Settings.MAX_STUCK;
+    return all.size() >= Settings.MAX_STUCK
+        && all().stream().filter(backlog -> !backlog.isReleased()).count() >= Settings.MAX_STUCK;
   }
 
   /** Returns the backlog that an item must join: that of its stream, or else that of its key. */
   @Nullable Backlog of(Item item) {
     Backlog stream = all.get(item.streamKey());
-    return stream != null ? stream : all.get(item.key());
+    if (stream != null && !stream.isReleased() && stream.from <= item.position()) {
+      return stream;
+    }
+    return item.payload() instanceof Payload.Unreadable ? null : all.get(item.key());
   }
 
   /** Adds an event to a backlog. */
@@ -100,10 +122,25 @@ final class Backlogs {
     }
   }
 
-  /** Records a failure, which makes the key stuck. */
-  void failed(String key, long from, long last, int attempt, Result.Threw failure) {
+  /** Returns a key's backlog, which is created or extended to cover the given range. */
+  Backlog open(String key, long from, long last) {
     Backlog backlog = all.computeIfAbsent(key, unused -> new Backlog(key, from, last));
+    backlog.last = Math.max(backlog.last, last);
+    if (from < backlog.from) {
+      defer(backlog, from);
+    }
+    return backlog;
+  }
+
+  /** Records a failure, which makes the key stuck. */
+  void failed(Backlog backlog, int attempt, Result.Threw failure) {
     StoredBacklog before = backlog.stored();
+    if (!backlog.isUnrouted()) {
+      backlog.obstacle =
+          failure.cause() instanceof SerializationException
+              ? new Obstacle.UnreadableState()
+              : new Obstacle.FailedCall();
+    }
     // A message that differs at each attempt must not cause a checkpoint each time.
     if (backlog.reason == null || Integer.bitCount(attempt) == 1) {
       backlog.reason = failure.reason();
@@ -156,14 +193,14 @@ final class Backlogs {
     }
   }
 
-  /** Returns the backlog whose turn it is, other than those of the blocked keys. */
-  @Nullable Backlog due(Set<String> blocked) {
+  /** Returns the backlog whose turn it is, among the eligible backlogs. */
+  @Nullable Backlog due(Predicate<Backlog> isEligible) {
     if (step.nowMs < earliestMs) {
       return null;
     }
     earliestMs = all().stream().mapToLong(Backlog::turnMs).reduce(Settings.NEVER, Math::min);
     return all().stream()
-        .filter(backlog -> backlog.turnMs() <= step.nowMs && !blocked.contains(backlog.key))
+        .filter(backlog -> backlog.turnMs() <= step.nowMs && isEligible.test(backlog))
         .min(Comparator.comparingLong(Backlog::turnMs))
         .orElse(null);
   }

@@ -1,6 +1,8 @@
 package dev.trimaran.events.toolkit.worker.core;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,9 @@ final class CallCursor extends Cursor {
   /** All events recorded before this time are in the current page or an earlier page. */
   private long horizonUs = Long.MIN_VALUE;
 
+  /** The processes whose events the current replay delivers, or null for all keys. */
+  private @Nullable Set<String> replayedKeys;
+
   CallCursor(Step step, Tenure tenure, Coverage coverage, List<Item> unfinished) {
     super(step, tenure, 0, coverage, unfinished);
   }
@@ -29,27 +34,47 @@ final class CallCursor extends Cursor {
 
   @Override
   boolean isCatchingUp() {
-    return isRecovering() || super.isCatchingUp();
+    return isRecovering() || tenure.holds.hasReleased() || super.isCatchingUp();
+  }
+
+  @Override
+  boolean isPending(Item item) {
+    boolean isReplayed =
+        replayedKeys == null
+            || replayedKeys.contains(item.key())
+            || item.payload() instanceof Payload.Unreadable;
+    return item.position() >= coverage().position()
+        || tenure.holds.isReleased(item)
+        || (isReplayed && super.isPending(item));
   }
 
   @Override
   void drive() {
     while (lane.isReady() && tenure.handOver().isEmpty()) {
-      Item timer = dueTimer();
+      if (lane.task() instanceof Task.Call interrupted) {
+        call(interrupted.item());
+        return;
+      }
+      if (tenure.holds.needsRewind() && !isRecovering()) {
+        rewind();
+      }
+      Item timer = tenure.holds.dueTimer(hasItems() ? firstItem().timeUs() : horizonUs);
       if (timer != null) {
         call(timer);
         return;
       }
       if (!hasItems()) {
-        finishPage(waitMs());
+        readOn();
         return;
       }
       Item item = firstItem();
       Backlogs.Backlog backlog = tenure.backlogs.of(item);
       if (item.payload() instanceof Payload.Peer peer) {
         meet(peer, item.position());
-      } else if (backlog != null) {
+      } else if (backlog != null && !precedes(item, backlog)) {
         tenure.backlogs.defer(backlog, item.position());
+      } else if (hasRead && tenure.holds.mustWait(item)) {
+        tenure.holds.addWaiting(item);
       } else {
         call(item);
         return;
@@ -58,12 +83,48 @@ final class CallCursor extends Cursor {
     }
   }
 
-  /** Returns the deadline that precedes the next event, if there is one. */
-  private @Nullable Item dueTimer() {
-    if (coverage().isReplaying()) {
-      return null; // A missed event may cancel the deadline.
+  /**
+   * Returns whether a handler's missed event is delivered ahead of its stream's backlog. Extending
+   * the backlog to that event would repeat the calls in between.
+   */
+  private boolean precedes(Item item, Backlogs.Backlog backlog) {
+    return step.settings.mode() == Settings.Mode.OVERLAPPING
+        && item.position() < backlog.from
+        && !tenure.isRetrierBusy();
+  }
+
+  /** Returns to the first event that has waited for an unreadable event. */
+  private void rewind() {
+    Waiting waiting = tenure.holds.waiting();
+    if (waiting != null) {
+      if (!coverage().isReplaying()) {
+        replayedKeys = new HashSet<>();
+      }
+      if (replayedKeys != null) {
+        replayedKeys.addAll(tenure.timers.dueKeys(waiting.untilUs()));
+      }
+      rewindCoverage(waiting.from());
+      // The stored checkpoint identifies the waiting processes by deadlines that calls will remove.
+      tenure.requireSave();
     }
-    return tenure.timers.due(hasItems() ? firstItem().timeUs() : horizonUs);
+    tenure.holds.rewound();
+    horizonUs = Long.MIN_VALUE;
+    seek(firstUndelivered());
+  }
+
+  private long firstUndelivered() {
+    return Math.min(coverage().readFrom(), tenure.holds.releasedFrom());
+  }
+
+  private void readOn() {
+    tenure.holds.advance(next());
+    if (next() < firstUndelivered()) {
+      seek(firstUndelivered());
+    }
+    if (!coverage().isReplaying()) {
+      replayedKeys = null;
+    }
+    finishPage(waitMs());
   }
 
   private void call(Item item) {
@@ -81,15 +142,16 @@ final class CallCursor extends Cursor {
         peer.types().stream().filter(type -> !coverage().types().contains(type)).toList();
     if (!added.isEmpty()) {
       recordMissed(added, position);
-      if (peer.isRecent()) {
-        tenure.handOverTo(peer.id());
-      }
       step.effects.add(new Notice.PassingOver(added));
+    }
+    boolean isNewer = !added.isEmpty() || peer.versions().exceeds(step.settings.versions());
+    if (isNewer && peer.isRecent()) {
+      tenure.handOverTo(peer.id());
     }
   }
 
   private long waitMs() {
-    long dueUs = tenure.timers.earliestUs();
+    long dueUs = tenure.holds.nextTimerUs();
     return dueUs == Settings.NEVER
         ? IDLE_WAIT_MS
         : Math.clamp(dueUs / 1_000 - step.wallUs / 1_000 + 1, 0, TIMER_WAIT_MS);
@@ -110,7 +172,7 @@ final class CallCursor extends Cursor {
   private void called(Task.Call call, Result.OfCall result) {
     boolean isTimer = !hasItems() || !firstItem().equals(call.item());
     boolean isEvent = hasRead && !isTimer;
-    long from = coverage().readFrom();
+    long from = hasItems() ? firstItem().position() : next();
     // Unless an event has failed, a new backlog starts as an empty range.
     tenure.called(call, result, from, isEvent ? from : from - 1);
     step.advances++;

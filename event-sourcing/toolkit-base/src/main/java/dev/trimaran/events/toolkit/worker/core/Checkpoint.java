@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.worker.core;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the next lease holder needs.
@@ -12,6 +13,7 @@ import java.util.List;
 public record Checkpoint(
     Coverage coverage,
     List<StoredBacklog> backlogs,
+    @Nullable Waiting waiting,
     long timersFrom,
     long settledBefore,
     long dueUs) {

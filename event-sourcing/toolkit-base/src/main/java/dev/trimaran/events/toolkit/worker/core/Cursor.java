@@ -24,6 +24,9 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
   /** Whether a page has been read, and has not been reported as finished. */
   private boolean hasPage;
 
+  /** Whether the current page begins before the events that the coverage lacks. */
+  private boolean isRereading;
+
   private boolean isIdle;
   private boolean hasWaited;
 
@@ -45,6 +48,11 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
   /** Returns whether inputs from before the checkpoint's position remain. */
   boolean isCatchingUp() {
     return coverage.isReplaying();
+  }
+
+  /** Returns whether an item of a page that is read again has yet to be delivered. */
+  boolean isPending(Item item) {
+    return coverage.isPending(item);
   }
 
   final Coverage coverage() {
@@ -82,6 +90,19 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
     coverage = coverage.missing(types, from);
   }
 
+  /** Records that all followed events from a position on may have to be delivered again. */
+  final void rewindCoverage(long from) {
+    coverage = coverage.rewind(from);
+  }
+
+  /** Discards the current page, so that the next page begins at the given position. */
+  final void seek(long position) {
+    items = List.of();
+    index = 0;
+    next = position;
+    hasPage = false;
+  }
+
   /** Reads the next page. At the end of the log, first waits for an event for the given time. */
   final void finishPage(long waitMs) {
     boolean waits = hasPage && next >= end;
@@ -99,9 +120,9 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
 
   final void accept(Result.Fetched page) {
     items = page.items();
-    if (coverage.isReplaying()) {
-      items =
-          items.stream().filter(item -> coverage.isPending(item.type(), item.position())).toList();
+    isRereading = next < coverage.readFrom();
+    if (next < coverage.position()) {
+      items = items.stream().filter(this::isPending).toList();
       tenure.markUnsaved();
     } else if (page.events() > 0 && items.isEmpty()) {
       // A new position alone is no reason to save, or each checkpoint would cause the next one.
@@ -130,7 +151,7 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
   final void check() {
     Checks.that(index <= items.size(), "a cursor stays within its page", index, items.size());
     Checks.that(
-        !hasItems() || coverage.readFrom() <= firstItem().position(),
+        !hasItems() || isRereading || coverage.readFrom() <= firstItem().position(),
         "a checkpoint never passes an undelivered event");
   }
 }

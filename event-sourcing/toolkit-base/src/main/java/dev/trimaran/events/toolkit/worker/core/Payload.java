@@ -16,7 +16,8 @@ public sealed interface Payload {
    *
    * @param isRecent whether the announcement was made after this instance had started
    */
-  record Peer(String id, List<String> types, boolean isRecent) implements Payload {}
+  record Peer(String id, List<String> types, Versions versions, boolean isRecent)
+      implements Payload {}
 
   /** A decoded event or an expired deadline, for a process. */
   non-sealed interface ProcessInput extends Payload {}

@@ -39,6 +39,11 @@ final class Renewals {
     return step.nowMs - sentMs < Math.max(MIN_VALIDITY_MS, step.settings.leaseMs());
   }
 
+  /** Returns whether calls must wait for a checkpoint. */
+  boolean isSaveRequired() {
+    return savedVersion < tenure.requiredVersion();
+  }
+
   boolean isSaved() {
     return step.settings.isTransactional() || savedVersion == tenure.version();
   }
@@ -69,7 +74,7 @@ final class Renewals {
           || (saved != null && saved.dueUs() != tenure.dueUs());
     }
     int intervals = 1 + tenure.backlogs.all().size() / BACKLOGS_PER_INTERVAL;
-    return !isSaved() && (isFlushing || ageMs >= intervals * SAVE_INTERVAL_MS);
+    return !isSaved() && (isFlushing || isSaveRequired() || ageMs >= intervals * SAVE_INTERVAL_MS);
   }
 
   Task.Save begin(List<Activity> hung, LeaseAction.Write action) {

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.worker.core;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a {@link Task}. A task with several outcomes has a subtype that lists them. */
 public sealed interface Result {
@@ -69,6 +70,7 @@ public sealed interface Result {
    * @param unfinished calls that the previous holder may have left incomplete
    * @param isChanged whether the adoption must be saved
    * @param dropped the types that the previous holder followed, and this instance does not
+   * @param requests the stored requests, so that a skip precedes the first automatic attempt
    */
   record Loaded(
       List<Coverage> partitions,
@@ -76,8 +78,16 @@ public sealed interface Result {
       List<Item> timers,
       List<Item> unfinished,
       boolean isChanged,
-      List<String> dropped)
-      implements OfLoad {}
+      List<String> dropped,
+      @Nullable Waiting waiting,
+      List<WorkerInput.Retry> requests)
+      implements OfLoad {
+
+    /** Creates the state of a projection, whose database keeps the stuck streams. */
+    public Loaded(List<Coverage> partitions, List<String> dropped) {
+      this(partitions, List.of(), List.of(), List.of(), false, dropped, null, List.of());
+    }
+  }
 
   /**
    * A page of inputs, in the order of the log.

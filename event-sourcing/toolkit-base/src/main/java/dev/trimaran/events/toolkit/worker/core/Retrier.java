@@ -36,32 +36,37 @@ final class Retrier {
       Backlogs.Backlog backlog = current;
       Item item = items.peek();
       if (backlog == null) {
-        beginTurn(tenure.backlogs.due(blocked));
+        if (tenure.mayRetry()) {
+          beginTurn(tenure.backlogs.due(each -> !each.isUnrouted() && !blocked.contains(each.key)));
+        }
         return;
       } else if (lane.task() instanceof Task.FetchBacklog failed) {
         lane.start(failed);
       } else if (lane.task() instanceof Task.Call failed) {
         call(failed);
         return;
-      } else if (item == null || backlog.from != from) {
+      } else if (item == null || backlog.from != from || !tenure.mayRetry()) {
         endTurn(backlog);
-      } else if (waitsElsewhere(backlog, item)) {
-        Backlogs.Backlog own = Objects.requireNonNull(tenure.backlogs.get(item.key()));
-        if (!own.equals(backlog)) {
-          tenure.backlogs.defer(own, item.position());
-        }
+      } else if (waitsWithStream(item)) {
         items.remove();
         advance(backlog);
       } else {
-        Item first =
-            backlog.timers.stream()
-                .filter(timer -> timer.timeUs() <= item.timeUs())
-                .min(Timers.ORDER)
-                .orElse(item);
-        call(new Task.Call(first, backlog.attempts + 1));
-        return;
+        Item timer = timerBefore(backlog, item);
+        if (timer == null || !tenure.holds.holdsInBacklog(timer)) {
+          call(new Task.Call(timer == null ? item : timer, backlog.attempts + 1));
+          return;
+        }
+        endTurn(backlog);
+        tenure.holds.takeOver(backlog, item);
       }
     }
+  }
+
+  private static @Nullable Item timerBefore(Backlogs.Backlog backlog, Item item) {
+    return backlog.timers.stream()
+        .filter(timer -> timer.timeUs() <= item.timeUs())
+        .min(Timers.ORDER)
+        .orElse(null);
   }
 
   private void call(Task.Call call) {
@@ -72,12 +77,9 @@ final class Retrier {
   }
 
   /** An event of a process can belong to the backlog of the process and to that of its stream. */
-  private boolean waitsElsewhere(Backlogs.Backlog backlog, Item item) {
-    if (!item.key().equals(backlog.key)) {
-      return tenure.backlogs.get(item.key()) != null;
-    }
+  private boolean waitsWithStream(Item item) {
     Backlogs.Backlog stream = tenure.backlogs.get(item.streamKey());
-    return stream != null && !stream.key.equals(backlog.key) && stream.from <= item.position();
+    return stream != null && stream.isUnrouted() && stream.from <= item.position();
   }
 
   private void beginTurn(Backlogs.@Nullable Backlog backlog) {
@@ -98,8 +100,7 @@ final class Retrier {
     current = null;
     items.clear();
     if (backlog.reason == null && backlog.from > backlog.last) {
-      tenure.backlogs.remove(backlog);
-      tenure.timers.replace(backlog.key, backlog.timers);
+      tenure.endBacklog(backlog);
     }
   }
 
@@ -115,8 +116,15 @@ final class Retrier {
       if (backlog.from != from) {
         return; // The next turn repeats this call after the missed event.
       }
-      tenure.called(call, outcome, from, from);
-      if (result instanceof Result.Threw && call.item().key().equals(backlog.key)) {
+      boolean isOwn = call.item().key().equals(backlog.key);
+      if (!isOwn && result instanceof Result.Threw unreadable && tenure.holds.isFull()) {
+        // No further stream can be stuck, so the process stays stuck in its place.
+        tenure.backlogs.failed(backlog, call.attempt(), unreadable);
+        endTurn(backlog);
+        return;
+      }
+      tenure.called(call, outcome, from, backlog.last);
+      if (isOwn && result instanceof Result.Threw) {
         endTurn(backlog);
       } else if (call.item().equals(items.peek())) {
         backlog.previous = items.remove().payload();

@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.worker.core;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,4 +10,36 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the first input has failed, or null if the key is catching up after a retry
  * @param input identifies the failed input if the position does not, and is otherwise empty
  */
-public record StoredBacklog(String key, long position, @Nullable String reason, String input) {}
+public record StoredBacklog(
+    String key, long position, @Nullable String reason, String input, Obstacle obstacle) {
+
+  public StoredBacklog(String key, long position, @Nullable String reason, String input) {
+    this(key, position, reason, input, new Obstacle.FailedCall());
+  }
+
+  public StoredBacklog withReason(@Nullable String other) {
+    return new StoredBacklog(key, position, other, input, obstacle);
+  }
+
+  /** Returns the time after which deadlines wait for this backlog, or {@link Settings#NEVER}. */
+  public long holdsAfterUs() {
+    return obstacle instanceof Obstacle.UnreadableEvent(long timeUs) ? timeUs : Settings.NEVER;
+  }
+
+  /**
+   * Returns the clause that a report appends to describe the effect on deadlines, if there is any.
+   */
+  public String consequence() {
+    if (!(obstacle instanceof Obstacle.UnreadableEvent(long timeUs))) {
+      return "";
+    }
+    if (timeUs == Settings.NEVER) {
+      return "; deadlines do not wait for this event, because it was stuck under an earlier release";
+    }
+    return "; all deadlines after "
+        + Instant.EPOCH.plus(timeUs, ChronoUnit.MICROS)
+        + " wait until the event at position "
+        + position
+        + " is readable or skipped";
+  }
+}

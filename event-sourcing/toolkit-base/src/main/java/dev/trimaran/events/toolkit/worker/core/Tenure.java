@@ -12,10 +12,14 @@ import org.jspecify.annotations.Nullable;
 final class Tenure {
   final Timers timers = new Timers();
   final Backlogs backlogs;
+  final Holds holds;
   final List<Lane> lanes = new ArrayList<>();
 
   /** Increases with each change that must be saved. */
   private long version;
+
+  /** No call starts until this version is saved. Invariant: {@code requiredVersion <= version}. */
+  private long requiredVersion;
 
   /** The number of events since the last report. */
   int events;
@@ -34,6 +38,7 @@ final class Tenure {
     backlogs = new Backlogs(step, this::markUnsaved);
     loader = newLane(this::loadDone);
     retrier = new Retrier(step, this);
+    holds = new Holds(this);
   }
 
   /** Adds a lane. Draining, timeouts and renewals cover any number of lanes. */
@@ -46,6 +51,16 @@ final class Tenure {
   /** Records a change that the next checkpoint must save. */
   void markUnsaved() {
     version++;
+  }
+
+  /** Records a change that must be saved before the next call. */
+  void requireSave() {
+    markUnsaved();
+    requiredVersion = version;
+  }
+
+  long requiredVersion() {
+    return requiredVersion;
   }
 
   long version() {
@@ -86,10 +101,11 @@ final class Tenure {
       }
       return;
     }
-    // Missed events may precede a backlog. They cannot be delivered while there is no room to fail.
-    if (!isCatchingUp() || backlogs.isFull() || retrier.isBusy()) {
-      retrier.drive(abandoned);
+    holds.drive(abandoned);
+    if (holds.isProbing()) {
+      return;
     }
+    retrier.drive(abandoned);
     for (Cursor cursor : cursors) {
       cursor.drive();
       cursor.check();
@@ -97,7 +113,27 @@ final class Tenure {
   }
 
   private boolean isCatchingUp() {
-    return cursors.getFirst().isCatchingUp();
+    return isLoaded() && cursors.getFirst().isCatchingUp();
+  }
+
+  /**
+   * Earlier events may precede a backlog. They cannot be delivered while there is no room to fail.
+   */
+  boolean mayRetry() {
+    return !isCatchingUp() || backlogs.isFull();
+  }
+
+  /** See {@link WorkerCore#isRetrying}. */
+  boolean isRetrying(String key) {
+    Backlogs.Backlog backlog = backlogs.get(key);
+    if (backlog == null || backlog.isReleased()) {
+      return !mayRetry(); // The cursor delivers the inputs that have waited.
+    }
+    return backlog.turnMs() != Settings.NEVER;
+  }
+
+  boolean isRetrierBusy() {
+    return retrier.isBusy();
   }
 
   /**
@@ -121,7 +157,7 @@ final class Tenure {
 
   /** Returns whether the lease is needed now. */
   boolean isBusy() {
-    return !isLoaded() || wantsCall || retrier.isBusy() || isCalling();
+    return !isLoaded() || wantsCall || retrier.isBusy() || holds.isProbing() || isCalling();
   }
 
   boolean isCalling() {
@@ -150,7 +186,12 @@ final class Tenure {
         .backlogs()
         .forEach(stored -> backlogs.restore(stored, cursors.getFirst().coverage().position()));
     loaded.timers().stream().collect(Collectors.groupingBy(Item::key)).forEach(timers::replace);
-    if (loaded.isChanged()) {
+    holds.restore(loaded.waiting());
+    loaded.requests().forEach(backlogs::request);
+    if (step.settings.mode() == Settings.Mode.SERIAL
+        && cursors.getFirst().coverage().isReplaying()) {
+      requireSave(); // The replay may include waiting events; see CallCursor.rewind.
+    } else if (loaded.isChanged()) {
       markUnsaved();
     }
     if (!loaded.dropped().isEmpty()) {
@@ -171,9 +212,20 @@ final class Tenure {
       settledBefore = Math.max(settledBefore, called.settledBefore());
       markUnsaved();
     } else if (result instanceof Result.Threw threw) {
-      timers.replace(key, List.of());
-      backlogs.failed(key, from, last, call.attempt(), threw);
+      if (call.item().payload() instanceof Payload.Unreadable) {
+        long passed = cursors.getFirst().coverage().position() - 1;
+        holds.hold(call.item(), Math.max(last, passed), threw);
+      } else {
+        timers.replace(key, List.of());
+        backlogs.failed(backlogs.open(key, from, last), call.attempt(), threw);
+      }
     }
+  }
+
+  /** Returns a key and its deadlines to the cursor. */
+  void endBacklog(Backlogs.Backlog backlog) {
+    backlogs.remove(backlog);
+    timers.replace(backlog.key, backlog.timers);
   }
 
   /** Returns the position before which all partitions have passed every event, or -1. */
@@ -194,7 +246,7 @@ final class Tenure {
         ? 0
         : backlogs.all().stream()
             .mapToLong(backlog -> backlog.dueUs)
-            .reduce(timers.earliestUs(), Math::min);
+            .reduce(holds.nextTimerUs(), Math::min);
   }
 
   @Nullable Checkpoint checkpoint() {
@@ -204,7 +256,12 @@ final class Tenure {
     long position = cursor.coverage().position();
     long settled = cursor.isRecovering() ? 0 : Math.max(position, settledBefore);
     return new Checkpoint(
-        cursor.coverage(), storedBacklogs(), timers.oldestPosition(position), settled, dueUs());
+        cursor.coverage(),
+        storedBacklogs(),
+        holds.waiting(),
+        timers.oldestPosition(position),
+        settled,
+        dueUs());
   }
 
   void report() {

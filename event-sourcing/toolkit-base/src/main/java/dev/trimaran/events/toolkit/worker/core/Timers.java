@@ -32,6 +32,17 @@ final class Timers {
     return ordered.isEmpty() ? Settings.NEVER : ordered.getFirst().timeUs();
   }
 
+  long earliestUs(String key) {
+    return byKey.getOrDefault(key, List.of()).stream()
+        .mapToLong(Item::timeUs)
+        .reduce(Settings.NEVER, Math::min);
+  }
+
+  /** Returns the key of each deadline that is due at or before the given time. */
+  List<String> dueKeys(long timeUs) {
+    return ordered.stream().takeWhile(timer -> timer.timeUs() <= timeUs).map(Item::key).toList();
+  }
+
   /**
    * Returns the position of the oldest step with a pending deadline, or {@code max} if that is
    * lower.

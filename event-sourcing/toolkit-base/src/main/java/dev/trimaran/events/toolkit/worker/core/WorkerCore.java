@@ -147,7 +147,8 @@ public final class WorkerCore {
   }
 
   private void driveHolder(Holding held) {
-    held.tenure().drive(held.renewals().isValid(), tick.abandoned());
+    held.tenure()
+        .drive(held.renewals().isValid() && !held.renewals().isSaveRequired(), tick.abandoned());
     held.tenure().handOver().ifPresentOrElse(this::drain, () -> maintainLease(held));
   }
 
@@ -415,10 +416,7 @@ public final class WorkerCore {
   public boolean isRetrying(String key) {
     return isWorking()
         && !tick.abandoned().contains(key)
-        && holding()
-            .map(held -> held.tenure().backlogs.get(key))
-            .filter(backlog -> backlog.turnMs() != Settings.NEVER)
-            .isPresent();
+        && holding().filter(held -> held.tenure().isRetrying(key)).isPresent();
   }
 
   /**

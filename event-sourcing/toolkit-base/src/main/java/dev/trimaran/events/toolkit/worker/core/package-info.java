@@ -12,6 +12,7 @@
  *       |      TransactionCursor    one transaction for each batch of a partition
  *       +--- Retrier            delivers the Backlogs of the keys that have failed
  *       +--- Timers             pending deadlines
+ *       +--- Holds              keeps deadlines behind unreadable events
  * </pre>
  *
  * <p>A <em>key</em> is the unit of order and of failure: a stream, or a process. A key whose input
@@ -20,7 +21,8 @@
  * never delays a renewal.
  *
  * <p><b>Invariant:</b> every followed event before a checkpoint's position has been handled or
- * skipped, is in its key's backlog, or has a type that the checkpoint lists as missed.
+ * skipped, is in its key's backlog, is waiting behind a held deadline, or has a type that the
+ * checkpoint lists as missed.
  *
  * <p>Times that end in {@code Ms} are from a monotonic clock. Times that end in {@code Us} are
  * microseconds since 1970. See {@code docs/internals/toolkit.md} for the rules and their reasons.

@@ -1,0 +1,104 @@
+package dev.trimaran.events.toolkit.process;
+
+import dev.trimaran.events.toolkit.serialization.SerializationException;
+import dev.trimaran.events.toolkit.worker.core.Checkpoint;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.Obstacle;
+import dev.trimaran.events.toolkit.worker.core.Scope;
+import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
+import dev.trimaran.events.toolkit.worker.core.Versions;
+import dev.trimaran.events.toolkit.worker.core.Waiting;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a checkpoint that lets instances with different definitions take turns. Release 0.5.0
+ * drops this part, so the other fields alone must lose no input. See the module's {@code
+ * FORMATS.md}.
+ *
+ * @param versions see {@link Versions}
+ * @param unreadableEvents for each key that is a stream, the time after which deadlines wait
+ * @param unreadableStates the processes that are stuck because a call could not read its data
+ * @param waiting set if the followed types are listed as missed only because of waiting events
+ */
+record Deployment(
+    Map<String, Integer> versions,
+    Map<String, Long> unreadableEvents,
+    List<String> unreadableStates,
+    @Nullable Waiting waiting,
+    List<SharedScope> scopes) {
+
+  /** Types that were dropped together have the same scope, which can list a thousand keys. */
+  record SharedScope(List<String> types, Scope scope) {}
+
+  /**
+   * Describes a checkpoint, given the coverage that is stored with it and the backlogs of its
+   * processes.
+   */
+  static Deployment of(
+      Versions versions, Checkpoint checkpoint, Coverage stored, List<StoredBacklog> backlogs) {
+    Map<String, Long> events = new TreeMap<>();
+    List<String> states = new ArrayList<>();
+    for (StoredBacklog backlog : backlogs) {
+      switch (backlog.obstacle()) {
+        case Obstacle.UnreadableEvent(long holdsAfterUs) -> events.put(backlog.key(), holdsAfterUs);
+        case Obstacle.UnreadableState() -> states.add(backlog.key());
+        case Obstacle.FailedCall() -> {}
+      }
+    }
+    Map<Scope, List<String>> types = new LinkedHashMap<>();
+    stored
+        .scopes()
+        .forEach(
+            (type, scope) -> types.computeIfAbsent(scope, unused -> new ArrayList<>()).add(type));
+    return new Deployment(
+        versions.byType(),
+        events,
+        states,
+        checkpoint.coverage().isReplaying() ? null : checkpoint.waiting(),
+        types.entrySet().stream()
+            .map(each -> new SharedScope(each.getValue(), each.getKey()))
+            .toList());
+  }
+
+  Map<String, Scope> scopesByType() {
+    Map<String, Scope> byType = new TreeMap<>();
+    scopes.forEach(shared -> shared.types().forEach(type -> byType.put(type, shared.scope())));
+    return byType;
+  }
+
+  Obstacle obstacle(String key) {
+    Long holdsAfterUs = unreadableEvents.get(key);
+    if (holdsAfterUs != null) {
+      return new Obstacle.UnreadableEvent(holdsAfterUs);
+    }
+    return unreadableStates.contains(key)
+        ? new Obstacle.UnreadableState()
+        : new Obstacle.FailedCall();
+  }
+
+  /** An earlier release records the exception's class only at the start of the reason. */
+  static Obstacle obstacleOfEarlierRelease(Stuck stuck, String input) {
+    if (stuck.key().startsWith(RoutingSession.STREAM_PREFIX) && input.isEmpty()) {
+      return new Obstacle.UnreadableEvent(Settings.NEVER);
+    }
+    return stuck.reason().startsWith(SerializationException.class.getName())
+        ? new Obstacle.UnreadableState()
+        : new Obstacle.FailedCall();
+  }
+
+  /** Returns the part that stays true when the given keys return to earlier positions. */
+  Deployment fallBack(Set<String> resumed) {
+    Map<String, Long> events = new TreeMap<>(unreadableEvents);
+    resumed.stream()
+        .filter(key -> key.startsWith(RoutingSession.STREAM_PREFIX))
+        .forEach(key -> events.putIfAbsent(key, Settings.NEVER));
+    return new Deployment(versions, events, unreadableStates, null, List.of());
+  }
+}
