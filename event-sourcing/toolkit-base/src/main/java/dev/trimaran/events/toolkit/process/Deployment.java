@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.process;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.MissedPrefix;
 import dev.trimaran.events.toolkit.worker.core.Obstacle;
 import dev.trimaran.events.toolkit.worker.core.Scope;
 import dev.trimaran.events.toolkit.worker.core.Settings;
@@ -32,7 +33,8 @@ record Deployment(
     Map<String, Long> unreadableEvents,
     List<String> unreadableStates,
     @Nullable Waiting waiting,
-    List<SharedScope> scopes) {
+    List<SharedScope> scopes,
+    Map<String, MissedPrefix> prefixes) {
 
   /** Types that were dropped together have the same scope, which can list a thousand keys. */
   record SharedScope(List<String> types, Scope scope) {}
@@ -52,6 +54,10 @@ record Deployment(
         case Obstacle.FailedCall() -> {}
       }
     }
+    Map<String, MissedPrefix> prefixes = new TreeMap<>();
+    checkpoint.backlogs().stream()
+        .filter(each -> each.position() < each.prefix().end())
+        .forEach(each -> prefixes.put(each.key(), each.prefix()));
     Map<Scope, List<String>> types = new LinkedHashMap<>();
     stored
         .scopes()
@@ -64,7 +70,8 @@ record Deployment(
         checkpoint.coverage().isReplaying() ? null : checkpoint.waiting(),
         types.entrySet().stream()
             .map(each -> new SharedScope(each.getValue(), each.getKey()))
-            .toList());
+            .toList(),
+        prefixes);
   }
 
   Map<String, Scope> scopesByType() {
@@ -99,6 +106,6 @@ record Deployment(
     resumed.stream()
         .filter(key -> key.startsWith(RoutingSession.STREAM_PREFIX))
         .forEach(key -> events.putIfAbsent(key, Settings.NEVER));
-    return new Deployment(versions, events, unreadableStates, null, List.of());
+    return new Deployment(versions, events, unreadableStates, null, List.of(), Map.of());
   }
 }

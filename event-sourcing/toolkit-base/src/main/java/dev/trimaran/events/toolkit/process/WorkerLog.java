@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.worker.core.MissedPrefix;
 import dev.trimaran.events.toolkit.worker.core.Obstacle;
 import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Settings;
@@ -186,13 +187,8 @@ record WorkerLog(EventLog log, Kind kind, String name) {
         Objects.requireNonNullElse(
             progress.details(), ProcessProgress.Details.of(List.of(), Map.of()));
     List<StoredBacklog> backlogs = new ArrayList<>();
-    state
-        .stuck()
-        .forEach(each ->
-            backlogs.add(new StoredBacklog(each.key(), each.position(), each.reason(), "")));
-    state
-        .resuming()
-        .forEach(each -> backlogs.add(new StoredBacklog(each.key(), each.position(), null, "")));
+    state.stuck().forEach(each -> backlogs.add(ofStream(each, each.reason(), details)));
+    state.resuming().forEach(each -> backlogs.add(ofStream(each, null, details)));
     // The state is ahead of the position if the checkpoint was deleted in order to start again.
     backlogs.removeIf(each -> each.position() >= progress.position());
     for (Stuck each : progress.stuck()) {
@@ -202,9 +198,24 @@ record WorkerLog(EventLog log, Kind kind, String name) {
           details.deployment() == null
               ? Deployment.obstacleOfEarlierRelease(each, input)
               : details.deployment().obstacle(each.key());
-      backlogs.add(new StoredBacklog(each.key(), each.position(), reason, input, obstacle));
+      backlogs.add(
+          new StoredBacklog(
+              each.key(), each.position(), reason, input, obstacle, MissedPrefix.NONE));
     }
     return backlogs;
+  }
+
+  private static StoredBacklog ofStream(
+      Stuck stream, @Nullable String reason, ProcessProgress.Details details) {
+    Map<String, MissedPrefix> prefixes =
+        details.deployment() == null ? Map.of() : details.deployment().prefixes();
+    return new StoredBacklog(
+        stream.key(),
+        stream.position(),
+        reason,
+        "",
+        new Obstacle.FailedCall(),
+        prefixes.getOrDefault(stream.key(), MissedPrefix.NONE));
   }
 
   /** Returns the keys whose next input has failed. */

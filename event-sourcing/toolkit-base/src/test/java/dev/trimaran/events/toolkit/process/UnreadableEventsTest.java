@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 
 /** Rules 10 and 11 for process managers. Only the new definition can read {@link Paid}. */
 class UnreadableEventsTest {
-  sealed interface Event { String order(); }
+  sealed interface Event {
+    String order();
+  }
 
   record Placed(String order) implements Event {}
 
@@ -40,9 +42,14 @@ class UnreadableEventsTest {
 
   private Instant now = Instant.EPOCH;
   private int reads;
-  private final EventLog log = new ForwardingEventLog(new MemoryEventLog(() -> now)) {
-    @Override public Page read(Read read) { reads++; return super.read(read); }
-  };
+  private final EventLog log =
+      new ForwardingEventLog(new MemoryEventLog(() -> now)) {
+        @Override
+        public Page read(Read read) {
+          reads++;
+          return super.read(read);
+        }
+      };
   private final WorkerLog streams = new WorkerLog(log, WorkerLog.Kind.PROCESS, "shop");
   private final WorkerAdmin admin = WorkerAdmin.processes(log);
   private final List<String> inputs = new ArrayList<>();
@@ -55,7 +62,9 @@ class UnreadableEventsTest {
       inputs.add(order + " paid");
       return List.of(new Action.Cancel("unpaid"));
     } else if (input instanceof Input.Happened(Noted(String order, String text))) {
-      if (failing.contains(text)) { throw new IllegalStateException("broken"); }
+      if (failing.contains(text)) {
+        throw new IllegalStateException("broken");
+      }
       inputs.add(order + " " + text);
       return text.equals("audit") ? List.of(new Action.Send("ledger", new Fact(text))) : List.of();
     } else if (input instanceof Input.Expired(String order, String ignored)) {
@@ -65,9 +74,16 @@ class UnreadableEventsTest {
   }
 
   private ProcessWorker<Integer, Event> worker(JsonEvents events) {
-    Decider<Input<Event>, Integer, Action> decider = Decider.of(0, this::decide, (state, action) -> state);
-    Decider<Fact, Integer, Event> ledger = Decider.of(0, (command, state) -> List.of(), (state, event) -> state);
-    return EventStore.over(log, events).worker(ProcessDefinition.of("shop", decider).follows(Event.class, Event::order).sends(Fact.class, ledger), () -> now);
+    Decider<Input<Event>, Integer, Action> decider =
+        Decider.of(0, this::decide, (state, action) -> state);
+    Decider<Fact, Integer, Event> ledger =
+        Decider.of(0, (command, state) -> List.of(), (state, event) -> state);
+    return EventStore.over(log, events)
+        .worker(
+            ProcessDefinition.of("shop", decider)
+                .follows(Event.class, Event::order)
+                .commands(Fact.class, ledger),
+            () -> now);
   }
 
   private void write(int day, String stream, Event... events) {
@@ -76,13 +92,17 @@ class UnreadableEventsTest {
   }
 
   private static void drain(ProcessWorker<?, ?> worker) throws InterruptedException {
-    for (int idle = 0; idle < 3; ) { idle = worker.runOnce(Duration.ZERO) ? 0 : idle + 1; }
+    for (int idle = 0; idle < 3; ) {
+      idle = worker.runOnce(Duration.ZERO) ? 0 : idle + 1;
+    }
   }
 
   /** Runs one tenure, and returns the inputs that it has delivered. */
   private List<String> run(JsonEvents events) throws InterruptedException {
     inputs.clear();
-    try (var worker = worker(events)) { drain(worker); }
+    try (var worker = worker(events)) {
+      drain(worker);
+    }
     return inputs;
   }
 
@@ -99,7 +119,8 @@ class UnreadableEventsTest {
     assertThat(run(OLD)).containsExactly("b early", "c other");
   }
 
-  @Test void aNewHolderDeliversTheWaitingInputsInTimeOrder() throws InterruptedException {
+  @Test
+  void aNewHolderDeliversTheWaitingInputsInTimeOrder() throws InterruptedException {
     holdTwoOrders();
     assertThat(run(OLD)).isEmpty();
 
@@ -107,7 +128,8 @@ class UnreadableEventsTest {
     assertThat(checkpoint().stuck()).isEmpty();
   }
 
-  @Test void reportsTheEventAndCountsNoWaitingProcessAsStuck() throws InterruptedException {
+  @Test
+  void reportsTheEventAndCountsNoWaitingProcessAsStuck() throws InterruptedException {
     holdTwoOrders();
     String text = "all deadlines after 1970-01-02T00:00:00Z wait until the event at position 2";
 
@@ -120,7 +142,8 @@ class UnreadableEventsTest {
     }
   }
 
-  @Test void aSkippedEventStaysSkippedWhenTheLogIsReadAgain() throws InterruptedException {
+  @Test
+  void aSkippedEventStaysSkippedWhenTheLogIsReadAgain() throws InterruptedException {
     holdTwoOrders();
     write(10, "cards", new Paid("b"));
     run(OLD);
@@ -131,7 +154,8 @@ class UnreadableEventsTest {
     assertThat(run(NEW)).containsExactly("a expired", "b expired", "a late", "b late", "b last");
   }
 
-  @Test void aSkipReleasesTheDeadlinesUpToTheNextUnreadableEvent() throws InterruptedException {
+  @Test
+  void aSkipReleasesTheDeadlinesUpToTheNextUnreadableEvent() throws InterruptedException {
     write(0, "orders", new Placed("a"));
     write(1, "bank", new Paid("x"));
     write(3, "orders", new Placed("b"));
@@ -144,7 +168,8 @@ class UnreadableEventsTest {
     assertThat(run(NEW)).containsExactly("b paid", "b late");
   }
 
-  @Test void eventsStayInOrderWhenTheClockGoesBack() throws InterruptedException {
+  @Test
+  void eventsStayInOrderWhenTheClockGoesBack() throws InterruptedException {
     holdTwoOrders();
     write(6, "notes", new Noted("a", "later"));
 
@@ -152,7 +177,8 @@ class UnreadableEventsTest {
     assertThat(run(NEW)).containsSubsequence("a late", "a later");
   }
 
-  @Test void aRetriedProcessWaitsForAnEventOfItsBacklogAfterARollback() throws InterruptedException {
+  @Test
+  void aRetriedProcessWaitsForAnEventOfItsBacklogAfterARollback() throws InterruptedException {
     failing.add("bad");
     write(0, "orders", new Placed("a"), new Noted("a", "bad"));
     write(1, "bank", new Paid("a"));
@@ -166,7 +192,8 @@ class UnreadableEventsTest {
     assertThat(run(NEW)).containsExactly("a paid", "a late");
   }
 
-  @Test void aNewHolderRetriesOnlyTheProcessesThatCouldNotRead() throws InterruptedException {
+  @Test
+  void aNewHolderRetriesOnlyTheProcessesThatCouldNotRead() throws InterruptedException {
     failing.add("bad");
     write(0, "ledger", new Paid("x"));
     write(0, "notes", new Noted("a", "audit"), new Noted("a", "next"), new Noted("b", "bad"));
@@ -177,10 +204,12 @@ class UnreadableEventsTest {
     assertThat(checkpoint().stuck()).extracting(Stuck::key).containsExactly("b");
   }
 
-  @Test void aCheckpointOfAnEarlierReleaseHoldsNoDeadlineAndLosesNoInput() throws InterruptedException {
+  @Test
+  void aCheckpointOfAnEarlierReleaseHoldsNoDeadlineAndLosesNoInput() throws InterruptedException {
     holdTwoOrders();
     var details = Objects.requireNonNull(checkpoint().details());
-    var rewritten = checkpoint().with("", ProcessProgress.Details.of(details.types(), details.missed()));
+    var rewritten =
+        checkpoint().with("", ProcessProgress.Details.of(details.types(), details.missed()));
     streams.writeLease(UUID.randomUUID(), ExpectedRevision.ANY, rewritten, null);
 
     assertThat(run(OLD)).containsExactly("a expired", "b expired", "a late", "b late");
@@ -188,20 +217,28 @@ class UnreadableEventsTest {
     assertThat(run(NEW)).containsExactly("a paid", "b last");
   }
 
-  @Test void anInstanceThatReadsNewerVersionsTakesOverAndStaysActive() throws InterruptedException {
-    try (var old = worker(OLD); var upgraded = worker(NEW); var late = worker(OLD)) {
+  @Test
+  void anInstanceThatReadsNewerVersionsTakesOverAndStaysActive() throws InterruptedException {
+    try (var old = worker(OLD);
+        var upgraded = worker(NEW);
+        var late = worker(OLD)) {
       drain(old);
       drain(upgraded);
       write(0, "bank", new Paid("a"));
-      for (var worker : List.of(old, upgraded, late, old, upgraded)) { drain(worker); }
+      for (var worker : List.of(old, upgraded, late, old, upgraded)) {
+        drain(worker);
+      }
       assertThat(upgraded.isActive()).isTrue();
       assertThat(inputs).containsExactly("a paid");
     }
   }
 
-  @Test void aReleaseDoesNotLoadTheProcessesThatHaveContinued() throws InterruptedException {
+  @Test
+  void aReleaseDoesNotLoadTheProcessesThatHaveContinued() throws InterruptedException {
     holdTwoOrders();
-    for (int i = 0; i < 300; i++) { write(10, "notes", new Noted("other" + i, "text")); }
+    for (int i = 0; i < 300; i++) {
+      write(10, "notes", new Noted("other" + i, "text"));
+    }
     run(OLD);
     reads = 0;
 
@@ -209,11 +246,17 @@ class UnreadableEventsTest {
     assertThat(reads).isLessThan(150);
   }
 
-  @Test @Tag("slow") void waitingProcessesNeitherPauseTheWorkerNorEnlargeTheCheckpoint() throws InterruptedException {
+  @Test
+  @Tag("slow")
+  void waitingProcessesNeitherPauseTheWorkerNorEnlargeTheCheckpoint() throws InterruptedException {
     int count = 5 * Settings.MAX_STUCK;
     write(0, "bank", new Paid("x"));
-    for (int i = 0; i < count; i++) { write(0, "orders", new Placed("o" + i)); }
-    for (int i = 0; i < count; i++) { write(8, "notes", new Noted("o" + i, "late")); }
+    for (int i = 0; i < count; i++) {
+      write(0, "orders", new Placed("o" + i));
+    }
+    for (int i = 0; i < count; i++) {
+      write(8, "notes", new Noted("o" + i, "late"));
+    }
     write(8, "notes", new Noted("c", "other"));
 
     assertThat(run(OLD)).containsExactly("c other");
@@ -221,9 +264,13 @@ class UnreadableEventsTest {
     assertThat(run(NEW)).hasSize(1 + 2 * count);
   }
 
-  @Test @Tag("slow") void aNewHolderResumesAWorkerThatUnreadableEventsHavePaused() throws InterruptedException {
+  @Test
+  @Tag("slow")
+  void aNewHolderResumesAWorkerThatUnreadableEventsHavePaused() throws InterruptedException {
     int count = Settings.MAX_STUCK + 5;
-    for (int i = 0; i < count; i++) { write(0, "bank" + i, new Paid("o" + i)); }
+    for (int i = 0; i < count; i++) {
+      write(0, "bank" + i, new Paid("o" + i));
+    }
 
     assertThat(run(OLD)).isEmpty();
     assertThat(run(NEW)).hasSize(count);

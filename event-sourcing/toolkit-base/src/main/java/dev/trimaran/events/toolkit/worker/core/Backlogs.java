@@ -27,6 +27,7 @@ final class Backlogs {
 
     String input = "";
     Obstacle obstacle = new Obstacle.FailedCall();
+    MissedPrefix prefix = MissedPrefix.NONE;
     int attempts;
 
     /** The time of the next turn on both clocks, or {@link Settings#NEVER}. */
@@ -45,7 +46,7 @@ final class Backlogs {
     }
 
     StoredBacklog stored() {
-      return new StoredBacklog(key, from, reason, input, obstacle);
+      return new StoredBacklog(key, from, reason, input, obstacle, prefix);
     }
 
     /** Returns whether the key is a stream whose events have not reached their processes. */
@@ -83,6 +84,7 @@ final class Backlogs {
     backlog.reason = stored.reason();
     backlog.input = stored.input();
     backlog.obstacle = stored.obstacle();
+    backlog.prefix = stored.prefix();
     all.put(backlog.key, backlog);
     // Rule 11: this holder may be able to read what its predecessor could not.
     boolean isDue = stored.reason() == null || !(stored.obstacle() instanceof Obstacle.FailedCall);
@@ -113,7 +115,11 @@ final class Backlogs {
   }
 
   /** Adds an event to a backlog. */
-  void defer(Backlog backlog, long position) {
+  void defer(Backlog backlog, Item event) {
+    long position = event.position();
+    if (!step.settings.ignoresDuplicates() && position < backlog.stored().from(event.type())) {
+      backlog.prefix = backlog.prefix.with(event, backlog.from);
+    }
     backlog.last = Math.max(backlog.last, position);
     if (position < backlog.from) {
       // A missed event precedes the failed event, so a request to skip must not apply to it.
@@ -122,13 +128,11 @@ final class Backlogs {
     }
   }
 
-  /** Returns a key's backlog, which is created or extended to cover the given range. */
+  /** Returns a key's backlog, extended to {@code last}. A new backlog starts at {@code from}. */
   Backlog open(String key, long from, long last) {
     Backlog backlog = all.computeIfAbsent(key, unused -> new Backlog(key, from, last));
     backlog.last = Math.max(backlog.last, last);
-    if (from < backlog.from) {
-      defer(backlog, from);
-    }
+
     return backlog;
   }
 

@@ -71,8 +71,8 @@ final class CallCursor extends Cursor {
       Backlogs.Backlog backlog = tenure.backlogs.of(item);
       if (item.payload() instanceof Payload.Peer peer) {
         meet(peer, item.position());
-      } else if (backlog != null && !precedes(item, backlog)) {
-        tenure.backlogs.defer(backlog, item.position());
+      } else if (backlog != null) {
+        tenure.backlogs.defer(backlog, item);
       } else if (hasRead && tenure.holds.mustWait(item)) {
         tenure.holds.addWaiting(item);
       } else {
@@ -81,16 +81,6 @@ final class CallCursor extends Cursor {
       }
       pass(1);
     }
-  }
-
-  /**
-   * Returns whether a handler's missed event is delivered ahead of its stream's backlog. Extending
-   * the backlog to that event would repeat the calls in between.
-   */
-  private boolean precedes(Item item, Backlogs.Backlog backlog) {
-    return step.settings.mode() == Settings.Mode.OVERLAPPING
-        && item.position() < backlog.from
-        && !tenure.isRetrierBusy();
   }
 
   /** Returns to the first event that has waited for an unreadable event. */
@@ -169,10 +159,27 @@ final class CallCursor extends Cursor {
     }
   }
 
+  /** Prepares the backlog of a failed key that has inputs before the checkpoint's position. */
+  private void openEarlierBacklog(Item failed) {
+    long position = coverage().position();
+    Waiting waiting = tenure.holds.waiting();
+    if (isRecovering() && waiting != null) {
+      // The process loses the deadlines that identify it as waiting.
+      tenure.backlogs.open(failed.key(), waiting.from(), position - 1);
+    } else if (failed.position() < position && !step.settings.ignoresDuplicates()) {
+      // The event was missed, but the stream's other events before the position are handled.
+      tenure.backlogs.defer(
+          tenure.backlogs.open(failed.key(), position, failed.position()), failed);
+    }
+  }
+
   private void called(Task.Call call, Result.OfCall result) {
     boolean isTimer = !hasItems() || !firstItem().equals(call.item());
     boolean isEvent = hasRead && !isTimer;
     long from = hasItems() ? firstItem().position() : next();
+    if (result instanceof Result.Threw) {
+      openEarlierBacklog(call.item());
+    }
     // Unless an event has failed, a new backlog starts as an empty range.
     tenure.called(call, result, from, isEvent ? from : from - 1);
     step.advances++;

@@ -42,9 +42,9 @@ public record Coverage(
       String type = entry.getKey();
       Scope scope = scopes.getOrDefault(type, new Scope(0, Map.of())).startingAt(entry.getValue());
       if (followed.contains(type)) {
-        scope = scope.without(backlogs);
+        scope = scope.without(type, backlogs);
       } else if (types.contains(type)) {
-        scope = scope.with(backlogs);
+        scope = scope.with(type, backlogs);
       }
       entry.setValue(scope.from());
       if (scope.from() < scope.allFrom()) {

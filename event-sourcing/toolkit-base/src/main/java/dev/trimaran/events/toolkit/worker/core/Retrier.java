@@ -47,7 +47,7 @@ final class Retrier {
         return;
       } else if (item == null || backlog.from != from || !tenure.mayRetry()) {
         endTurn(backlog);
-      } else if (waitsWithStream(item)) {
+      } else if (waitsWithStream(item) || item.position() < backlog.prefix.from(item.type())) {
         items.remove();
         advance(backlog);
       } else {

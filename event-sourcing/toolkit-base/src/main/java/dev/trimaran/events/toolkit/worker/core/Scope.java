@@ -32,17 +32,17 @@ public record Scope(long allFrom, Map<String, Long> keys) {
     return new Scope(Math.max(allFrom, position), rest);
   }
 
-  Scope with(List<StoredBacklog> backlogs) {
+  Scope with(String type, List<StoredBacklog> backlogs) {
     Map<String, Long> all = new TreeMap<>(keys);
-    backlogs.forEach(each -> all.merge(each.key(), each.position(), Math::min));
+    backlogs.forEach(each -> all.merge(each.key(), each.from(type), Math::min));
     return new Scope(allFrom, all);
   }
 
   /** Omits the keys whose backlogs still have all their missed events. */
-  Scope without(List<StoredBacklog> backlogs) {
+  Scope without(String type, List<StoredBacklog> backlogs) {
     Map<String, Long> rest = new TreeMap<>(keys);
     backlogs.forEach(each ->
-        rest.computeIfPresent(each.key(), (key, from) -> from < each.position() ? from : null));
+        rest.computeIfPresent(each.key(), (key, from) -> from < each.from(type) ? from : null));
     return new Scope(allFrom, rest);
   }
 }

@@ -48,6 +48,11 @@ public record Settings(
     return mode == Mode.SERIAL;
   }
 
+  /** A process recognizes a repeated input by its step, but a handler would be called again. */
+  boolean ignoresDuplicates() {
+    return mode == Mode.SERIAL;
+  }
+
   long renewalMs() {
     return Math.max(1, leaseMs / 3);
   }

@@ -132,10 +132,6 @@ final class Tenure {
     return backlog.turnMs() != Settings.NEVER;
   }
 
-  boolean isRetrierBusy() {
-    return retrier.isBusy();
-  }
-
   /**
    * In serial mode, a call that the log has interrupted comes first, or it would count as settled.
    */
@@ -254,7 +250,12 @@ final class Tenure {
       return null;
     }
     long position = cursor.coverage().position();
-    long settled = cursor.isRecovering() ? 0 : Math.max(position, settledBefore);
+    long settled = Math.max(position, settledBefore);
+    if (cursor.isRecovering()) {
+      settled = 0;
+    } else if (lanes.stream().anyMatch(Lane::hasUnfinishedCall)) {
+      settled = settledBefore; // The cursor may have passed the step of that call.
+    }
     return new Checkpoint(
         cursor.coverage(),
         storedBacklogs(),
