@@ -43,12 +43,20 @@ final class Lending {
   /** The lease does not tell who decided: release 0.4.0 fires deadlines after it has lost it. */
   record Fined(String loan, boolean byEarlierRelease) implements Event {}
 
+  /** A process screens a loan before it can fine it, so only a repeated command finds a fine. */
+  record Screen(String loan) {}
+
+  /** The result of screening a loan that has a fine. */
+  record Barred(String loan, boolean byEarlierRelease) implements Event {}
+
   private Lending() {}
 
   /** Opens the log at a JDBC URL or at the addresses of a cluster. */
-  static EventStore open(String log) {
+  static EventStore open(String log, boolean createSchema) {
     return EventStore.over(
-        log.startsWith("jdbc:") ? PostgresEventLog.open(pool(log)) : RemoteEventLog.connect(log),
+        log.startsWith("jdbc:")
+            ? PostgresEventLog.builder(pool(log)).createSchema(createSchema).open()
+            : RemoteEventLog.connect(log),
         JsonEvents.of(Event.class));
   }
 
@@ -65,7 +73,7 @@ final class Lending {
    */
   public static void main(String[] args) throws IOException {
     DataSource database = pool(args[1]);
-    EventStore store = open(args[0]);
+    EventStore store = open(args[0], true);
     var projector =
         Projector.of(
             store.log(),
@@ -129,7 +137,10 @@ final class Lending {
             0,
             (input, state) ->
                 switch (input) {
-                  case Input.Happened(Lent lent) -> List.of(new Action.Remind("due", PERIOD));
+                  case Input.Happened(Lent lent) ->
+                      List.of(
+                          new Action.Send(lent.loan(), new Screen(lent.loan())),
+                          new Action.Remind("due", PERIOD));
                   case Input.Expired(String loan, String deadline) ->
                       List.of(new Action.Send(loan, new Fined(loan, isEarlierRelease)));
                   default -> List.of(new Action.End());
@@ -138,6 +149,13 @@ final class Lending {
     return ProcessDefinition.of("fines", decider)
         .lease(LEASE)
         .follows(Event.class, Event::loan)
+        .commands(
+            Screen.class,
+            Decider.<Screen, Boolean, Event>of(
+                false,
+                (screen, isFined) ->
+                    isFined ? List.of(new Barred(screen.loan(), isEarlierRelease)) : List.of(),
+                (isFined, event) -> isFined || event instanceof Fined))
         .commands(
             Fined.class,
             Decider.<Fined, Integer, Event>of(

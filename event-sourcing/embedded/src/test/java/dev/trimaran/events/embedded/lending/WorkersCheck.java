@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
@@ -26,8 +27,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Runs two instances of {@link Lending} through kills, a rollback to an earlier release and a
- * deployment from it. After each phase, it checks every fine, row and handler call.
+ * Runs two instances of {@link Lending} on an earlier release, and then through a deployment,
+ * kills, a reset, a rollback and a second deployment. After each phase, it checks every fine, row
+ * and handler call, and that no finished command was repeated.
  */
 final class WorkersCheck implements AutoCloseable {
   private static final int KILLS = 4;
@@ -37,7 +39,11 @@ final class WorkersCheck implements AutoCloseable {
    */
   private static final Duration MAX_COMMIT_DELAY = Duration.ofMillis(500);
 
-  private record Release(String version, String classPath) {}
+  private record Release(String version, String classPath) {
+    String jars() {
+      return classPath + File.pathSeparator;
+    }
+  }
 
   private final Release earlier;
   private final String log;
@@ -45,21 +51,24 @@ final class WorkersCheck implements AutoCloseable {
   private final Path directory;
   private final EventStore store;
   private final Deque<Process> instances = new ArrayDeque<>();
+  private final List<Lending.Barred> excused = new ArrayList<>();
   private int loans;
   private int checked;
 
   private WorkersCheck(Release earlier, String log, String url, Path directory)
-      throws SQLException {
+      throws SQLException, IOException {
     this.earlier = earlier;
     this.log = log;
     this.database = new JdbcDatabase(url);
     this.directory = directory;
-    this.store = Lending.open(log);
     try (var db = database.getConnection();
         var statement = db.createStatement()) {
       statement.execute(
           "CREATE TABLE mails (arrival SERIAL, key UUID UNIQUE, loan TEXT, event TEXT)");
     }
+    // The earlier release creates the log, so that the deployment has to migrate it.
+    start(earlier.jars(), () -> {});
+    this.store = Lending.open(log, false);
   }
 
   /**
@@ -81,9 +90,10 @@ final class WorkersCheck implements AutoCloseable {
   }
 
   private void run() throws Exception {
-    String earlierJars = earlier.classPath() + File.pathSeparator;
-    start(earlierJars);
-    start(earlierJars);
+    start(earlier.jars());
+    lend(20);
+    check("release " + earlier.version());
+    assertThat(isEarlierReleaseActive()).isTrue();
     replaceBoth("");
     check("deployment");
     assertThat(isEarlierReleaseActive()).isFalse();
@@ -93,9 +103,18 @@ final class WorkersCheck implements AutoCloseable {
       start("");
     }
     check(KILLS + " kills");
-    replaceBoth(earlierJars);
+    WorkerAdmin.processes(store.log()).reset("fines");
+    lend(10);
+    check("reset");
+    replaceBoth(earlier.jars());
     check("rollback");
     assertThat(isEarlierReleaseActive()).isTrue();
+    // The earlier release has rewritten the checkpoint without the fields that it does not know.
+    replaceBoth("");
+    WorkerAdmin.processes(store.log()).reset("fines");
+    lend(10);
+    check("second deployment and reset");
+    assertThat(isEarlierReleaseActive()).isFalse();
   }
 
   private void replaceBoth(String jars) throws Exception {
@@ -111,6 +130,10 @@ final class WorkersCheck implements AutoCloseable {
   }
 
   private void start(String jars) throws IOException {
+    start(jars, () -> lend(1));
+  }
+
+  private void start(String jars, Runnable meanwhile) throws IOException {
     List<String> command = new ArrayList<>(ChildJvm.java(Lending.class.getName(), "256m"));
     int classPath = command.indexOf("-cp") + 1;
     command.set(classPath, jars + command.get(classPath));
@@ -124,7 +147,7 @@ final class WorkersCheck implements AutoCloseable {
     Await.until(
         "the instance has started; see " + output,
         () -> {
-          lend(1);
+          meanwhile.run();
           return Files.readAllLines(output).contains("started");
         });
   }
@@ -178,8 +201,23 @@ final class WorkersCheck implements AutoCloseable {
         }
       }
     }
+    checkRepeatedCommands(first);
     System.out.printf(
         "  %s: %s loans, %s fines, %s of them wrongly%n", phase, loans - first, fines, wrongFines);
+  }
+
+  /** Only the earlier release may repeat a finished command, and not one of a previous phase. */
+  private void checkRepeatedCommands(int firstOfPhase) {
+    for (int i = 0; i < loans; i++) {
+      for (Object event : store.read("loan-" + i)) {
+        if (event instanceof Lending.Barred barred) {
+          if (barred.byEarlierRelease() && i >= firstOfPhase) {
+            excused.add(barred);
+          }
+          assertThat(excused).as("a finished command was repeated").contains(barred);
+        }
+      }
+    }
   }
 
   private List<Lending.Fined> finesOf(String loan) {
