@@ -29,9 +29,14 @@ final class ReleasedSchemaIT extends EventLogContract {
   private PostgresEventLog log;
 
   static String script(String schema) throws IOException {
+    return script("0bab055", schema);
+  }
+
+  static String script(String commit, String schema) throws IOException {
     try (var in =
         new GZIPInputStream(
-            Files.newInputStream(Path.of("src/test/resources/released/0bab055/schema.sql.gz")))) {
+            Files.newInputStream(
+                Path.of("src/test/resources/released", commit, "schema.sql.gz")))) {
       return new String(in.readAllBytes(), UTF_8).replace("{schema}", schema);
     }
   }

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -67,6 +68,10 @@ final class Schema {
 
   String migration() {
     return resource("migration")
+        .replace("{statistics}", resource("statistics"))
+        .replace("{sampled}", resource("sampled").strip())
+        .replace("{view}", resource("view"))
+        .replace("{grantee}", "CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END")
         .replace("{lock}", lockKey())
         .replace("{version}", Integer.toString(FUNCTIONS))
         .replace("{installed}", versionQuery())
@@ -115,7 +120,11 @@ final class Schema {
   }
 
   private String migrationAdvice() {
-    return "have their owner run the output of: trimaran stream schema --upgrade --schema "
+    return "have their owner run " + migrationSource();
+  }
+
+  private String migrationSource() {
+    return "the output of: trimaran stream schema --upgrade --schema "
         + name
         + " (or of PostgresEventLog.migrationSql)";
   }
@@ -125,7 +134,16 @@ final class Schema {
     String obstacle = "schema creation is disabled";
     if (isAllowed) {
       try (Statement statement = connection.createStatement()) {
-        statement.execute("BEGIN ISOLATION LEVEL READ COMMITTED;" + migration() + "COMMIT");
+        // A long query on the view must not prevent the start.
+        statement.execute(
+            "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '5s';"
+                + migration()
+                + "COMMIT");
+        for (SQLWarning each = statement.getWarnings();
+            each != null;
+            each = each.getNextWarning()) {
+          warn("Migration of the event log: " + Failures.summary(each));
+        }
       } catch (SQLException e) {
         if (!Connections.rollBack(connection)) {
           throw e;
@@ -135,13 +153,54 @@ final class Schema {
     }
     readVersion(connection);
     if (!has(FUNCTIONS)) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "The event log keeps its old SQL functions (%s), so erasure and the view events_json are"
-                  .formatted(obstacle)
-              + " unavailable; "
-              + migrationAdvice());
+      warn(
+          "The event log keeps its old SQL functions (%s), so %s; %s"
+              .formatted(obstacle, drawbacks(connection), migrationAdvice()));
+    } else if (isSampled(connection)) {
+      warn(
+          "PostgreSQL keeps samples of the events in pg_stats, where erased data can remain until the"
+              + " next ANALYZE; have a superuser run "
+              + migrationSource());
     }
+  }
+
+  private String drawbacks(Connection connection) throws SQLException {
+    if (!has(ERASURE)) {
+      return "erasure and the view events_json are unavailable";
+    }
+    String samples = "erased data can remain in pg_stats";
+    return hasRows(connection, eventsWhere("relrowsecurity"))
+        ? "the view events_json can bypass the row-level security of the table events, and "
+            + samples
+        : samples;
+  }
+
+  /** The migration also adapts to the tables' settings, so it may have work in the same version. */
+  private boolean needsMigration(Connection connection) throws SQLException {
+    if (installed != FUNCTIONS) {
+      return installed < FUNCTIONS;
+    }
+    // See view.sql: the function is strict unless the table has row security.
+    String hasChangedSecurity =
+        "relrowsecurity IN (SELECT proisstrict FROM pg_proc"
+            + " WHERE proname = 'visible_events' AND pronamespace = relnamespace)";
+    return isSampled(connection) || hasRows(connection, eventsWhere(hasChangedSecurity));
+  }
+
+  private boolean isSampled(Connection connection) throws SQLException {
+    return hasRows(connection, resource("sampled"));
+  }
+
+  private String eventsWhere(String condition) {
+    return "SELECT FROM pg_class WHERE oid = '" + quoted() + ".events'::regclass AND " + condition;
+  }
+
+  private static boolean hasRows(Connection connection, String query) throws SQLException {
+    return Connections.value(connection, "SELECT EXISTS (" + query + ")::text").equals("true");
+  }
+
+  private static void warn(String message) {
+    LOG.log(System.Logger.Level.WARNING, message);
   }
 
   /**
@@ -171,7 +230,7 @@ final class Schema {
             + FORMAT
             + "; upgrade the Trimaran libraries");
     readVersion(connection);
-    if (!has(FUNCTIONS)) {
+    if (needsMigration(connection)) {
       upgrade(connection, create);
     }
   }
@@ -195,9 +254,7 @@ final class Schema {
         Failures.ASYNCHRONOUS_COMMIT);
     // Not an error, because test databases usually run this way.
     if (Connections.value(connection, "SHOW fsync").equals("off")) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "PostgreSQL runs with fsync = off, so a power failure can lose acknowledged events");
+      warn("PostgreSQL runs with fsync = off, so a power failure can lose acknowledged events");
     }
   }
 

@@ -56,6 +56,7 @@ BEGIN
     coalesce((SELECT revision + 1 FROM {schema}.events WHERE stream = '$erasures' ORDER BY revision DESC LIMIT 1), 0),
     date_trunc('milliseconds', clock_timestamp()), event_id, true, '$erasures', event_type, '{}',
     convert_to(details::text, 'UTF8'), '');
+  PERFORM {schema}.resample();
 END $fn$;
 
 -- Erases a subject's events and snapshots, and returns whether it had any. The ID identifies a retry.

@@ -195,9 +195,3 @@ BEGIN
 EXCEPTION WHEN data_exception OR program_limit_exceeded OR feature_not_supported THEN
   RETURN to_jsonb(encode(bytes, 'escape'));
 END $fn$;
-
-CREATE OR REPLACE VIEW {schema}.events_json AS
-  SELECT e.position, e.stream, e.revision, e.type, e.created, e.id, e.tags,
-    {schema}.as_jsonb(e.data) AS data, {schema}.as_jsonb(e.metadata) AS metadata,
-    coalesce(e.revision < l.truncate_before, false) AS deleted
-  FROM {schema}.events e LEFT JOIN {schema}.stream_limits l ON l.stream = e.stream;
