@@ -20,6 +20,14 @@ final class PostgresGrants {
       WHERE c.oid = to_regclass(?)\
       """;
 
+  /** The privileges that other roles get by default on a relation like {@code c}. */
+  private static final String DEFAULTS =
+      """
+      SELECT privilege_type, grantee FROM pg_default_acl, aclexplode(defaclacl)
+      WHERE defaclrole = c.relowner AND defaclobjtype = 'r' AND defaclnamespace IN (0, c.relnamespace)
+        AND grantee <> c.relowner\
+      """;
+
   private static final String COLUMNS =
       "SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = to_regclass(?)";
 
@@ -44,6 +52,33 @@ final class PostgresGrants {
         GRANTS,
         row -> new Grant(row.getString(1), row.getString(2), row.getBoolean(3), row.getString(4)),
         relation);
+  }
+
+  /** Returns whether a relation would get more privileges if its owner created it again. */
+  static boolean lacksDefaults(Connection db, String relation) throws SQLException {
+    return PostgresSchema.holds(
+        db,
+        relation,
+        "EXISTS ("
+            + DEFAULTS
+            + " EXCEPT SELECT privilege_type, grantee FROM aclexplode(c.relacl))");
+  }
+
+  /**
+   * Revokes the default privileges of a new relation and its partitions, because an administrator
+   * may have revoked them from its predecessor.
+   */
+  static void revokeDefaults(Connection db, String relation) throws SQLException {
+    String query =
+        """
+        SELECT concat('REVOKE ', privilege_type, ' ON ', c.oid::regclass, ' FROM ',
+          CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+        FROM to_regclass(?) root, pg_class c, LATERAL (%s) defaults
+        WHERE c.oid = ANY (root || ARRAY(SELECT relid FROM pg_partition_tree(root)))\
+        """
+            .formatted(DEFAULTS);
+    Dialect.execute(
+        db, String.join(";", Database.query(db, query, row -> row.getString(1), relation)));
   }
 
   /** Grants privileges, except on columns that the relation does not have. */
@@ -87,7 +122,12 @@ final class PostgresGrants {
             first.stream().filter(grant -> writers.contains(grant.role)).toList();
         PostgresViews.point(db, table, table + "_g" + to);
         apply(db, table + "_g" + to, inherited);
-        apply(db, table, inherited);
+        boolean bypassesPolicies =
+            PostgresPolicies.isEnabled(db, table + "_g" + to)
+                && !PostgresSchema.holds(db, table, "'security_invoker=true' = ANY (reloptions)");
+        if (!bypassesPolicies) {
+          apply(db, table, inherited);
+        }
       }
     }
   }

@@ -15,7 +15,38 @@ final class PostgresSchema {
       SqlText.pattern("^\\s*(?:INSERT|UPDATE|DELETE|MERGE|WITH)\\b");
   private static final String SKIPPED = "trimaran_skipped";
 
+  /**
+   * Keeps error texts and payloads out of {@code pg_stats}, where they would survive an erasure.
+   * Setting a column's type removes its samples. After a failure, the next start tries again.
+   */
+  private static final String STOP_SAMPLING =
+      """
+      DO $do$ DECLARE c record; old_timeout text := current_setting('lock_timeout'); BEGIN
+        SET LOCAL lock_timeout = '200ms';
+        FOR c IN SELECT relname, attname FROM pg_class t JOIN pg_attribute ON attrelid = t.oid
+            WHERE t.oid IN (to_regclass('trimaran_quarantine'), to_regclass('trimaran_outbox'))
+              AND attname IN ('failure', 'payload') AND attstattarget IS DISTINCT FROM 0
+              AND pg_has_role(relowner, 'USAGE') ORDER BY 1, 2 LOOP
+          BEGIN
+            EXECUTE format('ALTER TABLE %1$I ALTER %2$I TYPE varchar, ALTER %2$I SET STATISTICS 0',
+              c.relname, c.attname);
+          EXCEPTION WHEN OTHERS THEN
+            RAISE WARNING 'pg_stats keeps samples of %.%: %', c.relname, c.attname, SQLERRM;
+          END;
+        END LOOP;
+        PERFORM set_config('lock_timeout', old_timeout, true);
+      END $do$\
+      """;
+
   private PostgresSchema() {}
+
+  /**
+   * Returns whether a relation exists, and its row {@code c} in {@code pg_class} meets a condition.
+   */
+  static boolean holds(Connection db, String relation, String condition) throws SQLException {
+    String query = "SELECT " + condition + " FROM pg_class c WHERE c.oid = to_regclass(?)";
+    return Database.query(db, query, row -> row.getBoolean(1), relation).contains(true);
+  }
 
   /**
    * Even {@code IF NOT EXISTS} needs the privilege to create, so this looks into the catalog first.
@@ -37,15 +68,15 @@ final class PostgresSchema {
                     .results()
                     .noneMatch(name -> present.contains(name.group(1))))
             .toList();
-    if (missing.isEmpty()) {
-      return;
+    if (!missing.isEmpty()) {
+      Dialect.POSTGRESQL.lockSchema(db);
+      try {
+        Dialect.execute(db, String.join(";", missing) + ";" + allowPublication(SKIPPED));
+      } catch (SQLException e) {
+        throw new SQLException(e.getMessage() + advice(e), e.getSQLState(), e);
+      }
     }
-    Dialect.POSTGRESQL.lockSchema(db);
-    try {
-      Dialect.execute(db, String.join(";", missing) + ";" + allowPublication(SKIPPED));
-    } catch (SQLException e) {
-      throw new SQLException(e.getMessage() + advice(e), e.getSQLState(), e);
-    }
+    Dialect.execute(db, STOP_SAMPLING);
   }
 
   /** Returns what to do about a missing privilege, or an empty string for any other failure. */
@@ -75,6 +106,7 @@ final class PostgresSchema {
   static String script(List<Projection> projections) {
     List<String> statements = new ArrayList<>(ProjectionRegistry.TABLES);
     statements.add(allowPublication(SKIPPED));
+    statements.add(STOP_SAMPLING);
     statements.add(
         "INSERT INTO trimaran_format VALUES (%s) ON CONFLICT DO NOTHING"
             .formatted(ProjectionRegistry.FORMAT_VERSION));
@@ -94,6 +126,7 @@ final class PostgresSchema {
       for (String table : tables) {
         statements.add(allowPublication(table + "_g1"));
         statements.add("CREATE VIEW %1$s AS SELECT * FROM %1$s_g1".formatted(table));
+        statements.add(PostgresViews.obeyPolicies(table, table + "_g1"));
         statements.add(
             "INSERT INTO trimaran_tables VALUES (%s, 1, %s, '%s')"
                 .formatted(name, tables.indexOf(table), table));
@@ -103,30 +136,61 @@ final class PostgresSchema {
   }
 
   /**
-   * Resets a projection by deleting its rows if this role cannot drop its tables, and returns
-   * whether it did.
+   * Resets a projection by deleting its rows, if this role cannot drop its tables or if their
+   * access restrictions would be lost. Returns whether it did.
    */
-  static boolean emptyUnlessOwner(Connection db, String projection) throws SQLException {
+  static boolean emptyUnlessDroppable(Connection db, String projection) throws SQLException {
     String fence =
-        """
-        UPDATE trimaran_projections p SET epoch = epoch + 1, owner = '', lease_until_ms = 0
-        WHERE name = ? AND EXISTS (SELECT FROM trimaran_tables t
-          JOIN pg_class c ON c.oid = to_regclass(t.name || '_g' || t.generation)
-          WHERE t.projection = p.name AND NOT pg_has_role(relowner, 'USAGE'))\
-        """;
+        "UPDATE trimaran_projections SET epoch = epoch + 1, owner = '', lease_until_ms = 0 WHERE name = ?";
     if (Dialect.of(db) != Dialect.POSTGRESQL || Database.update(db, fence, projection) == 0) {
+      return false;
+    }
+    Ownership fenced = requireNonNull(ProjectionRegistry.find(db, projection));
+    boolean isOwner = ownsTables(db, projection);
+    if (isOwner && !PostgresAccess.isRestricted(db, fenced)) {
       return false;
     }
     // This waits for a batch that is being written, so that its rows are deleted too.
     TableGenerations.deleteProgress(db, projection);
-    Ownership fenced = requireNonNull(ProjectionRegistry.find(db, projection));
     ProjectionRegistry.createCheckpoints(db, fenced, 1, 0);
     Notes.markEmptied(db, projection);
-    int generation = fenced.generation();
-    for (String table : Tables.tableNames(db, projection, generation).reversed()) {
-      Dialect.execute(db, "DELETE FROM " + table + "_g" + generation);
+    List<String> tables =
+        Tables.tableNames(db, projection, fenced.generation()).reversed().stream()
+            .map(table -> table + "_g" + fenced.generation())
+            .toList();
+    if (isOwner) {
+      // Unlike DELETE, TRUNCATE ignores the policies that FORCE applies to the owner.
+      Dialect.execute(db, "TRUNCATE " + String.join(", ", tables) + " RESTART IDENTITY");
+      for (int generation : ProjectionRegistry.generations(db, projection)) {
+        if (generation != fenced.generation()) {
+          Tables.drop(db, projection, generation);
+        }
+      }
+    } else {
+      for (String table : tables) {
+        deleteRows(db, table);
+      }
     }
     return true;
+  }
+
+  private static boolean ownsTables(Connection db, String projection) throws SQLException {
+    String query =
+        """
+        SELECT pg_has_role(relowner, 'USAGE') FROM trimaran_tables t
+        JOIN pg_class c ON c.oid = to_regclass(t.name || '_g' || t.generation) WHERE t.projection = ?\
+        """;
+    return !Database.query(db, query, row -> row.getBoolean(1), projection).contains(false);
+  }
+
+  private static void deleteRows(Connection db, String table) throws SQLException {
+    if (!PostgresPolicies.allowDeletingAll(db, table)) {
+      throw new ProjectionException(
+          "row-level security may keep this role from deleting all rows of "
+              + table
+              + ": reset the projection as the owner of its tables");
+    }
+    Dialect.execute(db, "DELETE FROM " + table);
   }
 
   /** Gives emptied tables the initial rows of their definition. */

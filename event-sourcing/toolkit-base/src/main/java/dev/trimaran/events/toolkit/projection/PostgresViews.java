@@ -69,6 +69,53 @@ final class PostgresViews {
       db.rollback(savepoint);
       recreate(db, views, query);
     }
+    if (views.isEmpty()) {
+      Dialect.execute(db, obeyPolicies(name, table));
+    }
+  }
+
+  /**
+   * Returns a statement that keeps a new view from bypassing its table's row security. Before
+   * PostgreSQL 15, it can only withhold the default privileges.
+   */
+  static String obeyPolicies(String view, String table) {
+    return """
+    DO $do$ DECLARE reader text; BEGIN
+      IF NOT (SELECT relrowsecurity FROM pg_class WHERE oid = '%2$s'::regclass) THEN RETURN; END IF;
+      IF current_setting('server_version_num')::integer >= 150000 THEN
+        ALTER VIEW %1$s SET (security_invoker = true);
+        RETURN;
+      END IF;
+      FOR reader IN SELECT CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END
+          FROM pg_class, aclexplode(relacl) WHERE oid = '%1$s'::regclass AND grantee <> relowner LOOP
+        EXECUTE 'REVOKE ALL ON %1$s FROM ' || reader;
+      END LOOP;
+    END $do$\
+    """
+        .formatted(view, table);
+  }
+
+  /**
+   * Returns whether a view does more than select its table's columns, or omits a column that the
+   * table's successor has too.
+   */
+  static boolean isEdited(Connection db, String view, String table, String successor)
+      throws SQLException {
+    String query =
+        """
+        SELECT pg_get_viewdef(v), t::text, string_agg(quote_ident(attname), ',' ORDER BY attnum)
+        FROM to_regclass(?) v, to_regclass(?) t, pg_attribute
+        WHERE pg_get_viewdef(v) IS NOT NULL AND attrelid = t AND attnum > 0 AND NOT attisdropped
+          AND attname IN (SELECT attname FROM pg_attribute WHERE attrelid IN (v, to_regclass(?)))
+        GROUP BY v, t\
+        """;
+    Database.Row<Boolean> differs =
+        row -> {
+          String actual = row.getString(1).replace(row.getString(2) + ".", "");
+          String plain = "SELECT %s FROM %s;".formatted(row.getString(3), row.getString(2));
+          return !actual.replaceAll("\\s", "").equals(plain.replaceAll("\\s", ""));
+        };
+    return Database.query(db, query, differs, view, table, successor).contains(true);
   }
 
   private static void recreate(Connection db, List<View> views, String query) throws SQLException {
@@ -83,6 +130,7 @@ final class PostgresViews {
                 + view.options
                 + " AS "
                 + (view.equals(views.getFirst()) ? query : view.query));
+        PostgresGrants.revokeDefaults(db, view.name);
         PostgresGrants.apply(db, view.name, view.grants);
         Dialect.execute(
             db,

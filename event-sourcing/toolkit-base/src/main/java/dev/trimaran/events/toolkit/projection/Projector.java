@@ -314,7 +314,8 @@ public final class Projector {
    * Deletes a projection's tables and checkpoints, so that it starts from the first event the next
    * time it runs. Its {@linkplain Effect side effects} are then delivered again, with the same
    * idempotency keys as before. A PostgreSQL role that does not own the tables deletes their rows
-   * instead; their version and their sequences then stay as they are.
+   * instead; their version and their sequences then stay as they are. Tables with row-level
+   * security or other access restrictions are also only emptied, and keep their version.
    *
    * @return false if no projection has this name
    */
@@ -326,7 +327,7 @@ public final class Projector {
     try {
       database.prepare();
       return database.transaction(db ->
-          (!mustDrop && PostgresSchema.emptyUnlessOwner(db, projection))
+          (!mustDrop && PostgresSchema.emptyUnlessDroppable(db, projection))
               || TableGenerations.delete(db, database.dialect(db), projection));
     } catch (SQLException e) {
       throw wrapFailure(mustDrop ? "delete" : "reset", projection, e);

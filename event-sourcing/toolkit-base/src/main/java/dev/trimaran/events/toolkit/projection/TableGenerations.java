@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableGenerations {
 
-  /** How long to wait for readers' locks when dropping tables. */
-  private static final Duration DROP_LOCK_TIMEOUT = Duration.ofSeconds(5);
+  /** How long to wait for readers' locks when altering or dropping tables. */
+  private static final Duration DDL_LOCK_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * How long to wait before dropping old tables in H2. The delay protects a query that has already
@@ -297,6 +297,9 @@ final class TableGenerations {
               ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0);
           var next = new Ownership(projection.name(), last + 1, projection.version(), epoch);
           create(db, projection, next, parts);
+          if (context.database().dialect(db) == Dialect.POSTGRESQL) {
+            new PostgresAccess(db, projection, current, next).close();
+          }
           return next;
         });
   }
@@ -335,7 +338,8 @@ final class TableGenerations {
           context.registry().release(db, taken);
           if (dialect == Dialect.POSTGRESQL) {
             Notes.takeEmptied(db, projection.name());
-            PostgresGrants.copy(db, projection, taken.generation(), next.generation());
+            dialect.setLockTimeout(db, DDL_LOCK_TIMEOUT);
+            new PostgresAccess(db, projection, taken, next).open();
           }
           exposeToReaders(db, projection, next.generation()); // must be last, because it may commit
           return true;
@@ -356,7 +360,7 @@ final class TableGenerations {
     context
         .database()
         .transaction(db -> {
-          context.database().dialect(db).setLockTimeout(db, DROP_LOCK_TIMEOUT);
+          context.database().dialect(db).setLockTimeout(db, DDL_LOCK_TIMEOUT);
           Ownership active = ProjectionRegistry.find(db, projection.name());
           if (active == null || active.generation() != generation) {
             dropSwapViews(db, projection);

@@ -81,7 +81,7 @@ final class Tables {
   }
 
   /** Runs a statement, and reports a non-transient failure as an error in the definition. */
-  private static void execute(Connection db, String sql, String problem) throws SQLException {
+  static void execute(Connection db, String sql, String problem) throws SQLException {
     try {
       Dialect.execute(db, sql);
     } catch (SQLException e) {
@@ -174,8 +174,17 @@ final class Tables {
 
   /** Drops the tables of a generation. No view may still point to them. */
   static void drop(Connection db, String projection, int generation) throws SQLException {
-    for (String table : tableNames(db, projection, generation).reversed()) {
-      Dialect.execute(db, "DROP TABLE IF EXISTS " + table + "_g" + generation);
+    List<String> tables =
+        tableNames(db, projection, generation).reversed().stream()
+            .map(table -> table + "_g" + generation)
+            .toList();
+    if (Dialect.of(db) == Dialect.POSTGRESQL && !tables.isEmpty()) {
+      // Policies can make the tables depend on each other in any order.
+      Dialect.execute(db, "DROP TABLE IF EXISTS " + String.join(", ", tables));
+    } else {
+      for (String table : tables) {
+        Dialect.execute(db, "DROP TABLE IF EXISTS " + table);
+      }
     }
     update(
         db,
