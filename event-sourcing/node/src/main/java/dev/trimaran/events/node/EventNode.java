@@ -132,6 +132,7 @@ public final class EventNode implements AutoCloseable {
                   machine::scavenge,
                   index,
                   raft.rewriter(),
+                  raft.log(),
                   new ScavengeHistory(
                       writer,
                       machine,

@@ -5,6 +5,7 @@ import dev.trimaran.raft.node.wal.SegmentRewriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -13,8 +14,11 @@ final class AppliedRewriter implements LogRewriter {
 
   private final SegmentRewriter segments;
   private final LongSupplier applied;
+  private final LongFunction<CompletableFuture<Void>> seal;
 
-  AppliedRewriter(SegmentRewriter segments, LongSupplier applied) {
+  AppliedRewriter(
+      SegmentRewriter segments, LongSupplier applied, LongFunction<CompletableFuture<Void>> seal) {
+    this.seal = seal;
     this.segments = segments;
     this.applied = applied;
   }
@@ -40,5 +44,10 @@ final class AppliedRewriter implements LogRewriter {
   public CompletableFuture<Long> start(long number, UnaryOperator<Entry> rewriter)
       throws IOException {
     return segments.start(number, applied.getAsLong(), rewriter);
+  }
+
+  @Override
+  public CompletableFuture<Void> sealThrough(long index) {
+    return seal.apply(index);
   }
 }

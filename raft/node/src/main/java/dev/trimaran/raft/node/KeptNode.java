@@ -19,7 +19,8 @@ final class KeptNode extends RunningNode {
   KeptNode(NodeRuntime runtime, NodeRuntime.KeptFiles files) {
     super(runtime);
     log = new CommittedLog(files.log(), files.reader(), () -> runtime.driver().view().committed());
-    rewriter = new AppliedRewriter(files.segments(), runtime.applier()::applied);
+    rewriter =
+        new AppliedRewriter(files.segments(), runtime.applier()::applied, runtime::sealThrough);
     initial = Configuration.of(runtime.context().config().voters());
   }
 

@@ -51,6 +51,15 @@ public interface LogRewriter {
   long lastFull();
 
   /**
+   * Treats the active segment as full if it contains the committed entry {@code index}, so that the
+   * entry can be rewritten. The future fails with an {@link IOException} if the disk is nearly
+   * full, and does not complete if the node stops.
+   */
+  default CompletableFuture<Void> sealThrough(long index) {
+    return CompletableFuture.failedFuture(new IOException("this log cannot seal a segment early"));
+  }
+
+  /**
    * Replaces the data of commands in one segment. This method blocks until the new segment is
    * durable and visible to readers. The disk space of the old segment is freed. If no data was
    * replaced, the file is left unchanged.

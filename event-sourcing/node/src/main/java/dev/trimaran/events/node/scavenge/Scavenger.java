@@ -12,6 +12,7 @@ import dev.trimaran.events.core.state.Scavenge;
 import dev.trimaran.events.node.model.ScavengeStatus;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.IndexView;
+import dev.trimaran.raft.node.LogReader;
 import dev.trimaran.raft.node.LogRewriter;
 import dev.trimaran.raft.node.LogRewriter.FullSegment;
 import java.io.IOException;
@@ -36,7 +37,8 @@ import org.slf4j.LoggerFactory;
  * <p>The scavenger runs on a dedicated event loop, which may block on the disk. It rewrites the
  * log's segment files one at a time, leaving out the data of the removed events. Only segments that
  * are full can be rewritten. A scavenge completes when all full segments up to the scavenge point
- * have been processed. A segment that was not yet full is processed later, when it fills up.
+ * have been processed. A segment that was not yet full is processed later, when it fills up, unless
+ * it has an erasure; see {@link ActiveSegment}.
  *
  * <p>After a crash, the scavenger resumes from its saved progress. It may then rewrite a segment a
  * second time, which is harmless.
@@ -45,6 +47,9 @@ public final class Scavenger implements Poller {
 
   private static final Logger LOG = LoggerFactory.getLogger(Scavenger.class);
   private static final long UNKNOWN = -1;
+
+  /** The time allowed for applying the last entries of a segment that has just been sealed. */
+  private static final long APPLY_DELAY_NANOS = 100_000_000;
 
   /**
    * The dependencies of the scavenger.
@@ -58,6 +63,7 @@ public final class Scavenger implements Poller {
       Supplier<Scavenge> latest,
       EventIndex index,
       LogRewriter log,
+      LogReader reader,
       ScavengeHistory history,
       Consumer<IOException> failed) {}
 
@@ -181,6 +187,10 @@ public final class Scavenger implements Poller {
         rewrite(next, latest);
         return IDLE;
       }
+      if (mustSeal(latest)) {
+        seal();
+        return IDLE;
+      }
       end(ScavengeStatus.State.COMPLETED);
       notBefore = now + config.retry().toNanos();
       return progress.entry() < pointEntry ? notBefore : IDLE;
@@ -196,6 +206,7 @@ public final class Scavenger implements Poller {
     }
     progress = ScavengeProgress.started(point.id());
     pointEntry = UNKNOWN;
+    notBefore = Long.MIN_VALUE;
     clearPending();
     done = 0;
     save();
@@ -259,14 +270,44 @@ public final class Scavenger implements Poller {
     listed = UNKNOWN;
   }
 
+  private boolean mustSeal(Scavenge latest) throws IOException {
+    var active = new ActiveSegment(progress.entry() + 1, pointEntry);
+    if (progress.ended() || !active.hasErasure(context.index().view())) {
+      return false;
+    }
+    try (SegmentCleaner cleaner = newCleaner(active.firstEntry(), latest)) {
+      return active.hasRemovedEvent(context.reader(), cleaner);
+    }
+  }
+
+  private void seal() {
+    working = true;
+    context
+        .log()
+        .sealThrough(pointEntry)
+        .whenComplete((unused, failure) -> {
+          outcomes.add(() -> {
+            working = false;
+            if (failure == null) {
+              notBefore = clock.nanoTime() + APPLY_DELAY_NANOS;
+            } else {
+              retryLater(failure);
+            }
+          });
+          wake();
+        });
+  }
+
+  private SegmentCleaner newCleaner(long firstEntry, Scavenge latest) throws IOException {
+    MemoryPool pool = context.index().tables().account().pool(Purpose.EVENT_CALLS);
+    return new SegmentCleaner(context.index().view(), latest.removed(), throttle, firstEntry, pool);
+  }
+
   private void rewrite(FullSegment segment, Scavenge latest) throws IOException {
     working = true;
     publishStatus(state(), "");
     long startNanos = clock.nanoTime();
-    MemoryPool pool = context.index().tables().account().pool(Purpose.EVENT_CALLS);
-    var cleaner =
-        new SegmentCleaner(
-            context.index().view(), latest.removed(), throttle, segment.firstIndex(), pool);
+    SegmentCleaner cleaner = newCleaner(segment.firstIndex(), latest);
     CompletableFuture<Long> rewritten;
     try (cleaner) {
       rewritten = context.log().start(segment.number(), cleaner);

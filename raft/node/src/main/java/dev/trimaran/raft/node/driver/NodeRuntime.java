@@ -52,6 +52,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -291,6 +292,25 @@ public final class NodeRuntime {
   /** Returns the files of the log, or null if the group compacts its log. */
   public @Nullable KeptFiles kept() {
     return kept;
+  }
+
+  /** Seals the active segment of a kept log, unless a full segment has the entry {@code index}. */
+  public CompletableFuture<Void> sealThrough(long index) {
+    SegmentRewriter segments = Objects.requireNonNull(kept).segments();
+    var sealed = new CompletableFuture<Void>();
+    context
+        .inbox()
+        .execute(() -> {
+          if (segments.lastFull(Long.MAX_VALUE) >= index) {
+            sealed.complete(null);
+          } else if (wal.isLowOnSpace()) {
+            sealed.completeExceptionally(
+                new IOException("the disk has no room for another log segment"));
+          } else {
+            wal.leaveActiveSegment(() -> sealed.complete(null));
+          }
+        });
+    return sealed;
   }
 
   public GracefulShutdown shutdown() {

@@ -148,6 +148,11 @@ public final class Wal {
     queue.add(new Touch(onDurable));
   }
 
+  /** Calls {@link #leaveSegment} for the active segment. */
+  public void leaveActiveSegment(Runnable onDurable) {
+    leaveSegment(segments.nextNumber() - 1, onDurable);
+  }
+
   /** Writes {@code wal/end} again, because the file is damaged. */
   public void rewriteEndFile() {
     queue.add(new Touch(this::writeEndFile));
