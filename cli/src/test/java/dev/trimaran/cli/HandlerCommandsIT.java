@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.Action;
@@ -23,6 +25,7 @@ import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -110,7 +113,39 @@ class HandlerCommandsIT {
       Invocation.of("handler delete mail --yes" + target).success();
       assertThat(Invocation.of("handler list" + target).success()).doesNotContain("mail");
       manageProcess(store, target);
+      eraseProcesses(store, target);
     }
+  }
+
+  private static void eraseProcesses(EventStore store, String target) throws Exception {
+    Decider<Input<Opened>, Integer, Action> remembering =
+        Decider.of(
+            0,
+            (input, state) ->
+                List.of(
+                    new Action.Remember(new Opened("secret")),
+                    input.equals(new Input.Happened<>(new Opened("ann")))
+                        ? new Action.Remind("late", Duration.ofDays(1))
+                        : new Action.End()),
+            (state, action) -> state);
+    try (var worker =
+        store.worker(
+            ProcessDefinition.of("notes", remembering)
+                .follows(Opened.class, Opened::owner)
+                .remembers(Opened.class))) {
+      worker.runOnce(Duration.ZERO);
+    }
+    String erase = "process erase" + target + " notes";
+    Invocation.of(erase + " --yes").assertFails(2, "either the ID of a process or --ended");
+    Invocation.of(erase + " --ended").assertFails(1, "not confirmed");
+    Invocation.of(erase + " ann --yes").assertFails(4, "--force");
+    assertThat(Invocation.of(erase + " --ended --yes -o json").success()).contains("\"erased\":3");
+    assertThat(Invocation.of(erase + " ann --force --yes").success())
+        .contains("dropped: deadline late", "stream scavenge");
+    Invocation.of("stream scavenge" + target).success();
+    assertThat(store.log().read(Read.matching(EventQuery.ALL)).events())
+        .noneMatch(
+            each -> new String(each.event().data(), StandardCharsets.UTF_8).contains("secret"));
   }
 
   private static void manageProcess(EventStore store, String target) throws Exception {

@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.WorkerStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trimaran handler} and {@code trimaran process}, which have the same subcommands. */
+/** {@code trimaran handler} and {@code trimaran process}, which share most subcommands. */
 public final class WorkerCommands {
   private static final String EXAMPLE = "  trimaran ${PARENT-COMMAND-NAME} ";
   private static final String EMBEDDED =
@@ -76,10 +77,10 @@ public final class WorkerCommands {
   }
 
   public static Subcommand processes() {
-    return new Subcommand(
-        "process",
-        () -> new Processes(),
-        leaves(() -> new Kind("process", "processes", "process", WorkerAdmin::processes)));
+    Supplier<Kind> kind = () -> new Kind("process", "processes", "process", WorkerAdmin::processes);
+    List<Subcommand> leaves = new ArrayList<>(leaves(kind));
+    leaves.add(Subcommand.leaf("erase", () -> new EraseCommand().of(kind)));
+    return new Subcommand("process", () -> new Processes(), leaves);
   }
 
   /** The kind is created late, so that other subcommands do not load the toolkit. */

@@ -29,6 +29,8 @@ public final class PostgresOption {
           "--output",
           "--skip",
           "--yes",
+          "--ended",
+          "--force",
           "--from",
           "--backwards",
           "--max",

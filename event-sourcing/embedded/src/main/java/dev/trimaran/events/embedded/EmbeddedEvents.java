@@ -119,6 +119,18 @@ public final class EmbeddedEvents implements EventLog {
     return log.forget(subject);
   }
 
+  /**
+   * Removes deleted, truncated and expired events from disk, and waits for the result. Events in
+   * the current log file are removed when that file is full, but the steps of erased processes are
+   * removed at once. An interrupt does not stop the scavenge.
+   *
+   * @throws dev.trimaran.events.toolkit.log.EventLogException if the store has stopped, or its disk
+   *     is full or damaged
+   */
+  public void scavenge() throws InterruptedException {
+    node.scavenge();
+  }
+
   @Override
   public Page read(Read read) {
     return log.read(read);

@@ -8,6 +8,8 @@ import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.log.EventLogContext;
 import dev.trimaran.events.node.log.EventLogService;
+import dev.trimaran.events.node.model.ScavengeStatus;
+import dev.trimaran.events.node.model.Scavenging;
 import dev.trimaran.events.node.vault.DecryptingReader;
 import dev.trimaran.events.node.vault.EncryptingWriter;
 import dev.trimaran.events.node.vault.MasterKeys;
@@ -16,6 +18,8 @@ import dev.trimaran.events.node.vault.Vault;
 import dev.trimaran.events.node.write.IdempotentWriter;
 import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.events.node.write.UndeletingWriter;
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.EventLogException.Kind;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
@@ -29,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * One embedded event store node, together with its data directory and its in-process gRPC service.
  */
 final class EmbeddedNode implements AutoCloseable {
+
+  private static final long SCAVENGE_POLL_MS = 20;
 
   private final FileDisk disk;
   private final RaftGroups groups;
@@ -164,6 +171,39 @@ final class EmbeddedNode implements AutoCloseable {
    */
   CompletableFuture<Long> ready() {
     return node.raft().readIndex();
+  }
+
+  /** Runs a scavenge of its own, because a running one does not cover the latest deletions. */
+  synchronized void scavenge() throws InterruptedException {
+    Scavenging.Run run;
+    do {
+      try {
+        run = node.scavenging().start();
+      } catch (CompletionException e) {
+        throw new EventLogException(
+            Kind.UNAVAILABLE, "the scavenge did not start: " + e.getCause(), e);
+      }
+      while (isRunning(run)) {
+        Thread.sleep(SCAVENGE_POLL_MS);
+      }
+    } while (!run.started());
+  }
+
+  private boolean isRunning(Scavenging.Run run) {
+    ScavengeStatus status = node.scavenging().status();
+    if (node.raft().stopped().isDone()) {
+      throw new EventLogException(
+          Kind.UNAVAILABLE, "the store has stopped; the scavenge continues at its next start");
+    }
+    if (!status.id().equals(run.id())) {
+      return true;
+    }
+    if (!status.problem().isEmpty()) {
+      throw new EventLogException(
+          Kind.UNAVAILABLE,
+          "the scavenge is paused, and continues when you fix the cause: " + status.problem());
+    }
+    return status.state() == ScavengeStatus.State.RUNNING;
   }
 
   /** Returns whether this node is the leader. */

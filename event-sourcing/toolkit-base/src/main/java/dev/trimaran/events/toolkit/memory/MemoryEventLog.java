@@ -20,6 +20,7 @@ import dev.trimaran.events.toolkit.serialization.Subject;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ public final class MemoryEventLog implements EventLog {
   private final Condition appended = lock.newCondition();
   private final List<RecordedEvent> all = new ArrayList<>();
   private final Map<String, MemoryStream> streams = new HashMap<>();
+
+  /** The positions of the events that reads omit. Conditions and retries still see these events. */
+  private final BitSet scavenged = new BitSet();
 
   public MemoryEventLog() {
     this(InstantSource.system());
@@ -230,6 +234,24 @@ public final class MemoryEventLog implements EventLog {
     record(List.of(new StreamAppend(metadata, ExpectedRevision.ANY, List.of(event))));
   }
 
+  /**
+   * Removes the events that are deleted, truncated or beyond their stream's maximum count, so that
+   * queries no longer return them.
+   */
+  public void scavenge() {
+    lock.lock();
+    try {
+      for (MemoryStream stream : streams.values()) {
+        for (RecordedEvent emptied : stream.scavenge()) {
+          all.set((int) emptied.position(), emptied);
+          scavenged.set((int) emptied.position());
+        }
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private MemoryStream stream(String name) {
     return streams.getOrDefault(name, new MemoryStream());
   }
@@ -248,12 +270,16 @@ public final class MemoryEventLog implements EventLog {
         }
         case Selection.Matching(var query) -> {
           RequestLimits.check(query);
-          yield page(all, 0, all.size() - 1L, e -> !isSystem(e) && query.matches(e.event()), read);
+          yield page(all, 0, all.size() - 1L, e -> isReadable(e) && query.matches(e.event()), read);
         }
       };
     } finally {
       lock.unlock();
     }
+  }
+
+  private boolean isReadable(RecordedEvent event) {
+    return !isSystem(event) && !scavenged.get((int) event.position());
   }
 
   private static boolean isSystem(RecordedEvent event) {

@@ -83,6 +83,23 @@ final class MemoryStream {
     firstVisibleRevision = Math.max(firstVisibleRevision, (int) Math.min(before, events.size()));
   }
 
+  /** Discards the data and metadata of the hidden events, and returns the emptied events. */
+  List<RecordedEvent> scavenge() {
+    firstVisibleRevision = firstVisibleRevision();
+    List<RecordedEvent> hidden = events.subList(0, firstVisibleRevision);
+    hidden.replaceAll(MemoryStream::emptied);
+    return List.copyOf(hidden);
+  }
+
+  private static RecordedEvent emptied(RecordedEvent event) {
+    ProposedEvent old = event.event();
+    var empty =
+        new ProposedEvent(
+            old.id(), old.type(), old.contentType(), new byte[0], new byte[0], old.tags());
+    return new RecordedEvent(
+        event.position(), event.stream(), event.revision(), event.created(), empty);
+  }
+
   boolean matches(ExpectedRevision expected) {
     return switch (expected) {
       case ExpectedRevision.Any ignored -> true;

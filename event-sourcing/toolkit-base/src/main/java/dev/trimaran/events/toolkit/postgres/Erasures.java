@@ -12,6 +12,9 @@ record Erasures(Schema schema, Duration lockTimeout) {
   /** The number of positions that a scavenge handles while it holds the log's lock once. */
   static final int RANGE = 2000;
 
+  /** The first version of the functions whose scavenge includes the steps of processes. */
+  static final int STEPS_VERSION = 3;
+
   boolean forget(Connection connection, UUID request, String subject) throws SQLException {
     return (Boolean) call(connection, "forget_subject", request, subject);
   }

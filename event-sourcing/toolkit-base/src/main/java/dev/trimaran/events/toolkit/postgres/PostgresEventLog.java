@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.postgres;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.limits.ErasureTag;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -13,6 +14,7 @@ import dev.trimaran.events.toolkit.log.Timeouts;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -200,7 +202,24 @@ public final class PostgresEventLog implements EventLog {
       long first = next;
       erased += erase(connection -> new Erasures(schema, lockTimeout).scavenge(connection, first));
     }
+    // Older functions leave the steps of processes, which must not pass for a complete erasure.
+    if (!schema.has(Erasures.STEPS_VERSION) && hasErasedProcess()) {
+      erase(connection -> {
+        schema.require(connection, Erasures.STEPS_VERSION, "scavenging erased processes");
+        return true;
+      });
+    }
     return erased;
+  }
+
+  private boolean hasErasedProcess() {
+    var markers = new EventQuery.Item(List.of(), List.of(ErasureTag.NAME));
+    Read first = Read.matching(new EventQuery(List.of(markers))).atMost(1);
+    Page page = read(first);
+    while (page.events().isEmpty() && !page.end()) {
+      page = read(first.from(page.next()));
+    }
+    return !page.events().isEmpty();
   }
 
   private <T> T erase(Connections.Work<T> work) {

@@ -143,4 +143,22 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
         null);
     log.delete(streams.leaseStream(), ExpectedRevision.ANY);
   }
+
+  @Override
+  public ErasedProcesses erase(String name, String process, boolean force) {
+    return erasure(name, force).eraseOne(process);
+  }
+
+  @Override
+  public ErasedProcesses eraseEnded(String name, boolean force) {
+    return erasure(name, force).eraseEnded();
+  }
+
+  private StepErasure erasure(String name, boolean force) {
+    if (kind != WorkerLog.Kind.PROCESS) {
+      throw StepErasure.unsupported();
+    }
+    return new StepErasure(
+        new WorkerLog(log, kind, name), find(name).map(Stored::progress).orElse(null), force);
+  }
 }

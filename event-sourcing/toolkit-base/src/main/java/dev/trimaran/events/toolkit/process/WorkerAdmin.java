@@ -68,4 +68,35 @@ public interface WorkerAdmin {
    * @throws IllegalStateException if a projection is still running, because it would start again
    */
   void delete(String name);
+
+  /**
+   * Erases the steps of a process, which hold its remembered records and its commands. Only an end
+   * marker with the process's ID remains, so the process ignores all later events. The worker may
+   * be running. After a failure, call this method again.
+   *
+   * <p><b>The data stays in the log until the next scavenge.</b> Run {@code trimaran stream
+   * scavenge}, or call {@code scavenge()} on a PostgreSQL, embedded or in-memory log.
+   *
+   * @param force whether to end a running process, and to drop its deadlines and unfinished
+   *     commands. A worker that is already executing a step's commands can still complete them
+   * @throws IllegalArgumentException if the process has no steps
+   * @throws IllegalStateException if {@code force} is false, and the process is running or has
+   *     commands that the worker has not yet recorded as finished
+   * @throws UnsupportedOperationException if the workers are not process managers
+   */
+  default ErasedProcesses erase(String name, String process, boolean force) {
+    throw StepErasure.unsupported();
+  }
+
+  /**
+   * Like {@link #erase}, but for every process that has ended. This method reads all steps of the
+   * process manager, and never ends a running process.
+   *
+   * @param force whether to drop the unfinished commands of an ended process. Otherwise the process
+   *     keeps its steps, and the result lists it as {@linkplain ErasedProcesses#unfinished
+   *     unfinished}
+   */
+  default ErasedProcesses eraseEnded(String name, boolean force) {
+    throw StepErasure.unsupported();
+  }
 }

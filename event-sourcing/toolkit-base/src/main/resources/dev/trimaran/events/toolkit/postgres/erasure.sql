@@ -81,13 +81,13 @@ BEGIN
 END $fn$;
 
 -- Returns the deleted and truncated events in a range of positions, and their snapshots, unless they
--- are erased. Workers read their own records by queries, and cannot skip erased ones.
+-- are erased. Workers read their own records by queries, and can skip only erased steps.
 CREATE OR REPLACE FUNCTION {schema}.find_deleted(low bigint, high bigint)
 RETURNS bigint[] LANGUAGE plpgsql STABLE AS $fn$
 BEGIN
   RETURN ARRAY(SELECT e.position FROM {schema}.events e
     WHERE e.position BETWEEN low AND high AND (e.data <> '' OR e.metadata <> '{"$shredded":true}')
-      AND NOT (e.stream ~ '^(process|handler):' AND e.type || '' ~ '^(Trimaran|Process(Step|Progress)$)')
+      AND NOT (e.stream ~ '^(process|handler):' AND e.type || '' ~ '^(Trimaran|ProcessProgress$)')
       AND (e.revision < (SELECT truncate_before FROM {schema}.stream_limits WHERE stream = e.stream)
         OR CASE WHEN e.type = 'Snapshot' THEN {schema}.is_stale_snapshot(e) END));
 END $fn$;
