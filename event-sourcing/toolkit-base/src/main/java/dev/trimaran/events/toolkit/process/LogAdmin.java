@@ -136,11 +136,12 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
     FinishedSteps.keep(streams, stored.progress());
     streams.discardRequests();
     // A deletion keeps the revision, so only a write makes the holder's next checkpoint fail.
+    // The last record of a stream can remain forever, so it must not quote personal data.
     streams.writeLease(
         UUID.randomUUID(),
         ExpectedRevision.ANY,
-        stored.progress().with("deleted", stored.details()),
-        null);
+        StuckReasons.redact(stored.progress().with("deleted", stored.details())),
+        StuckReasons.redact(streams.state()));
     log.delete(streams.leaseStream(), ExpectedRevision.ANY);
   }
 

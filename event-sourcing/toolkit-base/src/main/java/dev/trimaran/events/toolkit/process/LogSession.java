@@ -80,7 +80,8 @@ abstract class LogSession implements Adapter.CallingSession {
     ProcessProgress progress = verified(claimed);
     ProcessProgress.Details details = Objects.requireNonNull(progress.details());
     savedState = streams.state();
-    List<StoredBacklog> backlogs = WorkerLog.backlogs(progress, savedState);
+    List<StoredBacklog> backlogs =
+        StuckReasons.revise(WorkerLog.backlogs(progress, savedState), monitor);
     Coverage coverage = details.coverage(progress.position(), types).adopt(types, backlogs);
     Waiting waiting = details.waiting(types);
     List<WorkerInput.Retry> requests = new ArrayList<>();

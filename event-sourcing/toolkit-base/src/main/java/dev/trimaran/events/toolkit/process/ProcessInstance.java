@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.ProcessLimitException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -131,7 +132,7 @@ final class ProcessInstance<S, E> {
       }
     }
     if (types.size() > 1) {
-      throw new IllegalStateException(
+      throw new ProcessLimitException(
           "a decision of process "
               + history.process()
               + " names "
@@ -163,7 +164,7 @@ final class ProcessInstance<S, E> {
   private void checkLimits(ProcessStep step) {
     ProcessLimits limits = definition.limits();
     if (history.size() >= limits.steps()) {
-      throw new IllegalStateException(
+      throw new ProcessLimitException(
           String.format(
               Locale.ROOT,
               "process %s has reached the limit of %d steps: raise ProcessLimits.steps and retry"
@@ -174,7 +175,7 @@ final class ProcessInstance<S, E> {
     }
     int open = history.deadlines().sizeAfter(step);
     if (open > limits.deadlines()) {
-      throw new IllegalStateException(
+      throw new ProcessLimitException(
           String.format(
               Locale.ROOT,
               "process %s would have %d pending deadlines, but the limit is %d: cancel unneeded"

@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.process.OpenCommands.Executed;
 import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.ProcessLimitException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -138,7 +139,12 @@ final class ProcessRunner<S, E> {
     monitor.input(input.id().toString());
     write(
         () -> history.stepOf(input.id()) == null && instance.accepts(input),
-        () -> instance.decide(input, monitor));
+        () -> {
+          if (input.source() != null && monitor.held().isErased(input.source().position())) {
+            throw new LostSteps(); // A new read omits or replaces the erased event.
+          }
+          return instance.decide(input, monitor);
+        });
   }
 
   /** Repeats a conditional write until it succeeds, or another worker has made it unnecessary. */
@@ -259,7 +265,7 @@ final class ProcessRunner<S, E> {
     history.findErasures();
     rejections++;
     if (rejections > MAX_REJECTIONS && instance.accepts(input)) {
-      throw new IllegalStateException(
+      throw new ProcessLimitException(
           "the process had "
               + MAX_REJECTIONS
               + " commands rejected in a row: it responds to each rejection with"

@@ -93,7 +93,7 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
     } catch (Throwable e) { // skip the event, whatever the handler threw
       monitor.checkNotAbandoned();
       context.reporter().skipped(projection.name(), event, e);
-      lastFailure = e;
+      lastFailure = monitor.personalData().retained(e, Quarantine.MAX_FAILURE_LENGTH);
     }
     position = event.position() + 1;
     return new Result.Committed(1);

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.worker;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,6 +13,10 @@ public final class FailureText {
   public static final String REDACTED = "[message in the application's log]";
 
   private static final int MAX_CAUSES = 5;
+
+  /** The toolkit's own exceptions whose messages quote no data. */
+  private static final List<Class<?>> HARMLESS =
+      List.of(CallTimeoutException.class, ProcessLimitException.class);
 
   /** The start of {@link Throwable#toString}, unless the application has overridden that method. */
   private static final Pattern CLASS_NAME =
@@ -38,7 +43,7 @@ public final class FailureText {
    * locations.
    */
   public static String redacted(Throwable failure, int maxChars) {
-    if (failure instanceof CallTimeoutException) {
+    if (HARMLESS.contains(failure.getClass())) {
       return of(failure, maxChars);
     }
     String start = failure.getClass().getName() + ": " + REDACTED;
@@ -77,9 +82,9 @@ public final class FailureText {
   }
 
   /** Removes the message from a result of {@link #of}. A redacted text stays as it is. */
-  static String redact(String stored) {
+  public static String redact(String stored) {
     if (REDACTED_START.matcher(stored).lookingAt()
-        || stored.startsWith(CallTimeoutException.class.getName())) {
+        || HARMLESS.stream().anyMatch(type -> stored.startsWith(type.getName()))) {
       return stored;
     }
     Matcher name = CLASS_NAME.matcher(stored);

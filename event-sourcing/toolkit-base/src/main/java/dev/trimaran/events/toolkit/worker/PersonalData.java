@@ -68,6 +68,14 @@ public final class PersonalData {
   }
 
   /**
+   * Returns the failure that a health report may show indefinitely. This method may read the log.
+   */
+  public Throwable retained(Throwable cause, int maxChars) {
+    String text = describe(cause, maxChars);
+    return isKnown() ? new RuntimeException(text) : cause;
+  }
+
+  /**
    * Returns the replacement for a stored text, which an earlier release may have written. This
    * method may read the log.
    *

@@ -9,7 +9,6 @@ import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +23,14 @@ public final class HeldEvents {
   public static final long MAX_AGE_MS = 1_000;
 
   /** A read is repeated at this age, which leaves time to begin the delivery. */
-  public static final long RECHECK_MS = MAX_AGE_MS / 2;
+  private static final long RECHECK_MS = MAX_AGE_MS / 2;
 
   private static final int MIN_WINDOW = 4;
 
   /** A discarded check only costs another read. */
   private static final int MAX_CHECKS = 8 * Read.MAX_EVENTS;
 
-  private record Check(UUID id, long atMs, boolean isErased) {
+  private record Check(long atMs, boolean isErased) {
     RecordedEvent applyTo(RecordedEvent event) {
       return isErased ? SubjectMetadata.erased(event) : event;
     }
@@ -57,7 +56,7 @@ public final class HeldEvents {
   }
 
   /** Returns whether an event has data that an erasure can remove. */
-  public static boolean isErasable(RecordedEvent event) {
+  private static boolean isErasable(RecordedEvent event) {
     return SubjectMetadata.hasSubject(event) && !Shredded.is(event);
   }
 
@@ -70,7 +69,7 @@ public final class HeldEvents {
     List<RecordedEvent> personal = events.stream().filter(SubjectMetadata::hasSubject).toList();
     synchronized (this) {
       used = 0;
-      personal.forEach(event -> put(event, atMs, Shredded.is(event)));
+      personal.forEach(event -> put(event.position(), new Check(atMs, Shredded.is(event))));
       while (checks.size() > MAX_CHECKS
           || (!checks.isEmpty() && atMs - checks.firstEntry().getValue().atMs() >= MAX_AGE_MS)) {
         checks.pollFirstEntry();
@@ -78,10 +77,9 @@ public final class HeldEvents {
     }
   }
 
-  private synchronized Check put(RecordedEvent event, long atMs, boolean isErased) {
+  private synchronized Check put(long position, Check check) {
     hasSeenSubject = true;
-    var check = new Check(event.id(), atMs, isErased);
-    checks.putLast(event.position(), check);
+    checks.putLast(position, check);
     return check;
   }
 
@@ -92,47 +90,53 @@ public final class HeldEvents {
 
   /** Like {@link #current(RecordedEvent)}, for a reader that delivers one of several partitions. */
   public RecordedEvent current(RecordedEvent event, int partitions) {
-    RecordedEvent known = known(event, RECHECK_MS);
-    return known != null ? known : readAgain(event, window(partitions)).applyTo(event);
+    return isErasable(event) ? check(event.position(), partitions).applyTo(event) : event;
+  }
+
+  /**
+   * Returns whether the event at a position, which has a subject, is erased. This method may read
+   * the log.
+   */
+  public boolean isErased(long position) {
+    return check(position, 1).isErased();
   }
 
   /** Like {@link #current(RecordedEvent)}, but returns null instead of reading the log. */
   public @Nullable RecordedEvent known(RecordedEvent event) {
-    return known(event, MAX_AGE_MS);
-  }
-
-  private @Nullable RecordedEvent known(RecordedEvent event, long maxAgeMs) {
     if (!isErasable(event)) {
       return event;
     }
-    long nowMs = clockMs.getAsLong();
-    synchronized (this) {
-      Check check = checks.get(event.position());
-      if (check == null || !check.id().equals(event.id()) || nowMs - check.atMs() >= maxAgeMs) {
-        return null;
-      }
-      used++;
-      return check.applyTo(event);
+    Check check = recent(event.position(), MAX_AGE_MS);
+    return check == null ? null : check.applyTo(event);
+  }
+
+  private synchronized @Nullable Check recent(long position, long maxAgeMs) {
+    Check check = checks.get(position);
+    if (check == null || clockMs.getAsLong() - check.atMs() >= maxAgeMs) {
+      return null;
     }
+    used++;
+    return check;
   }
 
   private synchronized int window(int partitions) {
     return (int) Math.min(Math.max(2 * used, MIN_WINDOW) * partitions, request.maxEvents());
   }
 
-  private Check readAgain(RecordedEvent event, int window) {
+  private Check check(long position, int partitions) {
+    Check recent = recent(position, RECHECK_MS);
+    if (recent != null) {
+      return recent;
+    }
     // A query also finds the events of a deleted or truncated stream.
-    Page page = log.read(request.upToDate().from(event.position()).atMost(window));
-    // With the time before the read, a slow log would never allow a delivery.
+    Page page = log.read(request.upToDate().from(position).atMost(window(partitions)));
+    // With the time before the read, a slow log would need one read for each event.
     long nowMs = clockMs.getAsLong();
     add(page.events(), nowMs);
     // An absent event counts as erased, because a scavenge may have followed its erasure.
-    boolean isReadable =
+    boolean isErased =
         page.events().stream()
-            .anyMatch(stored ->
-                stored.position() == event.position()
-                    && stored.id().equals(event.id())
-                    && !Shredded.is(stored));
-    return put(event, nowMs, !isReadable);
+            .noneMatch(stored -> stored.position() == position && !Shredded.is(stored));
+    return put(position, new Check(nowMs, isErased));
   }
 }
