@@ -124,6 +124,22 @@ class PostgresLogAccessIT extends RolesFixture {
   }
 
   @Test
+  void aJoinWithTheViewUsesAnIndex() {
+    upgrade();
+    sql(
+        "app",
+        """
+        INSERT INTO trimaran.events SELECT n, n, now(), gen_random_uuid(), true, 's', 'T', '{}', '', ''
+          FROM generate_series(200, 5000) n;
+        ANALYZE trimaran.events
+        """);
+    String join =
+        "SELECT * FROM trimaran.events_json JOIN (VALUES (200), (300)) v (p) ON position = p";
+    assertThat(sql("reports", "EXPLAIN " + join))
+        .anyMatch(line -> line.contains("Index Cond: (\"position\" ="));
+  }
+
+  @Test
   void aNewViewGetsNoReadersFromDefaultPrivileges() {
     sql(
         "app",

@@ -10,13 +10,16 @@ END IF;
 -- A query runs only one branch, so the view also obeys row security that is enabled later. The option
 -- security_invoker would lock out readers without SELECT on both tables. The condition is outside the
 -- union, because the planner cannot use an index for ORDER BY or a join in a branch with a WHERE clause.
-CREATE OR REPLACE VIEW {schema}.events_json AS
+-- OFFSET 0 keeps the function's scan in a subquery, without which a join would read the whole table.
+EXECUTE format($view$ CREATE OR REPLACE VIEW {schema}.events_json AS
   SELECT e.position, e.stream, e.revision, e.type, e.created, e.id, e.tags,
     {schema}.as_jsonb(e.data) AS data, {schema}.as_jsonb(e.metadata) AS metadata,
     coalesce(e.revision < l.truncate_before, false) AS deleted
-  FROM (SELECT *, false AS as_reader FROM {schema}.events UNION ALL SELECT *, true FROM {schema}.visible_events()) e
+  FROM (SELECT *, false AS as_reader FROM {schema}.events
+      UNION ALL SELECT *, true FROM (SELECT * FROM {schema}.visible_events() %s) visible) e
     LEFT JOIN {schema}.stream_limits l ON l.stream = e.stream
-  WHERE e.as_reader = row_security_active('{schema}.events'::regclass);
+  WHERE e.as_reader = row_security_active('{schema}.events'::regclass)
+$view$, CASE WHEN NOT has_row_security THEN 'OFFSET 0' END);
 IF view_options <> '' THEN
   EXECUTE format('ALTER VIEW {schema}.events_json SET (%s)', view_options);
 END IF;
