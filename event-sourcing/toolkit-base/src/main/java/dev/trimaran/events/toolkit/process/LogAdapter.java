@@ -116,8 +116,7 @@ abstract class LogAdapter implements Adapter {
     notifyListeners(listener -> listener.hanging(streams.name(), calls));
   }
 
-  /** The calls of a process manager also notify the listeners, which run one at a time. */
-  synchronized void notifyListeners(Consumer<ProcessListener> call) {
+  void notifyListeners(Consumer<ProcessListener> call) {
     for (ProcessListener listener : listeners) {
       try {
         call.accept(listener);

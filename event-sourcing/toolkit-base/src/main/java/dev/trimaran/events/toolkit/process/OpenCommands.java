@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ final class OpenCommands {
    * @param from the position of the first step that may be unfinished
    * @param executed the results so far, which a call that is repeated after an outage uses
    */
-  record Work(long from, Map<UUID, Executed> executed) {}
+  record Work(long from, Map<UUID, Executed> executed, AtomicBoolean isEndReported) {}
 
   private final Set<String> inherited = ConcurrentHashMap.newKeySet();
   private final Map<String, Work> open = new ConcurrentHashMap<>();
@@ -61,10 +62,10 @@ final class OpenCommands {
           inherited.contains(process)
               ? Math.min(finished.before(history), history.end())
               : history.end();
-      work = new Work(from, new ConcurrentHashMap<>());
+      work = new Work(from, new ConcurrentHashMap<>(), new AtomicBoolean());
     }
     if (repeated != null && repeated.position() < work.from() && !isFinished(history, repeated)) {
-      work = new Work(repeated.position(), work.executed());
+      work = new Work(repeated.position(), work.executed(), work.isEndReported());
     }
     open.put(process, work);
     return work;

@@ -21,8 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 
 /** Runs a process manager on a {@link Worker}. Its keys are the IDs of the processes. */
 final class ProcessAdapter<S, E> extends LogAdapter {
@@ -62,6 +65,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   private final ProcessDefinition<S, E> definition;
   private final JsonEvents json;
   private final ProcessReports reports;
+  private volatile @Nullable Worker worker;
 
   ProcessAdapter(Setup<S, E> setup, WorkerClock clock, long restoredEvents) {
     super(
@@ -74,7 +78,13 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     this.setup = setup;
     this.definition = setup.definition();
     this.json = definition.json();
-    this.reports = new ProcessReports(definition.name(), this::notifyListeners);
+    this.reports =
+        new ProcessReports(
+            definition.name(),
+            call -> Objects.requireNonNull(worker).post(() -> notifyListeners(call)));
+    if (settings().types().stream().anyMatch(setup.events().subjectTypes()::contains)) {
+      reports.followsSubjects();
+    }
   }
 
   @Override
@@ -85,6 +95,13 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   @Override
   public System.Logger logger() {
     return LOG;
+  }
+
+  @Override
+  Worker newWorker() {
+    Worker created = super.newWorker();
+    worker = created;
+    return created;
   }
 
   @Override
@@ -102,6 +119,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     super.report(notice);
     if (notice instanceof Notice.KeyStuck failed) {
       WorkerLog.explained(List.of(failed.backlog())).forEach(setup.onStuck());
+    } else if (notice instanceof Notice.FromCall(Runnable report)) {
+      report.run();
     }
   }
 

@@ -29,7 +29,8 @@ public interface ProcessListener {
   /**
    * Called when a command is rejected after its process has ended, as in {@code [Send, End]}, so
    * that the process receives no {@link Input.Refused}. The command is not retried. A crash can
-   * repeat this call. By default, it calls {@link #failed}.
+   * repeat or omit this call, but the worker logs a warning at least once. By default, it calls
+   * {@link #failed}.
    *
    * @param key the ID of the process instance
    */
@@ -41,8 +42,8 @@ public interface ProcessListener {
 
   /**
    * Called when a process ends because its {@linkplain ProcessDefinition#subject data was erased}.
-   * The worker notices that at the process's next event or deadline. A crash or an outage can
-   * repeat this call.
+   * The worker notices that at the process's next event or deadline. A crash can repeat or omit
+   * this call, but the worker logs a warning at least once.
    *
    * @param key the ID of the process instance
    * @param commands the erased commands that are not known to be finished, each as {@code TYPE to

@@ -41,7 +41,7 @@ final class ProcessReports {
     listeners.accept(listener -> listener.erased(name, key, commands, deadlines));
   }
 
-  synchronized void receivedSubject() {
+  synchronized void followsSubjects() {
     followsSubjects = true;
     warnOnce();
   }

@@ -82,11 +82,11 @@ final class ProcessRunner<S, E> {
     OpenCommands.Work work = open.begin(history, history.stepOf(input.id()));
     long next = executeFrom(work.from(), work);
     if (input.source() != null) {
-      reports.receivedSubject();
+      reports.followsSubjects();
     }
     decide(input);
     executeFrom(next, work);
-    finish();
+    finish(work);
   }
 
   /**
@@ -105,7 +105,7 @@ final class ProcessRunner<S, E> {
           () -> history.write(ProcessStep.empty(definition.name(), history.process(), id)));
     }
     executeFrom(work.from(), work);
-    finish();
+    finish(work);
   }
 
   /**
@@ -168,13 +168,16 @@ final class ProcessRunner<S, E> {
         () -> history.write(StepLog.encode(outcome)));
   }
 
-  private void finish() {
+  private void finish(OpenCommands.Work work) {
     if (history.isErased() && (!history.isEnded() || !dropped.isEmpty())) {
-      // The report comes first, because a crash may repeat a report but must not lose it.
-      reports.erased(
-          history.process(),
-          List.copyOf(dropped),
-          history.deadlines().all().stream().map(Deadline::name).toList());
+      // The warning comes first, because a crash may repeat a warning but must not lose it.
+      boolean isReported = work.isEndReported().getAndSet(true);
+      if (!isReported) {
+        reports.erased(
+            history.process(),
+            List.copyOf(dropped),
+            history.deadlines().all().stream().map(Deadline::name).toList());
+      }
       write(
           () -> history.endMarkerRevision() < 0,
           () -> history.write(ProcessStep.endMarker(definition.name(), history.process())));

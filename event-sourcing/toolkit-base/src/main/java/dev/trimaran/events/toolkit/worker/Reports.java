@@ -39,6 +39,7 @@ record Reports(Adapter adapter, WorkerClock clock) {
           log(count % 100 == 1 ? Level.WARNING : Level.DEBUG, "failed and will be retried", cause);
       case Notice.Stopped(Throwable cause) -> log(Level.ERROR, "has stopped", cause);
       case Notice.KeyStuck stuck -> logStuck(stuck);
+      case Notice.FromCall ignored -> {}
       case Notice.Hanging(var calls) -> {
         List<HungCall> hung = describe(calls);
         hung.forEach(call -> log(Level.WARNING, "hangs: " + call, null));

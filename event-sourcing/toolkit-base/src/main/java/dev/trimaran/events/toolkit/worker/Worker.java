@@ -159,6 +159,16 @@ public final class Worker {
     }
   }
 
+  /** Runs a call's report to the listeners later, because listeners may wait for the worker. */
+  public void post(Runnable report) {
+    lock.lock();
+    try {
+      enqueue(new Notice.FromCall(report));
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void start(TaskJob job) {
     tasks.put(job.id, job);
     jobs.add(job);

@@ -41,6 +41,9 @@ public sealed interface Notice extends WorkerEffect {
   /** A call has exceeded the close timeout, and the next lease holder will repeat it. */
   record Interrupted() implements Notice {}
 
+  /** A call has something to report, which the adapter passes on in turn with the other notices. */
+  record FromCall(Runnable report) implements Notice {}
+
   /** This instance has released or lost the lease. */
   record Ended() implements Notice {}
 }

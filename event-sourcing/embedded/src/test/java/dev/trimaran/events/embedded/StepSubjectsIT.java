@@ -1,0 +1,264 @@
+package dev.trimaran.events.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.events.toolkit.process.Action;
+import dev.trimaran.events.toolkit.process.Action.End;
+import dev.trimaran.events.toolkit.process.Action.Remember;
+import dev.trimaran.events.toolkit.process.Action.Remind;
+import dev.trimaran.events.toolkit.process.Action.Send;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
+import dev.trimaran.events.toolkit.process.ProcessListener;
+import dev.trimaran.events.toolkit.process.ProcessWorker;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.PostgresServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Data subjects in the steps of processes, on every kind of log. */
+@ParameterizedClass
+@ValueSource(strings = {"memory", "embedded", "postgres"})
+class StepSubjectsIT {
+  record Visited(@Nullable String customer) {}
+
+  record Contact(String customer, String email) {}
+
+  record Charge() {}
+
+  private static final Contact ADA = new Contact("c1", "ada@example.test");
+  private static final Remind DUE = new Remind("due", Duration.ofDays(1));
+  private static PostgresServer server;
+
+  private final HikariDataSource pool = new HikariDataSource();
+  private final EventStore store;
+  private final List<String> reports = new ArrayList<>();
+  private final List<Object> executed = new ArrayList<>();
+  private Supplier<List<Action>> decision = List::of;
+  private Runnable beforeCharge = () -> {};
+  private int decisions;
+
+  private final ProcessDefinition<Integer, Visited> undeclared =
+      ProcessDefinition.<Integer, Visited>of(
+              "visit", Decider.of(0, (input, state) -> decide(), (state, action) -> state))
+          .follows(Visited.class, visited -> "1")
+          .commands(
+              Contact.class,
+              Decider.of(0, (command, state) -> execute(command), (state, event) -> state))
+          .commands(
+              Charge.class,
+              Decider.of(0, (command, state) -> execute(command), (state, event) -> state));
+  private final ProcessDefinition<Integer, Visited> declared =
+      undeclared.subject(Contact.class, Contact::customer).subject(Charge.class, charge -> null);
+  private ProcessWorker<?, ?> worker;
+
+  @BeforeAll
+  static void startServer(@TempDir Path data) throws Exception {
+    server = PostgresServer.start(data, FreePorts.pick(), "fsync=off");
+  }
+
+  @AfterAll
+  static void stopServer() throws Exception {
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  StepSubjectsIT(String product, @TempDir Path directory) throws Exception {
+    pool.setJdbcUrl(server.url());
+    pool.setMinimumIdle(1);
+    Path key = Files.writeString(directory.resolve("key"), "0123456789abcdef".repeat(4));
+    EventLog log =
+        switch (product) {
+          case "memory" -> new MemoryEventLog();
+          case "embedded" -> EmbeddedEvents.start(directory.resolve("log"), key);
+          default ->
+              PostgresEventLog.builder(pool)
+                  .schema("log" + UUID.randomUUID().toString().replace('-', '_'))
+                  .open();
+        };
+    store =
+        EventStore.over(
+            log, JsonEvents.of(Visited.class).subject(Visited.class, Visited::customer));
+    worker = newWorker(declared, 0);
+  }
+
+  @AfterEach
+  void close() {
+    worker.close();
+    store.close();
+    pool.close();
+  }
+
+  private List<Action> decide() {
+    decisions++;
+    return decision.get();
+  }
+
+  private List<Visited> execute(Object command) {
+    if (command instanceof Charge) {
+      beforeCharge.run();
+    }
+    executed.add(command);
+    return List.of();
+  }
+
+  private ProcessWorker<?, ?> newWorker(ProcessDefinition<?, ?> definition, int daysLater) {
+    return store
+        .worker(
+            definition, InstantSource.offset(InstantSource.system(), Duration.ofDays(daysLater)))
+        .reportingTo(
+            new ProcessListener() {
+              @Override
+              public void erased(
+                  String process, String key, List<String> commands, List<String> deadlines) {
+                reports.add(commands + " " + deadlines);
+              }
+            });
+  }
+
+  private void restart(ProcessDefinition<?, ?> definition, int daysLater) {
+    worker.close();
+    worker = newWorker(definition, daysLater);
+    settle();
+  }
+
+  private void settle() {
+    for (int i = 0; i < 3; i++) {
+      Await.until("the worker is idle", () -> !worker.runOnce(Duration.ZERO));
+    }
+  }
+
+  private void visit(Action... actions) {
+    decision = () -> List.of(actions);
+    visitAs(null);
+  }
+
+  private void visitAs(@Nullable String customer) {
+    store.append("visits", ExpectedRevision.ANY, List.of(new Visited(customer)));
+    settle();
+  }
+
+  private void assertErased(String... expectedReports) {
+    assertThat(reports).containsExactly(expectedReports);
+    assertThat(worker.failure()).isEmpty();
+    for (RecordedEvent each : store.log().read(Read.matching(EventQuery.ALL)).events()) {
+      assertThat(each.event().data()).asString().doesNotContain(ADA.email());
+      assertThat(each.event().metadata()).asString().doesNotContain(ADA.email());
+    }
+  }
+
+  @Test
+  void aCachedProcessExecutesItsReadableCommandsAndThenEnds() {
+    visit(new Remember(ADA), DUE);
+    beforeCharge = () -> store.forget("c1");
+    visit(new Send("card", new Charge()), new Send("card", new Charge()));
+    visit();
+    assertThat(executed).hasSize(2);
+    assertThat(decisions).isEqualTo(2);
+    assertErased("[] [due]");
+  }
+
+  @Test
+  void anErasedDeadlineIsReportedOnceAfterARestart() {
+    visit(new Send("mail", ADA), DUE);
+    store.forget("c1");
+    restart(declared, 2);
+    WorkerAdmin.processes(store.log()).reset("visit");
+    settle();
+    assertThat(decisions).isEqualTo(1);
+    assertErased("[] [due]");
+  }
+
+  @Test
+  void anErasedCommandIsDroppedAndReported() {
+    beforeCharge = () -> store.forget("c1");
+    visit(new Send("card", new Charge()), new Send("mail", ADA), new End());
+    assertThat(executed).containsExactly(new Charge());
+    assertErased("[Contact to mail] []");
+  }
+
+  @Test
+  void aProcessStaysEndedWhenItsEndIsErased() {
+    visit(new Send("mail", ADA), new End());
+    store.forget("c1");
+    if (store.log() instanceof PostgresEventLog postgres) {
+      postgres.scavenge();
+    }
+    WorkerAdmin.processes(store.log()).reset("visit");
+    visit();
+    assertThat(decisions).isEqualTo(1);
+    assertErased();
+  }
+
+  @Test
+  void aDecisionDuringTheErasureOfItsEventOrItsStateIsNotStored() {
+    Supplier<List<Action>> overtaken =
+        () -> {
+          store.forget("c1");
+          return List.of(new Send("mail", ADA));
+        };
+    decision = overtaken;
+    visitAs("c1");
+    assertErased();
+
+    visit(new Remember(ADA));
+    decision = overtaken;
+    visitAs(null);
+    assertThat(executed).isEmpty();
+    assertErased("[] []");
+  }
+
+  @Test
+  void aDecisionWithTwoSubjectsIsRejected() {
+    visit(new Remember(ADA), new Remember(new Contact("c2", "bob@example.test")));
+    assertThat(worker.stuck()).singleElement().asString().contains("2 data subjects", "Contact");
+    assertThat(store.log().read(Read.stream("process:visit-1")).events()).isEmpty();
+  }
+
+  @Test
+  void recordsWithoutADeclaredSubjectCauseOneWarning() {
+    List<String> messages = new ArrayList<>();
+    Logger logger = Logger.getLogger(ProcessWorker.class.getName());
+    logger.setFilter(line -> messages.add(line.getMessage()));
+    try {
+      visit(new Send("card", new Charge()));
+      restart(undeclared, 0);
+      visit(new Remember(ADA));
+      visit(new Remember(ADA));
+    } finally {
+      logger.setFilter(null);
+    }
+    assertThat(messages)
+        .singleElement()
+        .asString()
+        .contains("Contact", "ProcessDefinition.subject");
+  }
+}
