@@ -114,6 +114,36 @@ class EventMetricsTest {
     });
   }
 
+  @Test
+  void countsCommandsThatAreRejectedAfterTheEndOfTheirProcess() {
+    record Thank() {}
+    Decider<Input<Deposited>, Integer, Action> thanking =
+        Decider.of(
+            0,
+            (input, state) -> List.of(new Action.Send("mail", new Thank()), new Action.End()),
+            (state, action) -> state);
+    Decider<Thank, Integer, Deposited> rejecting =
+        Decider.of(
+            0,
+            (command, state) -> {
+              throw new IllegalStateException("no address");
+            },
+            (state, event) -> state);
+    var thanks =
+        ProcessDefinition.of("thanks", thanking)
+            .follows(Deposited.class, Deposited::account)
+            .commands(Thank.class, rejecting);
+    runner.run(context -> {
+      EventStore store = context.getBean(EventStore.class);
+      deposit(store);
+      try (var worker = store.worker(thanks)) {
+        while (worker.runOnce(Duration.ZERO)) {}
+      }
+      var rejections = context.getBean(MeterRegistry.class).get("trimaran.process.rejections");
+      assertThat(rejections.tag("process", "thanks").counter().count()).isEqualTo(2);
+    });
+  }
+
   private static long deposit(EventStore store) {
     List<Deposited> both = List.of(new Deposited("ann", 1), new Deposited("bob", 2));
     store.append("deposits", ExpectedRevision.ANY, both);

@@ -206,11 +206,15 @@ class StepSubjectsIT {
   }
 
   @Test
-  void aProcessStaysEndedWhenItsEndIsErased() {
+  void aProcessStaysEndedWhenItsEndIsErased() throws Exception {
     visit(new Send("mail", ADA), new End());
     store.forget("c1");
     if (store.log() instanceof PostgresEventLog postgres) {
       postgres.scavenge();
+    } else if (store.log() instanceof EmbeddedEvents embedded) {
+      embedded.scavenge();
+    } else {
+      ((MemoryEventLog) store.log()).scavenge();
     }
     WorkerAdmin.processes(store.log()).reset("visit");
     visit();

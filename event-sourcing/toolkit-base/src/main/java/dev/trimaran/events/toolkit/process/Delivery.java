@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the input's event if it has a data subject
  */
 record Delivery<E>(
-    UUID id, Input<E> input, Instant at, EventContext context, @Nullable PersonalData source)
+    UUID id, Input<E> input, Instant at, EventContext context, @Nullable SubjectSource source)
     implements Payload.ProcessInput {
 
   Delivery(UUID id, Input<E> input, Instant at, EventContext context) {

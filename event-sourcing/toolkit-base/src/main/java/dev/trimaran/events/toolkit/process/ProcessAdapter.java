@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-
 /** Runs a process manager on a {@link Worker}. Its keys are the IDs of the processes. */
 final class ProcessAdapter<S, E> extends LogAdapter {
   private static final System.Logger LOG = System.getLogger(ProcessWorker.class.getName());
@@ -151,8 +150,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     }
 
     /**
-     * Reading the events again resends their commands. An expired deadline is not delivered again,
-     * so its commands are resent from the recorded steps.
+     * Resumes each process that has a step beyond the finished ones, because an expired deadline is
+     * not delivered again.
      */
     @Override
     void recover(
@@ -173,9 +172,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
           });
       open.values().forEach(deadlines -> deadlines.all().forEach(each -> timers.add(timer(each))));
       commands.load(kept.before(), finished, recent);
-      recent.forEach(process ->
-          unfinished.add(
-              Item.untimed(process, position, new Payload.Resume(progress.undoneFrom(), null))));
+      recent.forEach(
+          process -> unfinished.add(Item.untimed(process, position, new Payload.Resume(null))));
     }
 
     @Override

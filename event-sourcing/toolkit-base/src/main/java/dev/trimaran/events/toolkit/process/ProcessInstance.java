@@ -100,7 +100,7 @@ final class ProcessInstance<S, E> {
         step, delivery, subject == null ? null : history.originOf(subject, delivery.source()));
   }
 
-  private boolean write(ProcessStep step, Delivery<E> delivery, @Nullable PersonalData origin) {
+  private boolean write(ProcessStep step, Delivery<E> delivery, @Nullable SubjectSource origin) {
     try {
       return history.write(StepLog.encode(step, delivery.context(), origin));
     } catch (EventLogException e) {

@@ -79,7 +79,7 @@ abstract class RoutingSession<E> extends LogSession {
                 new Input.Happened<>((E) values.get(part)),
                 event.created(),
                 events.contextOf(event).causedBy(event.id()),
-                PersonalData.of(event));
+                SubjectSource.of(event));
         inputs.add(item(process, stream, event, delivery));
       }
     }
@@ -109,7 +109,7 @@ abstract class RoutingSession<E> extends LogSession {
     if (!isStream && fetch.previous() == null) {
       UUID skipped =
           fetch.skip() && !backlog.input().isEmpty() ? UUID.fromString(backlog.input()) : null;
-      items.add(Item.untimed(backlog.key(), from, new Payload.Resume(from, skipped)));
+      items.add(Item.untimed(backlog.key(), from, new Payload.Resume(skipped)));
     }
     page.events().stream()
         .filter(event -> event.position() <= fetch.last())

@@ -49,7 +49,7 @@ final class StepHistory {
   private final Set<UUID> finished = new HashSet<>();
 
   /** The first readable step of each subject. An erasure of the subject includes that step. */
-  private final Map<String, PersonalData> subjects = new HashMap<>();
+  private final Map<String, SubjectSource> subjects = new HashMap<>();
 
   /** The stream alone proves that the steps before this position are finished. */
   private long provenBefore;
@@ -103,7 +103,7 @@ final class StepHistory {
     }
   }
 
-  boolean isGone(PersonalData data) {
+  boolean isGone(SubjectSource data) {
     return data.isGone(log.log());
   }
 
@@ -131,7 +131,7 @@ final class StepHistory {
       return;
     }
     deadlines.apply(step, event);
-    PersonalData data = PersonalData.of(event);
+    SubjectSource data = SubjectSource.of(event);
     if (data != null) {
       subjects.putIfAbsent(data.subject(), data);
     }
@@ -312,13 +312,13 @@ final class StepHistory {
   }
 
   /** Returns the oldest known copy of a subject's data, among the steps and the current input. */
-  PersonalData originOf(String subject, @Nullable PersonalData input) {
-    PersonalData step = subjects.get(subject);
+  SubjectSource originOf(String subject, @Nullable SubjectSource input) {
+    SubjectSource step = subjects.get(subject);
     if (input != null
         && input.subject().equals(subject)
         && (step == null || input.position() < step.position())) {
       return input;
     }
-    return step != null ? step : new PersonalData(subject, -1);
+    return step != null ? step : new SubjectSource(subject, -1);
   }
 }

@@ -155,7 +155,8 @@ final class StepLog {
     return JSON.write(UUID.randomUUID(), outcome, EventContext.NONE);
   }
 
-  static ProposedEvent encode(ProcessStep step, EventContext context, @Nullable PersonalData data) {
+  static ProposedEvent encode(
+      ProcessStep step, EventContext context, @Nullable SubjectSource data) {
     // A process whose stream was deleted begins again, and may need another end marker.
     UUID id = step.isEndMarker() ? UUID.randomUUID() : DerivedIds.id(step.input(), step.process());
     ProposedEvent event = JSON.write(id, step, context);

@@ -25,8 +25,6 @@ public sealed interface Payload {
   /** An event that cannot be read or routed, so that its process is unknown. */
   record Unreadable(Result.Threw failure) implements Payload {}
 
-  /**
-   * Resends the commands of a process's steps from a position on, after omitting any given input.
-   */
-  record Resume(long from, @Nullable UUID skipped) implements Payload {}
+  /** Executes the unfinished commands of a process, after omitting any given input. */
+  record Resume(@Nullable UUID skipped) implements Payload {}
 }

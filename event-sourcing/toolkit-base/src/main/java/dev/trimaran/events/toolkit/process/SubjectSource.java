@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param position the position of an event or an earlier step of the subject, or -1 if none is
  *     known
  */
-record PersonalData(String subject, long position) {
+record SubjectSource(String subject, long position) {
 
-  static @Nullable PersonalData of(RecordedEvent event) {
+  static @Nullable SubjectSource of(RecordedEvent event) {
     String subject = Subject.of(event);
-    return subject == null ? null : new PersonalData(subject, event.position());
+    return subject == null ? null : new SubjectSource(subject, event.position());
   }
 
   /** Returns whether the origin has been erased or scavenged. */
