@@ -100,12 +100,16 @@ record Deployment(
         : new Obstacle.FailedCall();
   }
 
-  /** Returns the part that stays true when the given keys return to earlier positions. */
-  Deployment fallBack(Set<String> resumed) {
+  /** Returns the part that stays true when the checkpoint and the given keys move back. */
+  Deployment fallBack(long position, Set<String> resumed) {
     Map<String, Long> events = new TreeMap<>(unreadableEvents);
     resumed.stream()
         .filter(key -> key.startsWith(RoutingSession.STREAM_PREFIX))
         .forEach(key -> events.putIfAbsent(key, Settings.NEVER));
-    return new Deployment(versions, events, unreadableStates, null, List.of(), Map.of());
+    List<SharedScope> widened =
+        scopes.stream()
+            .map(each -> new SharedScope(each.types(), each.scope().widen(position)))
+            .toList();
+    return new Deployment(versions, events, unreadableStates, null, widened, prefixes);
   }
 }

@@ -137,7 +137,7 @@ record ProcessProgress(
     List<String> resuming =
         Stream.concat(stored.resuming().stream(), resumed.keySet().stream()).distinct().toList();
     Deployment deployment =
-        stored.deployment() == null ? null : stored.deployment().fallBack(resumed.keySet());
+        stored.deployment() == null ? null : stored.deployment().fallBack(safe, resumed.keySet());
     var earlier =
         new Details(stored.types(), missed, 0, -1, inputs, resuming, List.of(), null, deployment);
     return new ProcessProgress(owner, safe, 0, safe, backlogs, earlier);

@@ -3,7 +3,7 @@ package dev.trimaran.events.toolkit.process;
 /**
  * A process (an instance of a process manager) that failed to handle an event or another {@link
  * Input}. The process is suspended until it is {@linkplain ProcessWorker#retry retried}. Other
- * processes are not affected.
+ * processes are not affected, except that later deadlines wait for an event that cannot be read.
  *
  * <p>For an event handler or a projection, this record describes a stuck stream, and the key is its
  * name.

@@ -61,8 +61,7 @@ public record Coverage(
     Map<String, Scope> widened = new TreeMap<>(scopes);
     for (String type : types) {
       rewound.merge(type, from, Math::min);
-      widened.computeIfPresent(
-          type, (unused, scope) -> new Scope(Math.min(scope.allFrom(), from), scope.keys()));
+      widened.computeIfPresent(type, (unused, scope) -> scope.widen(from));
     }
     return new Coverage(position, types, rewound, widened);
   }

@@ -25,6 +25,11 @@ public record Scope(long allFrom, Map<String, Long> keys) {
         || item.payload() instanceof Payload.Unreadable;
   }
 
+  /** Includes all keys from a position on. */
+  public Scope widen(long position) {
+    return new Scope(Math.min(allFrom, position), keys);
+  }
+
   /** Omits the events before a position. */
   Scope startingAt(long position) {
     Map<String, Long> rest = new TreeMap<>(keys);
