@@ -68,7 +68,7 @@ final class SimulatedDatabase implements AutoCloseable {
             if (!isReturned.get()) {
               real.commit();
             }
-            if (isReturned.get() || world.injects(Simulation.Fault.LOST_REPLY, 40)) {
+            if (isReturned.get() || world.injects(Fault.LOST_REPLY, 40)) {
               throw new SQLException("the reply was lost", "08006");
             }
             return true;
@@ -97,6 +97,18 @@ final class SimulatedDatabase implements AutoCloseable {
       }
     }
     return numbers;
+  }
+
+  /** Returns the content of all tables. */
+  String dump() throws SQLException {
+    var text = new StringBuilder();
+    try (Connection db = borrow(null);
+        var script = db.prepareStatement("SCRIPT")) {
+      for (ResultSet rows = script.executeQuery(); rows.next(); ) {
+        text.append(rows.getString(1));
+      }
+    }
+    return text.toString();
   }
 
   @Override

@@ -4,23 +4,43 @@ import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ForwardingEventLog;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A log that can be unavailable, lose replies, and lose its tail. */
 final class SimulatedLog {
-  private record Entry(Instant time, Append append) {}
+  private record Entry(Instant time, Consumer<MemoryEventLog> change) {}
 
   private final Simulation world;
   private final List<Entry> entries = new ArrayList<>();
   private Instant stamp = Instant.EPOCH;
   private MemoryEventLog memory = new MemoryEventLog(() -> stamp);
+
+  /** The events as they were written, before any deletion, truncation or erasure. */
+  private final List<RecordedEvent> written = new ArrayList<>();
+
+  private final Map<RecordedEvent, JsonNode> parsed = new HashMap<>();
+
+  /** The number of entries that cannot be lost. */
+  private int kept;
+
+  private String writer = "";
+  int losses;
   long downUntilMs;
 
   /** The view of the writers and the operator, which has no faults. */
@@ -30,10 +50,29 @@ final class SimulatedLog {
         public AppendResult append(Append append) {
           stamp = world.wall();
           AppendResult result = memory.append(append);
-          if (result instanceof AppendResult.Written written && !written.repeated()) {
-            entries.add(new Entry(stamp, append));
+          if (result instanceof AppendResult.Written stored && !stored.repeated()) {
+            entries.add(new Entry(stamp, log -> log.append(append)));
+            recordNewEvents();
           }
           return result;
+        }
+
+        @Override
+        public AppendResult delete(String stream, ExpectedRevision expected) {
+          addEntry("delete " + stream, log -> log.delete(stream, expected));
+          return memory.delete(stream, expected);
+        }
+
+        @Override
+        public void truncate(String stream, long before) {
+          addEntry("truncate " + stream + " before " + before, log -> log.truncate(stream, before));
+          memory.truncate(stream, before);
+        }
+
+        @Override
+        public boolean forget(String subject) {
+          addEntry("forget " + subject, log -> log.forget(subject));
+          return memory.forget(subject);
         }
 
         @Override
@@ -50,13 +89,99 @@ final class SimulatedLog {
     return entries.size();
   }
 
-  void loseTail(int appends) {
-    entries.subList(Math.max(0, entries.size() - appends), entries.size()).clear();
+  private void addEntry(String description, Consumer<MemoryEventLog> change) {
+    world.trace(() -> description);
+    stamp = world.wall();
+    entries.add(new Entry(stamp, change));
+  }
+
+  private void recordNewEvents() {
+    for (RecordedEvent event :
+        storedFrom(written.isEmpty() ? 0 : written.getLast().position() + 1)) {
+      written.add(event);
+      world.trace(() -> writer + " writes " + event.position() + " " + text(event));
+    }
+  }
+
+  /** Returns the position of the next event. */
+  long end() {
+    return memory.read(Read.matching(EventQuery.ALL).backwards().atMost(1)).last() + 1;
+  }
+
+  /** Returns the events of a stream as they were written, except those that were lost. */
+  List<RecordedEvent> written(String stream) {
+    return written.stream().filter(event -> event.stream().equals(stream)).toList();
+  }
+
+  /** Returns the events as they are stored, including those that only a scavenge would remove. */
+  List<RecordedEvent> stored() {
+    return storedFrom(0);
+  }
+
+  private List<RecordedEvent> storedFrom(long position) {
+    Page page = memory.read(Read.matching(EventQuery.ALL).from(position));
+    List<RecordedEvent> events = new ArrayList<>(page.events());
+    if (!page.end()) {
+      events.addAll(storedFrom(page.next()));
+    }
+    return events;
+  }
+
+  JsonNode json(RecordedEvent event) {
+    return parsed.computeIfAbsent(
+        event, unused -> JsonMapper.shared().readTree(event.event().data()));
+  }
+
+  static String text(RecordedEvent event) {
+    return String.join(
+        " ",
+        event.stream(),
+        event.type(),
+        new String(event.event().data(), StandardCharsets.UTF_8),
+        new String(event.event().metadata(), StandardCharsets.UTF_8),
+        event.event().tags().toString());
+  }
+
+  /** Keeps only the event that a new snapshot needs. */
+  void truncateBeforeLast(String stream) {
+    direct.truncate(stream, written(stream).getLast().revision());
+  }
+
+  void scavenge() {
+    addEntry("scavenge", MemoryEventLog::scavenge);
+    memory.scavenge();
+  }
+
+  /** Protects everything so far from {@link #loseTail}. */
+  void keepTail() {
+    kept = entries.size();
+  }
+
+  void loseTail(int changes) {
+    losses++;
+    entries.subList(Math.max(kept, entries.size() - changes), entries.size()).clear();
     memory = new MemoryEventLog(() -> stamp);
     for (Entry entry : entries) {
       stamp = entry.time();
-      memory.append(entry.append());
+      entry.change().accept(memory);
     }
+    long end = end();
+    written.removeIf(event -> event.position() >= end);
+    world.trace(() -> "the log loses its events from " + end);
+  }
+
+  private AppendResult appendFor(Instance instance, Append append) {
+    int before = written.size();
+    writer = instance.name;
+    AppendResult result = direct.append(append);
+    writer = "";
+    for (RecordedEvent event : List.copyOf(written.subList(before, written.size()))) {
+      if (event.type().equals("ProcessProgress")) {
+        instance.lease = event.position();
+      }
+      world.erasures.written(event, instance.job());
+    }
+    return result;
   }
 
   EventLog viewOf(Instance instance) {
@@ -64,7 +189,8 @@ final class SimulatedLog {
     return new ForwardingEventLog(direct) {
       @Override
       public AppendResult append(Append append) {
-        return request(instance, () -> direct.append(append), EventLogException.Kind.INDEFINITE);
+        return request(
+            instance, () -> appendFor(instance, append), EventLogException.Kind.INDEFINITE);
       }
 
       @Override
@@ -87,13 +213,14 @@ final class SimulatedLog {
     // Events are written and deadlines pass while a reply that says "no more events" is on its way.
     if (instance.kind == Shop.Kind.PROCESS
         && result instanceof Page page
-        && page.next() > appends()
+        && page.next() >= end()
         && world.canNest()
-        && world.injects(Simulation.Fault.LATENCY, 10)) {
+        && world.injects(Fault.LATENCY, 10)) {
       world.runFor(world.random.nextLong(Shop.LEASE_MS));
     }
     instance.faultPoint();
-    if (world.injects(Simulation.Fault.LOST_REPLY, 40)) {
+    if (world.injects(Fault.LOST_REPLY, 40)) {
+      world.trace(() -> instance.name + " loses a reply");
       throw new EventLogException(lost, "the reply was lost");
     }
     return result;

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.testsupport.Seeds;
 import dev.trimaran.testsupport.Soak;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/**
+ * {@code -Dsim.keepGoing=true} prints the violations of all seeds instead of stopping at the first.
+ * {@code -Dsim.seed=N -Dsim.trace=true} prints the calls, writes and faults of one seed.
+ */
 @Tag("seeded")
 @Tag("soak")
 @Tag("slow")
@@ -17,14 +23,22 @@ class WorkerSimulationTest {
     var logger = java.util.logging.Logger.getLogger("dev.trimaran.events.toolkit");
     var level = logger.getLevel();
     logger.setLevel(java.util.logging.Level.OFF);
+    List<Long> failedSeeds = new ArrayList<>();
     try {
       Seeds.forEach(
           Soak.size(25, 2_000),
           seed -> {
             try (var simulation = new Simulation(seed)) {
-              assertThat(simulation.run()).isEmpty();
+              List<String> violations = simulation.run();
+              if (!Boolean.getBoolean("sim.keepGoing")) {
+                assertThat(violations).isEmpty();
+              } else if (!violations.isEmpty()) {
+                failedSeeds.add(seed);
+                violations.forEach(each -> System.out.println("seed " + seed + ": " + each));
+              }
             }
           });
+      assertThat(failedSeeds.size()).as("failed seeds %s", failedSeeds).isZero();
     } finally {
       logger.setLevel(level);
     }

@@ -1,0 +1,36 @@
+package dev.trimaran.events.toolkit.simulation;
+
+/** The failures and changes of which each seed enables a subset. */
+enum Fault {
+  SLOW_CODE,
+  THROWING_CODE,
+  TIMEOUT,
+  /** The function that finds an event's process throws. */
+  UNROUTABLE,
+  SKIP,
+  SNAPSHOT,
+  TRUNCATION,
+  /** The application erases a subject. */
+  FORGET,
+  /** The operator erases the steps of processes, and scavenges the log. */
+  ERASE,
+  // The following faults can cost an instance its lease.
+  LATENCY,
+  PAUSE,
+  CRASH,
+  RESTART,
+  LOST_REPLY,
+  OUTAGE,
+  SKEW,
+  LOST_TAIL,
+  /** Rollouts and rollbacks of a release that follows another event type. */
+  ADDED_TYPE,
+  /** Rollouts and rollbacks of a release that has a newer version of an event. */
+  UPCASTER,
+  RESET,
+  DELETE;
+
+  boolean mayCostLease() {
+    return compareTo(LATENCY) >= 0;
+  }
+}

@@ -1,0 +1,67 @@
+package dev.trimaran.events.toolkit.simulation;
+
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.HandlerCall;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import tools.jackson.databind.JsonNode;
+
+/** Checks that the handler receives each event in order, and again only for a reason. */
+final class HandlerOracle {
+  private final Simulation world;
+
+  /** The successful calls, in the order of their first occurrence. */
+  private final Map<String, UUID> keys = new LinkedHashMap<>();
+
+  HandlerOracle(Simulation world) {
+    this.world = world;
+  }
+
+  void handled(Shop.Event event, HandlerCall call, Instance.Job job) {
+    UUID earlier = keys.putIfAbsent("" + event.number(), call.idempotencyKey());
+    if (earlier != null) {
+      world.require(earlier.equals(call.idempotencyKey()), "the idempotency key has changed");
+      world.require(
+          world.mayLoseLease() || world.has(Fault.TIMEOUT), "a call was repeated without a fault");
+      // After a loss, the worker may return to an earlier checkpoint.
+      world.require(
+          world.log.losses > 0 || !isCheckpointed(call.recorded(), job),
+          "rule 11: the handler receives " + event + " again after a checkpoint");
+    }
+  }
+
+  /**
+   * Returns whether a checkpoint since the last reset, and before the job, has covered an event.
+   */
+  private boolean isCheckpointed(RecordedEvent event, Instance.Job job) {
+    for (RecordedEvent stored : world.log.written("handler:shop")) {
+      JsonNode checkpoint = world.log.json(stored);
+      if (stored.position() >= world.operator.handlerResetAt
+          && stored.position() <= job.lease()
+          && checkpoint.path("position").asLong(0) > event.position()
+          && checkpoint.at("/details/types").toString().contains(event.type())
+          && !checkpoint.at("/details/missed").has(event.type())
+          && !hasBacklog(event.stream(), stored.position())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The state is written in the same append as the checkpoint, if it has changed. */
+  private boolean hasBacklog(String stream, long checkpoint) {
+    return world.log.written("handler:shop:state").reversed().stream()
+        .filter(state -> state.position() <= checkpoint + 1)
+        .limit(1)
+        .anyMatch(state -> world.log.json(state).findValuesAsString("key").contains(stream));
+  }
+
+  void check(String order) {
+    var expected = new Expectation(world, Shop.Kind.HANDLER, order);
+    List<String> actual = keys.keySet().stream().filter(expected.inputs::contains).toList();
+    world.require(
+        expected.isMetBy(actual), "the handler has " + actual + " instead of " + expected);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.trimaran.events.toolkit.simulation;
+
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.Stuck;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
+import dev.trimaran.events.toolkit.process.WorkerStatus;
+import dev.trimaran.events.toolkit.projection.ProjectionException;
+import dev.trimaran.events.toolkit.projection.Projector;
+import dev.trimaran.events.toolkit.serialization.SerializationException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Runs the operator's commands, and records what they allow the workers to omit. */
+final class Operator {
+  private record Skip(Shop.Kind kind, String stream, long position) {}
+
+  /** The calls of processes that have thrown, have timed out, or still run. */
+  final List<Billing.Note> failedCalls = new ArrayList<>();
+
+  /** The end of the log after the handler was last reset or deleted. */
+  long handlerResetAt;
+
+  private final Simulation world;
+  private final Set<Skip> skippedEvents = new HashSet<>();
+  private final Set<String> skippedInputs = new HashSet<>();
+  private final Set<Shop.Kind> discardedTypes = EnumSet.noneOf(Shop.Kind.class);
+  private boolean isRemovingProjection;
+
+  Operator(Simulation world) {
+    this.world = world;
+  }
+
+  boolean maySkipEvent(Shop.Kind kind, RecordedEvent event) {
+    return skippedEvents.contains(new Skip(kind, event.stream(), event.position()));
+  }
+
+  /** The status does not name a process's failed input, so any input that had failed qualifies. */
+  boolean maySkipInput(String input) {
+    return skippedInputs.contains(input);
+  }
+
+  /** A deleted worker and a reset projection are new, and do not know another release's types. */
+  boolean hasDiscardedTypes(Shop.Kind kind) {
+    return discardedTypes.contains(kind);
+  }
+
+  private WorkerAdmin admin(Shop.Kind kind) {
+    return switch (kind) {
+      case HANDLER -> WorkerAdmin.handlers(world.log.direct);
+      case PROCESS -> WorkerAdmin.processes(world.log.direct);
+      case PROJECTION -> Projector.admin(world.database.viewOf(null));
+    };
+  }
+
+  private List<WorkerStatus> status(Shop.Kind kind) {
+    // An open transaction would block the operator.
+    return kind == Shop.Kind.PROJECTION && world.database.borrowed > 0
+        ? List.of()
+        : admin(kind).list();
+  }
+
+  /** Runs commands that no report has asked for. */
+  void disturb() {
+    Shop.Kind kind = world.pick(world.kinds);
+    if (world.injects(Fault.ERASE, 25)) {
+      world.erasures.eraseSteps();
+    }
+    if (world.injects(Fault.ERASE, 60)) {
+      world.log.scavenge();
+    }
+    if (world.injects(Fault.RESET, 50) && !status(kind).isEmpty()) {
+      reset(kind);
+    }
+    if (world.injects(Fault.DELETE, 70) && !status(kind).isEmpty()) {
+      if (kind == Shop.Kind.PROJECTION) {
+        world.instancesOf(kind).forEach(Instance::close); // A running projection cannot be deleted.
+        isRemovingProjection = true;
+      } else {
+        delete(kind);
+      }
+    }
+    if (isRemovingProjection
+        && status(Shop.Kind.PROJECTION).stream().anyMatch(status -> !status.leased())) {
+      isRemovingProjection = false;
+      delete(Shop.Kind.PROJECTION);
+    }
+  }
+
+  private void reset(Shop.Kind kind) {
+    world.trace(() -> "the operator resets the " + kind);
+    admin(kind).reset(Shop.NAME);
+    restarted(kind, kind == Shop.Kind.PROJECTION);
+  }
+
+  private void delete(Shop.Kind kind) {
+    world.trace(() -> "the operator deletes the " + kind);
+    admin(kind).delete(Shop.NAME);
+    world.instancesOf(kind).forEach(instance -> instance.isDeleted = true);
+    restarted(kind, true);
+  }
+
+  private void restarted(Shop.Kind kind, boolean discardsTypes) {
+    if (kind == Shop.Kind.HANDLER) {
+      handlerResetAt = world.log.end();
+    }
+    if (discardsTypes) {
+      discardedTypes.add(kind);
+      world.upgraded.remove(kind);
+    }
+  }
+
+  /** Does what the workers' reports advise, and returns whether there was anything to do. */
+  boolean followReports() {
+    boolean hasActed = resetStoppedProjection();
+    for (Shop.Kind kind : world.kinds) {
+      for (Stuck stuck : stuck(kind)) {
+        // A deployment needs no operator (rule 11), but must tolerate an impatient one.
+        boolean isUnreadable =
+            stuck.reason().contains(SerializationException.class.getSimpleName());
+        if (world.injects(Fault.SKIP, 3)) {
+          skip(kind, stuck);
+        } else if (!isUnreadable || world.injects(Fault.UPCASTER, 4)) {
+          world.trace(() -> "the operator retries " + stuck + " in the " + kind);
+          admin(kind).retry(Shop.NAME, stuck.key());
+          hasActed = true;
+        }
+      }
+    }
+    return hasActed;
+  }
+
+  List<Stuck> stuck(Shop.Kind kind) {
+    return status(kind).stream().flatMap(status -> status.stuck().stream()).toList();
+  }
+
+  private void skip(Shop.Kind kind, Stuck stuck) {
+    try {
+      admin(kind).skip(Shop.NAME, stuck.key());
+    } catch (IllegalStateException e) {
+      return; // Only a retry can determine the failed input.
+    }
+    world.trace(() -> "the operator skips " + stuck + " in the " + kind);
+    skippedEvents.add(new Skip(kind, stuck.key().replace("stream:", ""), stuck.position()));
+    failedCalls.stream()
+        .filter(note -> note.order().equals(stuck.key()))
+        .forEach(note -> skippedInputs.add(note.input()));
+  }
+
+  private boolean resetStoppedProjection() {
+    for (Instance instance : world.instancesOf(Shop.Kind.PROJECTION)) {
+      if (!instance.isCrashed
+          && instance.worker.failure().orElse(null) instanceof ProjectionException e
+          && Projector.isPermanent(e)
+          && !status(instance.kind).isEmpty()) {
+        // A missed event that fails cannot be quarantined.
+        world.require(
+            world.log.losses > 0 || (world.has(Fault.ADDED_TYPE) && e.getCause() != null),
+            "a projection has stopped without a reason: " + e);
+        reset(instance.kind);
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.trimaran.events.toolkit.simulation;
+
+import dev.trimaran.events.toolkit.log.RecordedEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Compares the inputs of each process with a sequential model of the log (rules 1, 10 and 14). */
+final class ProcessOracle {
+  private final Simulation world;
+
+  /** The events that end a process, including those that the log has lost. */
+  final Set<String> endings = new HashSet<>();
+
+  ProcessOracle(Simulation world) {
+    this.world = world;
+  }
+
+  void deciding(Billing.Note note, Instance.Job job) {
+    world.require(
+        !world.erasures.mustHaveEnded(note.order(), job),
+        "rule 14: process " + note.order() + " decides after its erasure");
+  }
+
+  void check(String order) {
+    List<StoredStep> steps = StoredStep.of(world.log, order);
+    List<String> actual = new ArrayList<>();
+    boolean hasEnded = false;
+    int sent = 0;
+    for (StoredStep step : steps) {
+      world.require(!hasEnded, "process " + order + " continues after its end");
+      world.require(
+          step.commands().getFirst().sent() == sent,
+          "rule 14: process " + order + " decided " + step.name() + " on a partial state");
+      sent += step.commands().size();
+      hasEnded = endings.contains(step.name());
+      if (!step.isForRejection()) {
+        actual.add(step.name());
+      }
+    }
+
+    var expected = new Expectation(world, Shop.Kind.PROCESS, order);
+    // A running call can act on an event that the log loses meanwhile.
+    List<String> lost =
+        actual.stream()
+            .filter(
+                input -> world.log.losses > 0 && !isFine(input) && !expected.inputs.contains(input))
+            .toList();
+    actual.removeAll(lost);
+    // A lost or late event sets and cancels deadlines at an unknown point.
+    if (lost.isEmpty() && Collections.disjoint(expected.late, actual)) {
+      addFines(order, actual, expected);
+    } else {
+      actual.removeIf(ProcessOracle::isFine);
+    }
+    expected.inputs.stream().filter(world.operator::maySkipInput).forEach(expected.optional::add);
+    if (hasEnded || world.erasures.hasErasedSteps(order)) {
+      allowEnd(actual, expected);
+    }
+    world.require(
+        expected.isMetBy(actual),
+        "process " + order + " has " + actual + " instead of " + expected);
+  }
+
+  private static boolean isFine(String input) {
+    return input.startsWith(Billing.FINE);
+  }
+
+  /** An ended process receives neither later inputs nor late ones. */
+  private static void allowEnd(List<String> actual, Expectation expected) {
+    expected.optional.addAll(expected.late);
+    expected.inputs.reversed().stream()
+        .takeWhile(input -> !actual.contains(input) || expected.late.contains(input))
+        .forEach(expected.optional::add);
+  }
+
+  /** Inserts each deadline before the first event that was recorded after it was due. */
+  private void addFines(String order, List<String> delivered, Expectation expected) {
+    Instant due = Instant.MAX;
+    String fine = "";
+    for (RecordedEvent recorded : world.log.written("order-" + order)) {
+      var event = (Shop.Event) Release.decode(recorded);
+      String input = "" + event.number();
+      if (!due.isAfter(recorded.created())) {
+        expected.inputs.add(expected.inputs.indexOf(input), fine);
+        due = Instant.MAX;
+      }
+      if (delivered.contains(input) && !(event instanceof Shop.Signed)) {
+        due =
+            event instanceof Shop.Billed
+                ? recorded.created().plusMillis(Shop.PAYMENT_MS)
+                : Instant.MAX;
+        fine = Billing.FINE + input;
+      }
+    }
+    if (due.isBefore(Instant.MAX)) {
+      expected.inputs.add(fine);
+    }
+  }
+}
