@@ -157,6 +157,8 @@ record StreamSteps(StreamRoutes streams) {
   /** The toolkit derives the ID of a snapshot from the ID of the last event that it includes. */
   private static boolean isSnapshotAt(RecordedEvent snapshot, RecordedEvent event) {
     byte[] source = ByteText.utf8(snapshot.stream() + StreamRoutes.idOf(event));
-    return UUID.nameUUIDFromBytes(source).toString().equals(StreamRoutes.idOf(snapshot));
+    return UUID.nameUUIDFromBytes(source).toString().equals(StreamRoutes.idOf(snapshot))
+        // A snapshot that was rebuilt at the same event has another ID.
+        || JsonFields.ofEvent(snapshot.event().data(), "event").equals(StreamRoutes.idOf(event));
   }
 }

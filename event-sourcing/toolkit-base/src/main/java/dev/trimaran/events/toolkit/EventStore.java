@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Decision;
 import dev.trimaran.events.toolkit.decider.Query;
 import dev.trimaran.events.toolkit.decider.RetryPolicy;
+import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -23,6 +24,8 @@ import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.snapshot.SnapshotSession;
+import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -256,7 +259,7 @@ public final class EventStore implements AutoCloseable {
     Checks.argument(
         revision >= 0 && revision <= last && last != Page.ENDED,
         "stream " + stream + " has no revision " + revision);
-    return stateWhile(stream, decider, event -> event.revision() <= revision);
+    return stateWhile(stream, decider, revision, event -> event.revision() <= revision);
   }
 
   /**
@@ -265,36 +268,70 @@ public final class EventStore implements AutoCloseable {
    * @throws IllegalStateException if the necessary events have been truncated
    */
   public <S, E> S stateAt(String stream, Decider<?, S, E> decider, Instant time) {
-    return stateWhile(stream, decider, event -> !event.created().isAfter(time));
+    return stateWhile(stream, decider, Page.NONE, event -> !event.created().isAfter(time));
   }
 
+  /**
+   * Applies a stream's events up to the first event that is not included.
+   *
+   * @param included a revision that is included even if its event is gone, or {@link Page#NONE}
+   */
   @SuppressWarnings("unchecked") // The stream contains only this decider's events.
   private <S, E> S stateWhile(
-      String stream, Decider<?, S, E> decider, Predicate<RecordedEvent> isIncluded) {
+      String stream, Decider<?, S, E> decider, long included, Predicate<RecordedEvent> isIncluded) {
     S state = decider.initial();
-    Page page = log.read(Read.stream(stream).upToDate());
-    // A truncated stream normally begins with a summary, but it may rely on a snapshot instead.
+    long next = 0;
+    Page page = Reads.nonEmpty(log, Read.stream(stream).upToDate());
     if (page.events().isEmpty()
         ? page.last() != Page.NONE
-        : page.events().getFirst().revision() > 0
-            && !(isIncluded.test(page.events().getFirst()) && snapshots.equals(Snapshots.NONE))) {
-      throw new IllegalStateException(
-          "the first events of stream " + stream + " were removed, so that state is unknown");
+        : page.events().getFirst().revision() > 0) {
+      var start =
+          new SnapshotSession<>(new SnapshotStore(log, snapshots), events, stream, state).start();
+      // A truncated stream normally begins with a summary, but its snapshot may not have been
+      // found.
+      if (start.snapshot() == null
+          && Objects.equals(start.state(), state)
+          && !snapshots.equals(Snapshots.NONE)) {
+        throw removed(stream);
+      }
+      state = start.state();
+      next = start.next();
+      page = start.page();
+      boolean includesSnapshot = start.snapshot() != null && included >= next - 1;
+      if (!includesSnapshot
+          && (page.events().isEmpty() || !isIncluded.test(page.events().getFirst()))) {
+        throw removed(stream);
+      }
     }
     while (true) {
       for (RecordedEvent event : page.events()) {
+        if (event.revision() < next) {
+          continue; // The snapshot includes this event.
+        }
+        if (event.revision() > next) {
+          throw removed(stream);
+        }
         if (!isIncluded.test(event)) {
           return state;
         }
         for (Object value : events.read(event)) {
           state = decider.evolve(state, (E) value);
         }
+        next++;
       }
       if (page.end()) {
         return state;
       }
-      page = log.read(Read.stream(stream).upToDate().from(page.next()));
+      page = Reads.nonEmpty(log, Read.stream(stream).upToDate().from(page.next()));
+      if (page.events().isEmpty()) {
+        throw removed(stream);
+      }
     }
+  }
+
+  private static IllegalStateException removed(String stream) {
+    return new IllegalStateException(
+        "the first events of stream " + stream + " were removed, so that state is unknown");
   }
 
   /**
@@ -308,8 +345,9 @@ public final class EventStore implements AutoCloseable {
   /**
    * Saves a snapshot of the current state of a stream, regardless of the snapshot policy.
    *
-   * @return whether a snapshot was saved; false if the stream has no events or snapshots are not
-   *     configured for the state's type
+   * @return whether a snapshot was saved; false if the stream has no events since its last
+   *     snapshot, if snapshots are not configured for the state's type, if the state has several
+   *     data subjects, or if saving failed
    */
   public boolean snapshot(String stream, Decider<?, ?, ?> decider) {
     return handler.keep(stream, decider);

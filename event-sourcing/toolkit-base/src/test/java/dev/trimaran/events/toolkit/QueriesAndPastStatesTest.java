@@ -64,6 +64,20 @@ class QueriesAndPastStatesTest {
   }
 
   @Test
+  void theReplacementOfAnErasedEventHasNoLateTag() {
+    var erasing =
+        EventStore.over(
+            log,
+            BY_BOTH
+                .subject(Booked.class, Booked::guest)
+                .forgotten(Booked.class, erased -> new Booked("1", "nobody")));
+    erasing.handle("hall", SEATS, new Booked("1", "ann"));
+    erasing.forget("ann");
+    assertThat(erasing.state(Query.tagged("seat:1"), SEATS)).isEqualTo("1");
+    assertThat(erasing.state(Query.tagged("guest:nobody"), SEATS)).isEmpty();
+  }
+
+  @Test
   void oneMissingTagExtendsTheAuditToTheWholeLog() {
     older.handle("hall", SEATS, new Booked("1", "bob"));
     older.append("hall", ExpectedRevision.ANY, Collections.nCopies(10_500, new Booked("2", "")));

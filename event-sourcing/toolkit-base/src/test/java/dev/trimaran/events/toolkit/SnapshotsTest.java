@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.Append;
@@ -14,15 +15,23 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.Selection;
+import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.process.Action;
+import dev.trimaran.events.toolkit.process.Input;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.KnownCommands;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.testsupport.Await;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -177,11 +186,69 @@ class SnapshotsTest {
   }
 
   @Test
-  void aSnapshotIsOfNoUseWhenItsEventsAreCutOff() {
+  void aTruncationBeyondTheSnapshotMakesTheStateUnknown() {
     deposit(20);
     assertThat(snapshots()).isNotEmpty();
     memory.truncate("account-1", 19);
-    stateIs(new Account.Used(1, 1));
+    assertThatThrownBy(() -> store.state("account-1", ACCOUNT))
+        .hasMessageContaining("ends at revision 9");
+  }
+
+  @Test
+  void anUnusableOnlyCopyMakesAProcessStuckInsteadOfRejectingItsCommand() {
+    record Opened(String account) {}
+    deposit(20);
+    memory.truncate("account-1", 9);
+    var changed = EventStore.over(log, JsonEvents.of(Deposited.class, Opened.class));
+    changed.append("offer-1", ExpectedRevision.ANY, List.of(new Opened("account-1")));
+    Decider<Input<Opened>, Integer, Action> bonus =
+        Decider.of(
+            0,
+            (input, state) ->
+                input instanceof Input.Happened<?>
+                    ? List.of(new Action.Send("account-1", new Deposited(5)))
+                    : List.of(),
+            (state, action) -> state);
+    Decider<Deposited, Account, Deposited> account =
+        Decider.of(ACCOUNT.initial(), (command, state) -> List.of(command), ACCOUNT::evolve);
+    var clock = new ManualClock(Instant.now());
+    try (var worker =
+        changed.worker(
+            ProcessDefinition.of("bonus", bonus)
+                .follows(Opened.class, Opened::account)
+                .commands(Deposited.class, account),
+            clock)) {
+      Await.until(
+          "the process is stuck",
+          () -> {
+            worker.runOnce(Duration.ZERO);
+            clock.advance(Duration.ofSeconds(2));
+            return !worker.stuck().isEmpty();
+          });
+      assertThat(worker.stuck().toString()).contains("Snapshots.recovering");
+    }
+  }
+
+  @Test
+  void aSplitDescribesTheConversionsOfItsResults() {
+    JsonEvents events =
+        JsonEvents.of(Deposited.class)
+            .renamed("Put", "Deposited")
+            .split("Batch", 1, List.of("Deposited", "Noted"), old -> List.of())
+            .changed("Deposited", 1, data -> {})
+            .removed("Noted");
+    // Snapshots store these texts, so a change would make every only copy unusable.
+    assertThat(events.conversions())
+        .isEqualTo(
+            Map.of(
+                "Put",
+                "Deposited v2",
+                "Deposited",
+                "Deposited v2",
+                "Noted",
+                "Noted removed",
+                "Batch",
+                "Batch v2, Deposited v2, Noted removed"));
   }
 
   @Test

@@ -64,7 +64,7 @@ public final class CommandHandler {
 
   private void saveAfterRead(Fold<?, ?> fold) {
     if (savesAfterReads) {
-      fold.saveSnapshotIfDue(snapshots);
+      fold.saveSnapshotIfDue();
     }
   }
 
@@ -108,7 +108,7 @@ public final class CommandHandler {
       S newState = fold.stateAfter(newEvents);
       switch (log.append(scope.append(proposed(newEvents, id), fold.last()))) {
         case AppendResult.Written(var revisions, long position, var repeated) -> {
-          fold.saveSnapshotIfDue(snapshots);
+          fold.saveSnapshotIfDue();
           return new Decision<>(newEvents, newState, position);
         }
         case AppendResult.Refused ignored -> {}
@@ -120,9 +120,7 @@ public final class CommandHandler {
   }
 
   private <S, E> Fold<S, E> fold(Scope scope, Decider<?, S, E> decider) {
-    var fold = new Fold<>(log, events, decider, scope);
-    fold.startAtSnapshot(snapshots);
-    return fold;
+    return new Fold<>(log, events, decider, scope, snapshots);
   }
 
   /** Returns the current state of a stream. */
@@ -139,9 +137,16 @@ public final class CommandHandler {
    * @return whether a snapshot was saved
    */
   public boolean keep(String stream, Decider<?, ?, ?> decider) {
-    Fold<?, ?> fold = fold(new Scope.Stream(stream), decider);
-    fold.catchUp(null);
-    return fold.saveSnapshot(snapshots);
+    for (int attempt = 0; attempt < RetryPolicy.DEFAULT.attempts(); attempt++) {
+      Fold<?, ?> fold = fold(new Scope.Stream(stream), decider);
+      fold.catchUp(null);
+      boolean saved = fold.saveSnapshot();
+      // A concurrent snapshot may be older than the truncation that the caller intends.
+      if (saved || !fold.isSuperseded()) {
+        return saved;
+      }
+    }
+    return false;
   }
 
   private List<ProposedEvent> proposed(List<?> newEvents, @Nullable UUID command) {

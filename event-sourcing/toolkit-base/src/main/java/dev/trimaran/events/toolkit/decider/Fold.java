@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.decider;
 
+import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.KnownEvent;
@@ -9,12 +10,12 @@ import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.serialization.Subject;
 import dev.trimaran.events.toolkit.snapshot.KnownCommands;
 import dev.trimaran.events.toolkit.snapshot.Snapshot;
+import dev.trimaran.events.toolkit.snapshot.SnapshotSession;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,23 +34,13 @@ final class Fold<S, E> {
   private long last = Page.NONE;
   private long position = -1;
 
-  /**
-   * The last event applied to the state. Null before the first event, or if the scope is a query.
-   */
+  /** The last event in the state. Null before the first event, or if the scope is a query. */
   private @Nullable KnownEvent lastKnownEvent;
 
-  /**
-   * The snapshot to start from. It is used only after a read of the stream has confirmed that the
-   * last event covered by the snapshot still exists.
-   */
-  private @Nullable Snapshot<S> snapshot;
+  private final SnapshotStore snapshots;
 
-  /**
-   * Loads a snapshot in the legacy JSON format, which did not preserve all values exactly. A legacy
-   * snapshot is therefore a last resort: it is used only if the stream has been truncated and the
-   * state cannot be rebuilt from the events.
-   */
-  private Supplier<@Nullable Snapshot<S>> legacySnapshotLoader = () -> null;
+  /** Null if the scope is a query. */
+  private final @Nullable SnapshotSession<S> session;
 
   /** The first revision after the snapshot, or 0 if no snapshot was used. */
   private long firstRevisionAfterSnapshot;
@@ -67,28 +58,29 @@ final class Fold<S, E> {
    */
   private long firstWithSubject = -1;
 
-  private @Nullable RecordedEvent lastAppliedEvent;
+  /** Whether the state comes from a snapshot whose last event directly precedes the stream. */
+  private boolean lacksSnapshotEvent;
+
   private boolean found;
   private long eventsRead;
   private long bytesRead;
 
-  Fold(EventLog log, EventSerializer events, Decider<?, S, E> decider, Scope scope) {
+  Fold(
+      EventLog log,
+      EventSerializer events,
+      Decider<?, S, E> decider,
+      Scope scope,
+      SnapshotStore snapshots) {
     this.log = log;
     this.events = events;
     this.decider = decider;
     this.scope = scope;
     this.state = decider.initial();
-  }
-
-  /** Starts from the latest snapshot, if there is one, instead of from the first event. */
-  void startAtSnapshot(SnapshotStore snapshots) {
-    if (scope instanceof Scope.Stream(String name)) {
-      Snapshot<S> stored = snapshots.load(name, state);
-      snapshot = stored;
-      lastKnownEvent = stored == null ? null : new KnownEvent(stored.revision(), stored.event());
-      legacySnapshotLoader =
-          () -> stored == null ? snapshots.loadFormer(name, decider.initial()) : null;
-    }
+    this.snapshots = snapshots;
+    this.session =
+        scope instanceof Scope.Stream(String name)
+            ? new SnapshotSession<>(snapshots, events, name, state)
+            : null;
   }
 
   /**
@@ -122,66 +114,58 @@ final class Fold<S, E> {
    * still exists.
    */
   private Page read() {
+    if (session == null) {
+      return log.read(scope.read().from(next));
+    }
     KnownEvent anchor = lastKnownEvent;
     if (anchor == null) {
-      Page page = log.read(scope.read().from(next));
-      return isTruncated(page) && loadLegacySnapshot() ? read() : page;
+      return restart(session.start());
     }
     Page page = log.read(scope.read().from(anchor.revision()));
     if (page.events().isEmpty() || !anchor.is(page.events().getFirst())) {
-      reset();
-      return log.read(scope.read());
+      return restart(session.start());
     }
-    Snapshot<S> stored = snapshot;
+    if (page.events().size() == 1 && !page.end()) { // a large event can fill a whole page
+      page = Reads.nonEmpty(log, scope.read().from(page.next()));
+      if (page.events().isEmpty() || page.events().getFirst().revision() != anchor.revision() + 1) {
+        return restart(session.start());
+      }
+    }
+    return from(anchor.revision() + 1, page);
+  }
+
+  /** Discards the state, and returns the first events to apply after the given start. */
+  private Page restart(SnapshotSession.Start<S> start) {
+    state = start.state();
+    lastKnownEvent = null;
+    firstRevisionAfterSnapshot = 0;
+    position = -1;
+    commands = new KnownCommands();
+    subjects.clear();
+    found = false;
+    lacksSnapshotEvent = false;
+    Snapshot<S> stored = start.snapshot();
     if (stored != null) {
-      snapshot = null;
+      lastKnownEvent = new KnownEvent(stored.revision(), stored.event());
       firstRevisionAfterSnapshot = stored.revision() + 1;
-      state = stored.state();
       position = stored.position();
       commands = stored.commands();
+      List<RecordedEvent> first = start.page().events();
+      lacksSnapshotEvent =
+          !first.isEmpty() && first.getFirst().revision() == firstRevisionAfterSnapshot;
       if (stored.subject() != null) {
         subjects.add(stored.subject());
         firstWithSubject = stored.derivedFrom();
       }
     }
-    List<RecordedEvent> rest = page.events().subList(1, page.events().size());
-    while (rest.isEmpty() && !page.end()) { // a large event can fill a whole page
-      page = log.read(scope.read().from(page.next()));
-      rest = page.events();
-    }
-    return new Page(rest, page.next(), page.end(), page.last());
+    return from(start.next(), start.page());
   }
 
-  /** Returns whether the start of the stream has been truncated. */
-  private boolean isTruncated(Page page) {
-    return next == 0
-        && scope instanceof Scope.Stream
-        && !page.events().isEmpty()
-        && page.events().getFirst().revision() > 0;
-  }
-
-  private boolean loadLegacySnapshot() {
-    Snapshot<S> stored = legacySnapshotLoader.get();
-    legacySnapshotLoader = () -> null;
-    snapshot = stored;
-    lastKnownEvent = stored == null ? null : new KnownEvent(stored.revision(), stored.event());
-    return stored != null;
-  }
-
-  /**
-   * Returns to the initial state. Called when the stream no longer contains the events that were
-   * read.
-   */
-  private void reset() {
-    lastKnownEvent = null;
-    snapshot = null;
-    firstRevisionAfterSnapshot = 0;
-    state = decider.initial();
-    position = -1;
-    commands = new KnownCommands();
-    subjects.clear();
-    lastAppliedEvent = null;
-    found = false;
+  private static Page from(long revision, Page page) {
+    List<RecordedEvent> all = page.events();
+    return all.isEmpty() || all.getFirst().revision() >= revision
+        ? page
+        : new Page(all.subList(1, all.size()), page.next(), page.end(), page.last());
   }
 
   /**
@@ -203,8 +187,10 @@ final class Fold<S, E> {
   private void apply(RecordedEvent event) {
     state = stateAfter(scope.within(event, events));
     position = event.position();
-    lastAppliedEvent = event;
-    lastKnownEvent = scope instanceof Scope.Stream ? KnownEvent.of(event) : null;
+    if (session != null) {
+      lastKnownEvent = KnownEvent.of(event);
+      session.applied(event);
+    }
     commands.add(event.id());
     String subject = subjects.size() < 2 ? Subject.of(event) : null;
     if (subject != null) {
@@ -216,30 +202,36 @@ final class Fold<S, E> {
   }
 
   /** Saves a snapshot if the policy calls for one, given the events and bytes that were read. */
-  void saveSnapshotIfDue(SnapshotStore snapshots) {
-    if (snapshots.isDue(state, eventsRead, bytesRead)) {
-      saveSnapshot(snapshots);
+  void saveSnapshotIfDue() {
+    // A snapshot without its last event depends on the stream's metadata, and the loss of one more
+    // event would leave a gap.
+    if (lacksSnapshotEvent || snapshots.isDue(state, eventsRead, bytesRead)) {
+      saveSnapshot();
     }
   }
 
   /**
    * Saves a snapshot and returns whether it was saved. Nothing is saved if no event has been read
-   * since the last snapshot.
+   * since the last snapshot, unless that snapshot was recovered.
    *
    * <p>Nothing is saved either if the state contains the personal data of several people. Erasing
    * any of those people would have to erase the snapshot, but a snapshot can be linked to only one
    * person.
    */
-  boolean saveSnapshot(SnapshotStore snapshots) {
-    RecordedEvent event = lastAppliedEvent;
-    if (event == null || !(scope instanceof Scope.Stream(String name)) || subjects.size() > 1) {
+  boolean saveSnapshot() {
+    KnownEvent event = lastKnownEvent;
+    if (event == null || session == null || subjects.size() > 1) {
       return false;
     }
     String subject = subjects.isEmpty() ? null : subjects.iterator().next();
-    return snapshots.save(
-        name,
+    return session.save(
         new Snapshot<>(
             state, event.revision(), event.id(), position, commands, subject, firstWithSubject));
+  }
+
+  /** Returns whether a snapshot has been saved since this fold started. */
+  boolean isSuperseded() {
+    return session != null && session.isSuperseded();
   }
 
   /** Returns the state after applying additional events, without modifying this fold. */

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.snapshot;
 
+import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -8,19 +9,17 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
-import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
-import dev.trimaran.events.toolkit.serialization.Shredded;
 import dev.trimaran.events.toolkit.serialization.Subject;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores snapshots in the log. Each stream has a companion stream for its snapshots, such as {@code
@@ -29,25 +28,17 @@ import tools.jackson.databind.JsonNode;
  */
 public final class SnapshotStore {
 
-  private static final String EVENT_TYPE = "Snapshot";
-
-  /**
-   * The format version of {@link Saved}. Snapshots with a newer format are ignored. A snapshot
-   * without a format version has format 1.
-   */
-  private static final int FORMAT_VERSION = 1;
-
   private static final System.Logger LOG = System.getLogger(SnapshotStore.class.getName());
 
-  /** A snapshot as JSON. */
-  private record Saved(
-      JsonNode state,
-      long revision,
-      UUID event,
-      long position,
-      byte[] commands,
-      boolean all,
-      int format) {}
+  /**
+   * The details with which a session replaces a snapshot.
+   *
+   * @param expected the last revision of the snapshot stream
+   * @param advances whether the new snapshot is known to end at a later event than the old snapshot
+   * @param preserved the old snapshot, if it must be copied to an archive stream
+   */
+  record Replacement(
+      Provenance provenance, long expected, boolean advances, @Nullable StoredSnapshot preserved) {}
 
   private final EventLog log;
   private final Snapshots snapshots;
@@ -56,6 +47,14 @@ public final class SnapshotStore {
   public SnapshotStore(EventLog log, Snapshots snapshots) {
     this.log = log;
     this.snapshots = snapshots;
+  }
+
+  EventLog log() {
+    return log;
+  }
+
+  Snapshots settings() {
+    return snapshots;
   }
 
   /** Returns whether snapshots are configured for the type of this state. */
@@ -70,13 +69,14 @@ public final class SnapshotStore {
   }
 
   /**
-   * Returns the latest snapshot of a stream, or null if there is no usable snapshot.
+   * Returns the latest snapshot of a stream, or null if there is no readable snapshot. The snapshot
+   * is not compared with the stream or with the current upcasters.
    *
    * @param initial the decider's initial state, which determines the state type
    */
   public <S> @Nullable Snapshot<S> load(String stream, S initial) {
     Snapshots.TypeSettings kind = snapshots.of(initial);
-    return kind == null ? null : load(kind, streamOf(kind.key(), stream));
+    return kind == null ? null : load(kind, kind.key(), stream);
   }
 
   /**
@@ -87,50 +87,41 @@ public final class SnapshotStore {
   public <S> @Nullable Snapshot<S> loadFormer(String stream, S initial) {
     Snapshots.TypeSettings kind = snapshots.of(initial);
     String key = kind == null ? null : kind.legacyKey();
-    return kind == null || key == null ? null : load(kind, streamOf(key, stream));
+    return kind == null || key == null ? null : load(kind, key, stream);
+  }
+
+  private <S> @Nullable Snapshot<S> load(Snapshots.TypeSettings kind, String key, String stream) {
+    StoredSnapshot stored = StoredSnapshot.newest(log.read(StoredSnapshot.readNewest(key, stream)));
+    return stored == null ? null : decode(kind, stored);
   }
 
   @SuppressWarnings("unchecked") // The stream contains only snapshots of this type.
-  private <S> @Nullable Snapshot<S> load(Snapshots.TypeSettings kind, String snapshotStream) {
-    Page newest = log.read(Read.stream(snapshotStream).backwards().atMost(1));
-    if (newest.events().isEmpty() || Shredded.is(newest.events().getFirst())) {
+  <S> @Nullable Snapshot<S> decode(Snapshots.TypeSettings kind, StoredSnapshot stored) {
+    String name = stored.event().stream();
+    StoredSnapshot.Saved saved = stored.saved();
+    if (saved == null || saved.state().isNull()) {
+      if (!stored.isErased()) {
+        logFailure("the snapshot in " + name + " is damaged, or has the format of a newer release");
+      }
       return null;
     }
-    RecordedEvent event = newest.events().getFirst();
     try {
-      byte[] data = event.event().data();
-      Saved saved = PlainJson.MAPPER.readValue(data, Saved.class);
-      if (saved.format() > FORMAT_VERSION) {
-        return logFailure(
-            String.format(
-                Locale.ROOT,
-                "%s has a snapshot of format %d, but this release supports formats up to %d",
-                snapshotStream,
-                saved.format(),
-                FORMAT_VERSION));
-      }
-      return new Snapshot<>(
-          (S) PlainJson.MAPPER.treeToValue(saved.state(), kind.type()),
-          saved.revision(),
-          saved.event(),
-          saved.position(),
-          new KnownCommands(saved.commands(), saved.all()),
-          Subject.of(event),
-          event.position());
-    } catch (JacksonException | NullPointerException e) {
-      return logFailure("a snapshot in " + snapshotStream + " is damaged: " + e.getMessage());
+      return stored.with((S) PlainJson.MAPPER.treeToValue(saved.state(), kind.type()));
+    } catch (JacksonException e) {
+      logFailure("the snapshot in " + name + " is damaged: " + e.getMessage());
+      return null;
     }
   }
 
-  /**
-   * Logs a snapshot failure and returns null. The failure is not fatal, because reading the events
-   * yields the same state, only more slowly.
-   */
-  private <S> @Nullable Snapshot<S> logFailure(String reason) {
-    var level =
-        failures.getAndIncrement() == 0 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
-    LOG.log(level, "reading all events instead of a snapshot because {0}", reason);
-    return null;
+  /** Logs a failure, which only costs time as long as the stream has its events. */
+  private void logFailure(String reason) {
+    long earlier = failures.getAndIncrement();
+    var level = earlier == 0 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
+    LOG.log(level, "cannot use a snapshot because {0}", reason);
+  }
+
+  void warnOnce(String message) {
+    LOG.log(snapshots.recordWarning(message), message);
   }
 
   /**
@@ -141,10 +132,15 @@ public final class SnapshotStore {
    */
   public <S> boolean save(String stream, Snapshot<S> snapshot) {
     Snapshots.TypeSettings kind = snapshots.of(snapshot.state());
-    if (kind == null) {
-      return false;
-    }
-    String name = streamOf(kind.key(), stream);
+    return kind != null && save(kind, stream, snapshot, null);
+  }
+
+  boolean save(
+      Snapshots.TypeSettings kind,
+      String stream,
+      Snapshot<?> snapshot,
+      @Nullable Replacement replacement) {
+    String name = StoredSnapshot.streamOf(kind.key(), stream);
     try {
       JsonNode state =
           PlainJson.MAPPER.readTree(
@@ -156,19 +152,19 @@ public final class SnapshotStore {
         return false;
       }
       var saved =
-          new Saved(
+          new StoredSnapshot.Saved(
               state,
               snapshot.revision(),
               snapshot.event(),
               snapshot.position(),
               snapshot.commands().save(),
               snapshot.commands().isComplete(),
-              FORMAT_VERSION);
-      AppendResult result = log.append(append(name, snapshot, saved));
+              StoredSnapshot.FORMAT);
+      AppendResult result = log.append(append(name, stream, snapshot, saved, replacement));
       if (result instanceof AppendResult.Written written && isLimitDue(written)) {
         log.append(Append.limit(name, 1));
       }
-      return true;
+      return result instanceof AppendResult.Written;
     } catch (RuntimeException e) { // from the store, the mapper or the state's own code
       logFailure("the snapshot could not be saved: " + e.getMessage());
       return false;
@@ -185,21 +181,67 @@ public final class SnapshotStore {
   }
 
   /**
-   * Builds the append that writes a snapshot. The id of the snapshot event is derived from the id
-   * of the last event that the snapshot covers, so saving the same snapshot twice writes it only
-   * once.
+   * Builds the append that writes a snapshot. The ID is derived from the last event that the
+   * snapshot covers. A second snapshot at that event needs another ID, or the log would take it for
+   * a retry.
    */
-  private static Append append(String stream, Snapshot<?> snapshot, Saved saved) {
-    UUID id = UUID.nameUUIDFromBytes((stream + snapshot.event()).getBytes(StandardCharsets.UTF_8));
+  private static Append append(
+      String name,
+      String stream,
+      Snapshot<?> snapshot,
+      StoredSnapshot.Saved saved,
+      @Nullable Replacement replacement) {
     byte[] data = PlainJson.MAPPER.writeValueAsBytes(saved);
-    byte[] metadata =
+    byte[] subject =
         SubjectMetadata.derived(Subject.metadata(snapshot.subject()), snapshot.derivedFrom());
-    var event = new ProposedEvent(id, EVENT_TYPE, ContentType.JSON, data, metadata, List.of());
-    return Append.to(stream, ExpectedRevision.ANY, List.of(event));
+    String source = name + snapshot.event();
+    if (replacement == null) {
+      return Append.to(name, ExpectedRevision.ANY, event(source, stream, data, subject));
+    }
+    ObjectNode fields =
+        StreamMetadata.parse(subject) instanceof ObjectNode named
+            ? named
+            : PlainJson.MAPPER.createObjectNode();
+    fields.set(Provenance.FIELD, PlainJson.MAPPER.valueToTree(replacement.provenance()));
+    long last = replacement.expected();
+    List<StreamAppend> writes = new ArrayList<>();
+    writes.add(
+        new StreamAppend(
+            name,
+            last == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last),
+            event(
+                replacement.advances() ? source : source + " " + last,
+                stream,
+                data,
+                PlainJson.MAPPER.writeValueAsBytes(fields))));
+    if (replacement.preserved() != null) {
+      writes.add(archive(stream, replacement.preserved()));
+    }
+    return new Append(writes, null);
   }
 
-  private static String streamOf(String key, String stream) {
-    return "snapshot-" + key + "-" + stream;
+  /** Copies a snapshot to a stream without retention, for a rollback or a faulty conversion. */
+  private static StreamAppend archive(String stream, StoredSnapshot snapshot) {
+    String name = StoredSnapshot.streamOf(snapshot.archiveKey(), stream);
+    RecordedEvent original = snapshot.event();
+    long source = Subject.of(original) == null ? -1 : original.position();
+    byte[] metadata = SubjectMetadata.derived(original.event().metadata(), source);
+    return new StreamAppend(
+        name,
+        ExpectedRevision.ANY,
+        event(name + original.id(), stream, original.event().data(), metadata));
+  }
+
+  private static List<ProposedEvent> event(
+      String idSource, String stream, byte[] data, byte[] metadata) {
+    return List.of(
+        new ProposedEvent(
+            StoredSnapshot.idOf(idSource),
+            StoredSnapshot.TYPE,
+            ContentType.JSON,
+            data,
+            metadata,
+            List.of(StoredSnapshot.tagOf(stream))));
   }
 
   /** Returns the number of snapshots that could not be written or read. */

@@ -3,7 +3,12 @@ package dev.trimaran.events.toolkit.snapshot;
 import dev.trimaran.events.toolkit.limits.HiddenTypes;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,15 +18,29 @@ import org.jspecify.annotations.Nullable;
  * store.keeping(Snapshots.of(Account.class, SnapshotPolicy.everyEvents(100)))
  * }</pre>
  *
- * <p>A snapshot is ignored if it is corrupt, if the state's record types have changed, if the
- * stream was truncated or recreated, or if its personal data was erased. To keep a snapshot usable
- * when you truncate a stream, keep the last event that the snapshot includes. No snapshot is taken
- * of a state that is built from a query, or that combines the data of several data subjects.
+ * <p>While its events exist, a snapshot is ignored if it is corrupt or erased, if the state's
+ * record types have changed, or if its events have other renames, upcasters or removals. A snapshot
+ * from before the deletion of its stream is ignored too. No snapshot is taken of a state that is
+ * built from a query, or that combines the data of several data subjects.
+ *
+ * <p>Once a stream has lost its first events, their snapshot is the only copy. If it cannot be
+ * used, reading the state throws {@link UnusableSnapshotException}; see {@link #recovering}. When
+ * you truncate a stream, keep the last event that the snapshot includes. Without that event, only
+ * the stream's metadata shows that the stream was not deleted, and an edit of the metadata can
+ * remove that evidence.
+ *
+ * <p>A snapshot of another schema is found by a query, which needs permission to read all events.
+ * If a release before 0.6.0 saved it, it is found only if its schema has one of the three previous
+ * snapshot versions, or occurs among the eight snapshots on either side of the stream's first
+ * remaining event. If no snapshot is found, the state is built from the remaining events.
  */
 public final class Snapshots {
 
   /** No snapshots. */
-  public static final Snapshots NONE = new Snapshots(List.of());
+  public static final Snapshots NONE = new Snapshots(List.of(), List.of(), Set.of());
+
+  private static final int MAX_WARNINGS = 100;
+  private static final int EARLIER_VERSIONS = 3;
 
   /**
    * The snapshot settings for one state type. Snapshots are stored in streams, and a <em>key</em>
@@ -31,14 +50,33 @@ public final class Snapshots {
    * @param legacyKey the key of snapshots that earlier releases wrote with version 1 of the JSON
    *     mapper, which may have altered values. It is null if version 1 preserved this type exactly,
    *     because old and new snapshots then use the same key
+   * @param knownKeys both keys, and the keys of the previous snapshot versions
    */
   record TypeSettings(
-      Class<?> type, String key, @Nullable String legacyKey, SnapshotPolicy policy) {}
+      Class<?> type,
+      String key,
+      @Nullable String legacyKey,
+      List<String> knownKeys,
+      SnapshotPolicy policy) {
+    boolean reads(String schema) {
+      return schema.equals(key) || schema.equals(legacyKey);
+    }
+  }
+
+  private record Recovery(
+      Class<?> type, Function<UnusableSnapshot, ? extends Optional<?>> function) {}
 
   private final List<TypeSettings> kinds;
+  private final List<Recovery> recoveries;
+  private final Set<Class<?>> replayed;
 
-  private Snapshots(List<TypeSettings> kinds) {
+  /** The logged warnings. They are kept here because each transaction has a store of its own. */
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+
+  private Snapshots(List<TypeSettings> kinds, List<Recovery> recoveries, Set<Class<?>> replayed) {
     this.kinds = List.copyOf(kinds);
+    this.recoveries = List.copyOf(recoveries);
+    this.replayed = Set.copyOf(replayed);
   }
 
   /** Enables snapshots for a state type, which must be a record or a sealed interface. */
@@ -55,17 +93,60 @@ public final class Snapshots {
    *     snapshots automatically
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
-
-    String key = state.getSimpleName() + "." + StateSchema.hash(state, version);
+    boolean hasLegacyKey = !PlainJson.wasExact(state);
+    List<String> keys = new ArrayList<>();
+    long oldest = Math.min(version, Math.max(1, (long) version - EARLIER_VERSIONS));
+    for (long each = version; each >= oldest; each--) {
+      String key = state.getSimpleName() + "." + StateSchema.hash(state, (int) each);
+      if (hasLegacyKey) {
+        keys.add(key + "." + PlainJson.VERSION);
+      }
+      keys.add(key);
+    }
     return and(
-        PlainJson.wasExact(state)
-            ? new TypeSettings(state, key, null, policy)
-            : new TypeSettings(state, key + "." + PlainJson.VERSION, key, policy));
+        new TypeSettings(state, keys.getFirst(), hasLegacyKey ? keys.get(1) : null, keys, policy));
+  }
+
+  /**
+   * Returns a copy that accepts or converts a snapshot that is the only copy of its events, and
+   * cannot be used as it is.
+   *
+   * <pre>{@code
+   * snapshots.recovering(Balance.class, old ->
+   *     old.reason() == Reason.CONVERSIONS && old.version("Deposited") == 1
+   *         ? Optional.of(new Balance(100 * old.as(Balance.class).amount()))
+   *         : Optional.empty())
+   * }</pre>
+   *
+   * <p>The function runs on each read until the next snapshot is saved, so it must not have side
+   * effects. The original snapshot stays in the log. Several functions for one state type are tried
+   * in reverse order of their declaration.
+   *
+   * @param recovery returns the state before {@link UnusableSnapshot#nextRevision}, or an empty
+   *     result for a snapshot that it does not recognize. It also receives the snapshots that later
+   *     changes make unusable, so check the reason, and the version or schema
+   */
+  public <S> Snapshots recovering(
+      Class<S> state, Function<UnusableSnapshot, Optional<S>> recovery) {
+    return and(new Snapshots(List.of(), List.of(new Recovery(state, recovery)), Set.of()));
+  }
+
+  /**
+   * Returns a copy that builds a state from the remaining events of a truncated stream if its
+   * snapshot can be neither used nor {@linkplain #recovering recovered}. Declare this if truncated
+   * streams begin with a summary event, or if only recent events matter.
+   */
+  public Snapshots replayingRemainingEvents(Class<?> state) {
+    return and(new Snapshots(List.of(), List.of(), Set.of(state)));
   }
 
   /** Returns a copy that also has all settings of another instance, which take precedence. */
   public Snapshots and(Snapshots other) {
-    Snapshots combined = this;
+    List<Recovery> allRecoveries = new ArrayList<>(other.recoveries);
+    allRecoveries.addAll(recoveries);
+    Set<Class<?>> allReplayed = new HashSet<>(replayed);
+    allReplayed.addAll(other.replayed);
+    var combined = new Snapshots(kinds, allRecoveries, allReplayed);
     for (TypeSettings settings : other.kinds) {
       combined = combined.and(settings);
     }
@@ -83,7 +164,32 @@ public final class Snapshots {
     } else {
       updated.add(settings);
     }
-    return new Snapshots(updated);
+    return new Snapshots(updated, recoveries, replayed);
+  }
+
+  Optional<?> recover(Object initial, UnusableSnapshot snapshot) {
+    for (Recovery recovery : recoveries) {
+      if (recovery.type().isInstance(initial)) {
+        Optional<?> state = recovery.function().apply(snapshot);
+        if (state.isPresent()) {
+          return state;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  boolean replaysRemainingEvents(Object initial) {
+    return replayed.stream().anyMatch(type -> type.isInstance(initial));
+  }
+
+  /** Returns the level at which to log a warning, so that repetitions do not flood the log. */
+  System.Logger.Level recordWarning(String message) {
+    if (warnings.size() >= MAX_WARNINGS || warnings.contains(message)) {
+      return System.Logger.Level.DEBUG;
+    }
+    warnings.add(message);
+    return System.Logger.Level.WARNING;
   }
 
   @Nullable TypeSettings of(Object state) {

@@ -1,8 +1,11 @@
 /**
  * Snapshots: saved copies of a stream's state. With a snapshot, a command does not have to read the
- * stream from its first event. A snapshot is only an optimization. The stream's events are read
- * instead if the snapshot is missing, is corrupt, has a different schema, or does not match the
- * stream.
+ * stream from its first event. While the events exist, a snapshot is only an optimization, and is
+ * ignored in case of doubt. Once they are gone, the snapshot is their only copy: it is used, or the
+ * read fails until the application recovers it.
+ *
+ * <p>{@code SnapshotSession} makes that choice. {@code Provenance} says how a snapshot was built,
+ * and {@code TruncatedStream} whether it is an only copy.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.snapshot;

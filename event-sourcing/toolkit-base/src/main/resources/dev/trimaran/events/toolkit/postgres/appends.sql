@@ -221,7 +221,7 @@ BEGIN
   PERFORM FROM {schema}.event_log WHERE singleton AND NOT read_only AND format = client_format FOR UPDATE;
   IF FOUND AND current_setting('transaction_isolation') = 'read committed'
       AND current_setting('synchronous_commit') <> 'off'
-      AND position('"$subject"' IN e_metadata) = 0 THEN
+      AND position('"$subject"' IN e_metadata) = 0 AND e_type <> 'Snapshot' THEN
     INSERT INTO {schema}.events AS inserted
       SELECT coalesce((SELECT e.position FROM {schema}.events e ORDER BY 1 DESC LIMIT 1) + 1, {first}),
         expected + 1, date_trunc('milliseconds', clock_timestamp()), e_id, e_json, name, e_type, e_tags,

@@ -13,18 +13,27 @@ BEGIN
   RETURN chr(1) || '$subject:' || subject;
 END $fn$;
 
--- Returns whether an event is a snapshot of the toolkit whose last event has been deleted.
+-- Returns whether an event is a snapshot of the toolkit whose last event is gone, and that nothing
+-- needs: it was replaced, or its stream was deleted. After a mere truncation, it is the only copy.
 CREATE OR REPLACE FUNCTION {schema}.is_stale_snapshot(event {schema}.events)
 RETURNS boolean LANGUAGE plpgsql STABLE AS $fn$
 DECLARE
   last_covered bigint;
+  limits_stream text;
 BEGIN
   IF event.type <> 'Snapshot' OR event.stream NOT LIKE 'snapshot-%' THEN RETURN false; END IF;
-  -- The state may be JSON that PostgreSQL cannot parse, so this matches the fields that follow it.
-  last_covered := substring(encode(event.data, 'escape')
-    FROM '"position":([0-9]+),"commands":"[^"]*","all":[a-z]+,"format":[0-9]+[}]$');
-  RETURN last_covered IS NOT NULL AND NOT EXISTS (SELECT FROM {schema}.events e WHERE e.position = last_covered
-    AND e.revision >= coalesce((SELECT truncate_before FROM {schema}.stream_limits WHERE stream = e.stream), 0));
+  -- Releases before 0.6.0 have the position only in the data, whose state may be JSON that PostgreSQL
+  -- cannot parse. The state comes first, so the last such field is the snapshot's own.
+  last_covered := coalesce(
+    substring({schema}.as_jsonb(event.metadata) #>> '{snapshot,position}' FROM '^[0-9]{1,18}$'),
+    substring(encode(event.data, 'escape') FROM '"position":([0-9]{1,18})(?:,[^{}]*)?[}]$'));
+  IF last_covered IS NULL OR EXISTS (SELECT FROM {schema}.events e WHERE e.position = last_covered
+      AND e.revision >= coalesce((SELECT truncate_before FROM {schema}.stream_limits WHERE stream = e.stream), 0))
+  THEN RETURN false; END IF;
+  limits_stream := '$$' || substring(event.stream FROM '^snapshot-[^-]*-(.*)$');
+  RETURN event.revision <= {schema}.last_hidden(event.stream) OR EXISTS (
+    SELECT FROM {schema}.events e WHERE e.stream = limits_stream AND CASE WHEN e.position > last_covered
+      THEN {schema}.as_jsonb(e.data) ->> '$tb' = '9223372036854775807' END);
 END $fn$;
 
 -- Indexes a new event by its subject. Fails if it copies data that was erased after it had been read.
