@@ -216,7 +216,12 @@ public final class SnapshotSession<S> {
       }
       failures.add(unusable.failure(differences(copy)));
     }
-    if (failures.isEmpty() || store.settings().replaysRemainingEvents(initial)) {
+    if (store.settings().replaysRemainingEvents(initial)) {
+      // Under a retention limit, the archive would otherwise gain every outdated snapshot.
+      preservesHead &= head != null && !hasGap(head);
+      return replay(page);
+    }
+    if (failures.isEmpty()) {
       return replay(page);
     }
     throw failures.getFirst();
