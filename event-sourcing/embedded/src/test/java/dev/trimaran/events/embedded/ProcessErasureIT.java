@@ -24,6 +24,7 @@ import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -160,9 +161,17 @@ class ProcessErasureIT {
 
   private static Set<String> inFiles(Path directory) throws IOException {
     Set<String> found = new TreeSet<>();
-    try (var files = Files.walk(directory)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        search(Files.readAllBytes(file), found);
+    try (var files = Files.list(directory)) {
+      for (Path file : files.toList()) {
+        try {
+          if (Files.isDirectory(file)) {
+            found.addAll(inFiles(file));
+          } else {
+            search(Files.readAllBytes(file), found);
+          }
+        } catch (NoSuchFileException e) {
+          // The running store has renamed a temporary file.
+        }
       }
     }
     return found;

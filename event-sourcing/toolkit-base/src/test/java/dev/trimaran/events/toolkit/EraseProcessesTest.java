@@ -138,6 +138,19 @@ class EraseProcessesTest {
   }
 
   @Test
+  void aProcessWhoseSubjectIsErasedCountsAsEnded() {
+    worker.close();
+    worker = store.worker(definition().subject(Mail.class, Mail::order));
+    deliver(next("a"), last("b"));
+    store.forget("a");
+    assertThat(admin.eraseEnded(NAME, false).erased()).isEqualTo(2);
+    assertErased();
+    deliver(next("a"), next("b"));
+    assertThat(sent).containsExactly("a", "b");
+    assertThat(worker.failure()).isEmpty();
+  }
+
+  @Test
   void erasesTheProcessesOfADeletedWorker() {
     deliver(last("a"));
     worker.close();

@@ -6,11 +6,14 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandResult.StreamRevisions;
 import dev.trimaran.events.core.model.CommandResult.Written;
+import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
@@ -158,6 +161,46 @@ class ScavengeFailuresTest {
       assertThat(EventCluster.positions(node, STREAM)).isEqualTo(range(290, OLD));
       assertThat(EventCluster.positions(node, "other-1")).hasSize(FILL);
     }
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("seeded")
+  void anErasureReachesTheActiveSegmentOfEveryNodeDespiteCrashes(long seed) {
+    var crashing = EventCluster.started(seed);
+    crashing.write(STREAM, 0, 3);
+    var marker =
+        new ProposedEvent(
+            new EventId(2, 0),
+            "ended",
+            ContentType.JSON,
+            new byte[0],
+            new byte[0],
+            List.of("trimaran:erasure"));
+    crashing.write(
+        new EventCommand.Append(
+            0, List.of(new StreamAppend(STREAM, ExpectedRevision.ANY, List.of(marker))), null));
+    crashing.write(EventCluster.metadata(STREAM, 0, "{\"$tb\":3}"));
+    NodeId victim = crashing.follower();
+    crashing.simulation.disk(victim).settings(DiskSettings.HEALTHY.slower(20));
+    Scavenging.Run run = crashing.scavenge();
+    for (int i = 0; i < 10; i++) {
+      crashing.simulation.run(Duration.ofMillis(1 + crashing.simulation.randomness().nextInt(300)));
+      crashing.crash(victim);
+      crashing.start(victim);
+    }
+    crashing.awaitScavenged(run);
+    for (EventNode node : crashing.nodes.values()) {
+      assertThat(EventCluster.positions(node, STREAM)).containsExactly(3L);
+    }
+  }
+
+  @Test
+  void aScavengeDoesNotWaitForTheTimerOfThePreviousOne() {
+    cluster.awaitScavenged(cluster.scavenge());
+    Scavenging.Run second = cluster.scavenge();
+    cluster.simulation.run(Duration.ofMillis(200));
+    assertThat(EventCluster.isDone(cluster.leader(), second.id())).isTrue();
   }
 
   /** Who was away for two scavenges takes away what both took, though the limits are wider now. */

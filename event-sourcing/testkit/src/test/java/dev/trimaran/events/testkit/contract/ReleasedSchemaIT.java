@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.io.loopback.FreePorts;
@@ -14,6 +18,8 @@ import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +64,24 @@ final class ReleasedSchemaIT extends EventLogContract {
   @Override
   public EventLog log() {
     return log;
+  }
+
+  @Test
+  void aScavengeFailsIfTheFunctionsWouldKeepTheStepsOfAnErasedProcess() throws Exception {
+    server.execute(script("89e8945", "steps"));
+    try (var old = PostgresEventLog.builder(pool).schema("steps").createSchema(false).open()) {
+      assertThat(old.scavenge()).isZero();
+      var marker =
+          new ProposedEvent(
+              UUID.randomUUID(),
+              "ProcessStep",
+              ContentType.JSON,
+              new byte[0],
+              new byte[0],
+              List.of("trimaran:erasure"));
+      old.append(Append.to("process:a-1", ExpectedRevision.ANY, List.of(marker)));
+      assertThatThrownBy(old::scavenge).hasMessageContaining("schema --upgrade");
+    }
   }
 
   @Test
