@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.time.Instant;
 import java.util.List;
@@ -118,6 +119,12 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
   public void reset(String name) {
     Stored stored = get(name);
     List<String> types = stored.details().types();
+    // After a rollback, the events of the missed types still wait for the definition that follows
+    // them.
+    Coverage coverage =
+        Coverage.at(0, types).missing(List.copyOf(stored.details().missed().keySet()), 0);
+    ProcessProgress start =
+        ProcessProgress.at(0, types).with("", ProcessProgress.Details.of(types, coverage.missed()));
     FinishedSteps.keep(stored.streams(), stored.progress());
     stored.streams().discardRequests();
     stored
@@ -125,7 +132,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
         .writeLease(
             UUID.randomUUID(),
             ExpectedRevision.ANY,
-            FinishedSteps.inherit(stored.streams(), ProcessProgress.at(0, types)),
+            FinishedSteps.inherit(stored.streams(), start),
             new WorkerLog.State(types, List.of(), List.of()));
   }
 

@@ -77,6 +77,15 @@ class HandlerRollbackTest {
   }
 
   @Test
+  void aResetDuringARollbackKeepsTheMissedTypes() throws InterruptedException {
+    run(OLD);
+    WorkerAdmin.handlers(store.log()).reset("mail");
+
+    assertThat(run(OLD)).containsExactly(1, 3, 5);
+    assertThat(run(NEW)).containsExactly(2, 4, 6, 7);
+  }
+
+  @Test
   void deliversTheEventsThatARetryHasPassedOver() throws InterruptedException {
     assertThat(run(OLD)).containsExactly(1, 3, 5);
     assertThat(run(OLD)).isEmpty();
