@@ -2,8 +2,10 @@ package dev.trimaran.events.toolkit.simulation;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.events.toolkit.snapshot.UnusableSnapshotException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +67,7 @@ final class Accounts {
     Account actual;
     try {
       actual = store.state(stream, ACCOUNT);
-    } catch (RuntimeException e) {
+    } catch (UnusableSnapshotException | SerializationException e) {
       world.require(mayFail(reader, events), "rule 12: " + stream + " cannot be read: " + e);
       return;
     }
