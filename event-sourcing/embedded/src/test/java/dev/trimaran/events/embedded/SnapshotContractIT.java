@@ -1,6 +1,7 @@
 package dev.trimaran.events.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -146,6 +147,10 @@ class SnapshotContractIT {
   private void scavenge() {
     if (log instanceof PostgresEventLog database) {
       database.scavenge();
+    } else if (log instanceof MemoryEventLog memory) {
+      memory.scavenge();
+    } else {
+      assertThatCode(embedded::scavenge).doesNotThrowAnyException();
     }
   }
 
