@@ -6,11 +6,11 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
-import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
@@ -100,12 +100,12 @@ final class HandlerAdapter extends LogAdapter {
 
     @Override
     void route(RecordedEvent event, CallMonitor monitor, List<Item> items) {
-      items.add(Item.of(event));
+      items.add(EventPayload.itemOf(event));
     }
 
     @Override
     public Result.OfCall call(Task.Call call, CallMonitor monitor) {
-      RecordedEvent event = monitor.held().current(call.item().event());
+      RecordedEvent event = monitor.held().current(EventPayload.eventOf(call.item()));
       try {
         monitor.begin(event.stream(), event.position());
         return monitor.run(() -> {
@@ -152,7 +152,7 @@ final class HandlerAdapter extends LogAdapter {
      */
     private Page readBacklog(Task.FetchBacklog fetch) {
       StoredBacklog backlog = fetch.backlog();
-      if (fetch.previous() instanceof Payload.Event(RecordedEvent previous)) {
+      if (fetch.previous() instanceof EventPayload(RecordedEvent previous)) {
         Page page =
             log()
                 .read(

@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.worker.FailureText;
 import dev.trimaran.events.toolkit.worker.core.MissedPrefix;
 import dev.trimaran.events.toolkit.worker.core.Obstacle;
 import dev.trimaran.events.toolkit.worker.core.Payload;
@@ -232,7 +233,7 @@ record WorkerLog(EventLog log, Kind kind, String name) {
         backlogs.stream()
             .filter(each -> each.reason() != null)
             .sorted(Comparator.comparingLong(StoredBacklog::holdsAfterUs))
-            .map(each -> each.withReason(each.reason() + each.consequence()))
+            .map(each -> each.withReason(each.reason() + FailureText.consequence(each)))
             .toList());
   }
 

@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
@@ -80,7 +81,7 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
       position = commit.next();
       return new Result.Committed(0);
     }
-    RecordedEvent event = monitor.held().current(commit.items().getFirst().event());
+    RecordedEvent event = monitor.held().current(EventPayload.eventOf(commit.items().getFirst()));
     try (Connection db = context.database().open()) {
       Dialect dialect = context.database().dialect(db);
       monitor.onAbandon(() -> dialect.abort(db));

@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Item;
@@ -82,7 +83,7 @@ abstract class ProjectionAdapter implements Adapter {
     List<Item> items = new ArrayList<>(page.events().size());
     for (RecordedEvent event : page.events()) {
       if (partition.contains(event.stream())) {
-        items.add(Item.of(event));
+        items.add(EventPayload.itemOf(event));
       }
     }
     return monitor.fetched(items, page);

@@ -4,8 +4,8 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
-import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
@@ -218,7 +218,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
   public Result.OfCommit commit(Task.Commit commit, CallMonitor monitor)
       throws SQLException, InterruptedException {
     int part = commit.partition();
-    List<RecordedEvent> events = commit.items().stream().map(Item::event).toList();
+    List<RecordedEvent> events = commit.items().stream().map(EventPayload::eventOf).toList();
     ReadModelWriter writer = writers.remove(part);
     try {
       writer = writer == null ? newWriter(new Partition(part, readers.size())) : writer;

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.worker;
 
 import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.worker.core.Activity;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Result;
@@ -137,7 +138,7 @@ public final class CallMonitor {
   public Result.Threw threw(Throwable cause) {
     String reason = personalData.describe(cause, 500);
     synchronized (this) {
-      return new Result.Threw(cause, reason, input);
+      return new Result.Threw(cause, reason, input, cause instanceof SerializationException);
     }
   }
 

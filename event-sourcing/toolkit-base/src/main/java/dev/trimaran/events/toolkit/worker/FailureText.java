@@ -1,6 +1,11 @@
 package dev.trimaran.events.toolkit.worker;
 
+import dev.trimaran.events.toolkit.worker.core.Obstacle;
+import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -99,5 +104,22 @@ public final class FailureText {
         .map(c -> c == 0 || Character.getType(c) == Character.SURROGATE ? 0xFFFD : c)
         .forEach(result::appendCodePoint);
     return result.toString();
+  }
+
+  /**
+   * Returns the clause that a report appends to describe the effect on deadlines, if there is any.
+   */
+  public static String consequence(StoredBacklog backlog) {
+    if (!(backlog.obstacle() instanceof Obstacle.UnreadableEvent(long timeUs))) {
+      return "";
+    }
+    if (timeUs == Settings.NEVER) {
+      return "; deadlines do not wait for this event, because it was stuck under an earlier release";
+    }
+    return "; all deadlines after "
+        + Instant.EPOCH.plus(timeUs, ChronoUnit.MICROS)
+        + " wait until the event at position "
+        + backlog.position()
+        + " is readable or skipped";
   }
 }

@@ -79,7 +79,7 @@ record Reports(Adapter adapter, WorkerClock clock) {
                 stuck.attempt(),
                 backlog.key(),
                 stuck.isRetried() ? "and will be retried" : "until you retry it or skip the input",
-                backlog.consequence()),
+                FailureText.consequence(backlog)),
         stuck.cause());
   }
 

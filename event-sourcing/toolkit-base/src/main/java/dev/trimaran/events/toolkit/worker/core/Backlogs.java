@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.worker.core;
 
-import dev.trimaran.events.toolkit.serialization.SerializationException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -132,7 +131,6 @@ final class Backlogs {
   Backlog open(String key, long from, long last) {
     Backlog backlog = all.computeIfAbsent(key, unused -> new Backlog(key, from, last));
     backlog.last = Math.max(backlog.last, last);
-
     return backlog;
   }
 
@@ -141,9 +139,7 @@ final class Backlogs {
     StoredBacklog before = backlog.stored();
     if (!backlog.isUnrouted()) {
       backlog.obstacle =
-          failure.cause() instanceof SerializationException
-              ? new Obstacle.UnreadableState()
-              : new Obstacle.FailedCall();
+          failure.isUnreadable() ? new Obstacle.UnreadableState() : new Obstacle.FailedCall();
     }
     // A message that differs at each attempt must not cause a checkpoint each time.
     if (backlog.reason == null || Integer.bitCount(attempt) == 1) {

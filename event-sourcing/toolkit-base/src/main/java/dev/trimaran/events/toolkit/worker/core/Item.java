@@ -1,7 +1,5 @@
 package dev.trimaran.events.toolkit.worker.core;
 
-import dev.trimaran.events.toolkit.log.RecordedEvent;
-
 /**
  * An input for one key.
  *
@@ -16,24 +14,5 @@ public record Item(
   /** Returns an item that no deadline precedes. */
   public static Item untimed(String key, long position, Payload payload) {
     return new Item(key, key, position, Long.MIN_VALUE, "", payload);
-  }
-
-  /** Returns the item of a handler or a projection, whose keys are streams. */
-  public static Item of(RecordedEvent event) {
-    return new Item(
-        event.stream(),
-        event.stream(),
-        event.position(),
-        0,
-        event.type(),
-        new Payload.Event(event));
-  }
-
-  /** Returns the event of an item that {@link #of} has created. */
-  public RecordedEvent event() {
-    if (payload instanceof Payload.Event(RecordedEvent event)) {
-      return event;
-    }
-    throw new IllegalStateException("the item at position " + position + " has no stored event");
   }
 }

@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.worker.core;
 
-import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Payload {
 
   /** A stored event, for a handler or a projection. */
-  record Event(RecordedEvent event) implements Payload {}
+  non-sealed interface Event extends Payload {}
 
   /**
    * Another instance's announcement, which the lease holder reads in order with the events.

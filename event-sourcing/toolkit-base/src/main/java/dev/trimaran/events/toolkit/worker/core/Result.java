@@ -108,7 +108,8 @@ public sealed interface Result {
   record Called(List<Item> timers, long settledBefore) implements OfCall {}
 
   /** A call has failed for a reason that concerns only its key. */
-  record Threw(Throwable cause, String reason, String input) implements OfCall {}
+  record Threw(Throwable cause, String reason, String input, boolean isUnreadable)
+      implements OfCall {}
 
   /** The first items have been applied, or their streams are stuck. */
   record Committed(int items) implements OfCommit {}

@@ -1,7 +1,5 @@
 package dev.trimaran.events.toolkit.worker.core;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,22 +32,5 @@ public record StoredBacklog(
   /** Returns the time after which deadlines wait for this backlog, or {@link Settings#NEVER}. */
   public long holdsAfterUs() {
     return obstacle instanceof Obstacle.UnreadableEvent(long timeUs) ? timeUs : Settings.NEVER;
-  }
-
-  /**
-   * Returns the clause that a report appends to describe the effect on deadlines, if there is any.
-   */
-  public String consequence() {
-    if (!(obstacle instanceof Obstacle.UnreadableEvent(long timeUs))) {
-      return "";
-    }
-    if (timeUs == Settings.NEVER) {
-      return "; deadlines do not wait for this event, because it was stuck under an earlier release";
-    }
-    return "; all deadlines after "
-        + Instant.EPOCH.plus(timeUs, ChronoUnit.MICROS)
-        + " wait until the event at position "
-        + position
-        + " is readable or skipped";
   }
 }
