@@ -41,6 +41,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data subjects in the steps of processes, on every kind of log. */
@@ -68,7 +69,7 @@ class StepSubjectsIT {
   private final ProcessDefinition<Integer, Visited> undeclared =
       ProcessDefinition.<Integer, Visited>of(
               "visit", Decider.of(0, (input, state) -> decide(), (state, action) -> state))
-          .follows(Visited.class, visited -> "1")
+          .follows(Visited.class, StepSubjectsIT::route)
           .commands(
               Contact.class,
               Decider.of(0, (command, state) -> execute(command), (state, event) -> state))
@@ -115,6 +116,11 @@ class StepSubjectsIT {
     worker.close();
     store.close();
     pool.close();
+  }
+
+  private static String route(Visited visited) {
+    assertThat(visited.customer()).isNotEqualTo("unroutable");
+    return "1";
   }
 
   private List<Action> decide() {
@@ -203,6 +209,49 @@ class StepSubjectsIT {
     visit(new Send("card", new Charge()), new Send("mail", ADA), new End());
     assertThat(executed).containsExactly(new Charge());
     assertErased("[Contact to mail] []");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStuckProcessEndsWhenItsStepIsErased(boolean restarts) {
+    beforeCharge =
+        () -> {
+          throw new AssertionError("a bug");
+        };
+    visit(new Remember(ADA), new Send("card", new Charge()), DUE);
+    assertThat(worker.stuck()).hasSize(1);
+    store.forget("c1");
+    if (restarts) {
+      restart(declared, 0);
+    }
+    settle();
+    assertErased("[Charge to card] [due]");
+  }
+
+  @Test
+  void anErasureRetriesAFailingReadableCommandOnlyOnce() {
+    visit(new Remember(ADA));
+    beforeCharge =
+        () -> {
+          executed.add("attempt");
+          throw new AssertionError("a bug");
+        };
+    visit(new Send("card", new Charge()));
+    store.forget("c1");
+    settle();
+    settle();
+    assertThat(executed).hasSize(2);
+    assertThat(worker.stuck()).hasSize(1);
+  }
+
+  @Test
+  void anErasureReleasesTheStreamOfAnUnroutableEvent() {
+    visitAs("unroutable");
+    assertThat(worker.stuck()).hasSize(1);
+    store.forget("unroutable");
+    visit();
+    assertThat(decisions).isEqualTo(1);
+    assertErased();
   }
 
   @Test

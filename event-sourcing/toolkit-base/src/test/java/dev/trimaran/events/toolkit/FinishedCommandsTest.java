@@ -11,6 +11,7 @@ import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ForwardingEventLog;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.Action.End;
@@ -26,6 +27,7 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -59,8 +61,8 @@ class FinishedCommandsTest {
       byte[] data =
           new String(event.data(), StandardCharsets.UTF_8)
               .replace("\"origin\"", "\"unknown\"")
+              .replace("\"outcome\"", "\"ignored\"")
               .getBytes(StandardCharsets.UTF_8);
-      String type = event.type().replace("CommandOutcome", "Unknown");
       return super.append(
           Append.to(
               write.stream(),
@@ -68,7 +70,7 @@ class FinishedCommandsTest {
               List.of(
                   new ProposedEvent(
                       event.id(),
-                      type,
+                      event.type(),
                       event.contentType(),
                       data,
                       event.metadata(),
@@ -78,10 +80,12 @@ class FinishedCommandsTest {
 
   private static final JsonEvents EVENTS = JsonEvents.of(Asked.class, Done.class);
 
-  private final FailingLog log = new FailingLog(new MemoryEventLog());
+  private volatile Instant now = Instant.now();
+  private final FailingLog log = new FailingLog(new MemoryEventLog(() -> now));
   private final EventStore store = EventStore.over(log, EVENTS);
   private final WorkerAdmin admin = WorkerAdmin.processes(log);
   private final List<String> executed = new CopyOnWriteArrayList<>();
+  private final List<String> reasons = new CopyOnWriteArrayList<>();
   private volatile boolean isBroken = true;
 
   private final ProcessDefinition<Integer, Asked> desk =
@@ -95,6 +99,7 @@ class FinishedCommandsTest {
   private List<Action> decide(Input<Asked> input) {
     if (input instanceof Refused(Command(String name), var reason) && name.equals("unexpected")) {
       failIfBroken();
+      reasons.add(reason);
     }
     if (!(input instanceof Happened(Asked(List<String> commands)))) {
       return List.of();
@@ -203,12 +208,60 @@ class FinishedCommandsTest {
     assertThat(executed).containsExactly("first", "rejected", "broken");
   }
 
-  @Test
-  void aRejectionThatTheProcessCannotHandleLeavesOnlyItsCommandUnfinished() {
-    ask("unexpected", "empty");
+  @ParameterizedTest
+  @ValueSource(strings = {"retry", "reset", "delete,fromNow"})
+  void aRejectionThatTheProcessCouldNotHandleIsDeliveredAgain(String operations) {
+    ask("unexpected", "empty", "unexpected");
     settle(store.worker(desk)).close();
-    fixAnd("retry");
+    fixAnd(operations);
     assertThat(executed).containsExactly("unexpected", "empty", "unexpected");
+    assertThat(reasons).containsExactly("no funds", "no funds");
+  }
+
+  @Test
+  void aRejectionThatMayQuotePersonalDataStaysInMemory() {
+    ask("unexpected", "empty");
+    try (var worker = settle(store.worker(desk.subject(Command.class, command -> "c1")))) {
+      isBroken = false;
+      assertThat(worker.retry("1")).isTrue();
+    }
+    assertThat(executed).containsExactly("unexpected", "empty");
+    assertThat(reasons).containsExactly("no funds");
+    assertThat(log.read(Read.stream("process:desk-1")).events())
+        .allSatisfy(each -> assertThat(each.event().data()).asString().doesNotContain("no funds"));
+  }
+
+  @Test
+  void releasingHeldDeadlinesRepeatsNoCommand() {
+    var timed =
+        ProcessDefinition.<Integer, Asked>of(
+                "desk",
+                Decider.<Input<Asked>, Integer, Action>of(
+                    0,
+                    (input, actions) ->
+                        actions == 0
+                            ? List.of(
+                                decide(input).getFirst(),
+                                new Action.Remind("due", Duration.ofHours(1)))
+                            : List.of(),
+                    (actions, action) -> actions + 1))
+            .follows(Asked.class, asked -> asked.commands().getFirst())
+            .commands(
+                Command.class,
+                Decider.of(
+                    0, (command, state) -> execute(command.name()), (state, event) -> state));
+    store.append("unroutable", ExpectedRevision.ANY, List.of(new Asked(List.of())));
+    // The second event of each process waits, so the reread begins before the second process.
+    for (String process : List.of("first", "first", "effective", "effective")) {
+      now = now.plus(Duration.ofDays(1));
+      ask(process);
+    }
+    try (var worker = settle(store.worker(timed, () -> now))) {
+      log.delete("effective", ExpectedRevision.ANY);
+      admin.skip("desk", "stream:unroutable");
+      assertThat(settle(worker).stuck()).isEmpty();
+    }
+    assertThat(executed).containsExactly("first", "effective");
   }
 
   @ParameterizedTest

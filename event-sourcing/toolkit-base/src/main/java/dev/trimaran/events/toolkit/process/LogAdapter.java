@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 abstract class LogAdapter implements Adapter {
   final WorkerLog streams;
   final WorkerLease lease;
+  final WorkerClock clock;
   private final Settings settings;
-  private final WorkerClock clock;
   private final List<? extends ProcessListener> listeners;
   private boolean hasWarned;
 

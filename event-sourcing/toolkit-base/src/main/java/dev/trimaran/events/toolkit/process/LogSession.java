@@ -72,6 +72,14 @@ abstract class LogSession implements Adapter.CallingSession {
   /** Receives each stored request before the core does. Any lane may call this method. */
   void requested(WorkerInput.Retry request) {}
 
+  /**
+   * Returns the retries that need no operator, given the processes' backlogs in the last
+   * checkpoint.
+   */
+  List<WorkerInput.Retry> automaticRetries(List<StoredBacklog> saved) {
+    return List.of();
+  }
+
   /** Adds the pending deadlines, and the calls that the previous holder may not have finished. */
   void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {}
 
@@ -206,6 +214,7 @@ abstract class LogSession implements Adapter.CallingSession {
     if (readsRequests) {
       nextRequest = streams.readRequests(nextRequest, requests);
       requests.forEach(this::requested);
+      requests.addAll(automaticRetries(WorkerLog.backlogs(previous, WorkerLog.State.EMPTY)));
     }
     return new Result.Polled(requests);
   }

@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the processes that may have unfinished commands during one tenure: those that the previous
- * holder has left so, and those whose last call has not succeeded. This class is thread-safe.
+ * Tracks the processes that may have unfinished commands during one tenure: the processes that are
+ * inherited from the previous holder, and the processes whose last call has not succeeded. This
+ * class is thread-safe.
  */
 final class OpenCommands {
 
@@ -29,7 +30,7 @@ final class OpenCommands {
    * The unfinished work of a process.
    *
    * @param from the position of the first step that may be unfinished
-   * @param executed the results so far, which a call that is repeated after an outage uses
+   * @param executed the results so far, so that neither an outage nor a retry repeats a command
    */
   record Work(long from, Map<UUID, Executed> executed, AtomicBoolean isEndReported) {}
 
@@ -83,16 +84,9 @@ final class OpenCommands {
     return repeated.position() < before;
   }
 
-  /**
-   * Returns the work of a process that has failed. A rejection that the process could not handle
-   * leaves its command unfinished, so a retry executes that command again.
-   */
-  @Nullable Work fail(String process) {
-    Work work = open.get(process);
-    if (work != null) {
-      work.executed().values().removeIf(Executed.Rejected.class::isInstance);
-    }
-    return work;
+  /** Returns the work that a failed call has left, if any. */
+  @Nullable Work workOf(String process) {
+    return open.get(process);
   }
 
   void finish(String process) {

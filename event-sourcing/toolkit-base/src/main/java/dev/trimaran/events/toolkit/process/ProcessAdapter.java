@@ -14,8 +14,10 @@ import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Payload;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
 import dev.trimaran.events.toolkit.worker.core.Versions;
+import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -144,9 +146,16 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     private final StepLog steps = new StepLog(log(), definition.name());
     private final InstanceCache<S, E> instances = new InstanceCache<>();
     private final OpenCommands commands = new OpenCommands();
+    private final ErasureWatch erasures =
+        new ErasureWatch(steps, !json.subjectTypes().isEmpty(), clock);
 
     Steps() {
       super(ProcessAdapter.this, definition, setup.events());
+    }
+
+    @Override
+    List<WorkerInput.Retry> automaticRetries(List<StoredBacklog> saved) {
+      return erasures.poll(saved);
     }
 
     /**
@@ -191,7 +200,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     }
 
     private void saveProgress(String process, CallMonitor monitor) {
-      OpenCommands.Work work = commands.fail(process);
+      OpenCommands.Work work = commands.workOf(process);
       try {
         if (work != null) {
           runner(newInstance(process), monitor).saveProgress(work);

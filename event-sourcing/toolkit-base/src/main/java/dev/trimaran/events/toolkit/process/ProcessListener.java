@@ -42,8 +42,8 @@ public interface ProcessListener {
 
   /**
    * Called when a process ends because its {@linkplain ProcessDefinition#subject data was erased}.
-   * The worker notices that at the process's next event or deadline. A crash can repeat or omit
-   * this call, but the worker logs a warning at least once.
+   * The worker notices that at the process's next event or deadline, or earlier if the process is
+   * stuck. A crash can repeat or omit this call, but the worker logs a warning at least once.
    *
    * @param key the ID of the process instance
    * @param commands the erased commands that are not known to be finished, each as {@code TYPE to

@@ -12,7 +12,9 @@ import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.ProcessLimitException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -120,10 +122,24 @@ final class ProcessRunner<S, E> {
         finished.add(recorded.step().input());
       }
     }
-    work.executed().keySet().stream().filter(id -> !history.hasOutcome(id)).forEach(finished::add);
+    Map<UUID, String> rejected = new TreeMap<>();
+    for (var entry : work.executed().entrySet()) {
+      UUID command = entry.getKey();
+      if (history.hasOutcome(command)) {
+        continue;
+      }
+      if (!(entry.getValue() instanceof Executed.Rejected(String reason))) {
+        finished.add(command);
+      } else if (!monitor.personalData().isInUse()) {
+        // A reason can quote any subject's data, which no erasure would find here.
+        rejected.put(command, reason);
+      }
+    }
     List<OwnWrites.Write> unsaved = writes.unsaved();
-    if (!finished.isEmpty() && writes.areStored(unsaved)) {
-      write(new StepLog.Outcome(finished, unsaved.isEmpty() ? null : unsaved.getLast()));
+    var outcome =
+        new StepLog.Outcome(finished, rejected, unsaved.isEmpty() ? null : unsaved.getLast());
+    if (isNew(outcome) && writes.areStored(unsaved)) {
+      write(outcome);
     }
   }
 
@@ -163,9 +179,17 @@ final class ProcessRunner<S, E> {
   }
 
   private void write(StepLog.Outcome outcome) {
-    write(
-        () -> !outcome.finished().stream().allMatch(history::hasOutcome),
-        () -> history.write(StepLog.encode(outcome)));
+    write(() -> isNew(outcome), () -> history.write(outcome));
+  }
+
+  /**
+   * Nothing may follow an end marker, because an operator's erasure removes only what precedes it.
+   */
+  private boolean isNew(StepLog.Outcome outcome) {
+    return history.endMarkerRevision() < 0
+        && (!outcome.finished().stream().allMatch(history::hasOutcome)
+            || outcome.rejected().keySet().stream()
+                .anyMatch(id -> history.rejectionReason(id) == null));
   }
 
   private void finish(OpenCommands.Work work) {
@@ -194,6 +218,7 @@ final class ProcessRunner<S, E> {
       writes.add(history.process(), recorded.position(), recorded.eventId());
       if (!history.isFinished(recorded)) {
         execute(recorded, work);
+        history.markFinished(recorded);
       }
     }
     return history.end();
@@ -217,7 +242,7 @@ final class ProcessRunner<S, E> {
                 ? null
                 : executeOnce(recorded, sent, commands.get(part), id, work);
         if (result instanceof Executed.WithoutEvents) {
-          write(new StepLog.Outcome(List.of(id), null));
+          write(StepLog.Outcome.of(id));
         } else if (result instanceof Executed.Rejected(String reason) && failure == null) {
           try {
             reject(recorded, new Input.Refused<>(commands.get(part), reason), id, work);
@@ -252,7 +277,11 @@ final class ProcessRunner<S, E> {
       dropped.add(sent.command().type() + " to " + sent.stream());
       return null;
     }
-    result = recorded.context().call(() -> executeCommand(sent.stream(), command, id));
+    String reason = history.rejectionReason(id);
+    result =
+        reason != null
+            ? new Executed.Rejected(reason)
+            : recorded.context().call(() -> executeCommand(sent.stream(), command, id));
     work.executed().put(id, result);
     return result;
   }
@@ -278,7 +307,7 @@ final class ProcessRunner<S, E> {
     if (!history.hasOutcome(command)) {
       reports.rejected(history.process(), refused.command(), refused.reason());
       work.executed().put(command, new Executed.WithoutEvents());
-      write(new StepLog.Outcome(List.of(command), null));
+      write(StepLog.Outcome.of(command));
     }
   }
 
@@ -299,8 +328,9 @@ final class ProcessRunner<S, E> {
     try {
       Decision<X, Y> decision = handler.handle(stream, observed, command, id);
       if (decision.events().isEmpty() && !hasNoEvents.get()) {
-        // The command is a duplicate, whose events can be lost too. If it is still a duplicate
-        // afterward, the stream's last event vouches for them.
+        // The command is a duplicate, so the positions of its events are unknown. The stream's last
+        // event is verified instead. The second call rules out that they were lost before that
+        // read.
         writes.addLastEvent(history.process(), stream);
         decision = handler.handle(stream, observed, command, id);
       }

@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -34,7 +35,7 @@ final class StepHistory {
   /** With more subjects, one read of the stream is cheaper than a read for each subject. */
   private static final int MAX_PROBED_SUBJECTS = 8;
 
-  /** A rejection is traced to a command that an upcaster has split into at most so many parts. */
+  /** How many parts of a split command are searched for the cause of a rejection. */
   private static final int MAX_PARTS = 32;
 
   private final StepLog log;
@@ -46,7 +47,11 @@ final class StepHistory {
   /** The position of the first step of each chain. */
   private final NavigableSet<Long> chains = new TreeSet<>();
 
+  /** The IDs of finished commands, and the inputs of finished steps. */
   private final Set<UUID> finished = new HashSet<>();
+
+  /** See {@link StepLog.Outcome#rejected}. */
+  private final Map<UUID, String> rejected = new HashMap<>();
 
   /** The first readable step of each subject. An erasure of the subject includes that step. */
   private final Map<String, SubjectSource> subjects = new HashMap<>();
@@ -113,21 +118,22 @@ final class StepHistory {
         isConfirmed = true;
         return;
       }
-      // An operator's erasure truncates the stream before an end marker, which supersedes all
-      // steps.
+      // An operator's erasure leaves only an end marker, which supersedes all steps.
       ProcessStep first = StepLog.stepOf(event);
       if (first == null || !first.isEndMarker()) {
         return;
       }
       isConfirmed = true;
     }
-    finished.addAll(log.finishedBy(event));
     newest = KnownEvent.of(event);
     last = event.revision();
     end = event.position() + 1;
     bytes += event.event().data().length + EVENT_BYTES;
     ProcessStep step = index(event);
     if (step == null) {
+      StepLog.Outcome outcome = log.outcomeOf(event);
+      finished.addAll(outcome.finished());
+      rejected.putAll(outcome.rejected());
       return;
     }
     deadlines.apply(step, event);
@@ -139,8 +145,8 @@ final class StepHistory {
       endMarkerRevision = event.revision();
       provenBefore = event.position();
     } else if (beginsChain(step)) {
-      // Between steps that record their outcomes, this proof waits for a checkpoint, because a
-      // failover can lose a command's events just before the next step is written.
+      // A new chain proves that the previous chain is finished, unless a failover has lost its
+      // commands' events. Only steps of earlier releases rely on that proof: they have no outcomes.
       if (step.isFromEarlierRelease() || isLastChainFromEarlierRelease) {
         provenBefore = event.position();
       }
@@ -193,6 +199,11 @@ final class StepHistory {
   /** Appends a marker. Returns false if the stream has changed since it was read. */
   boolean write(ProcessStep marker) {
     return write(StepLog.encode(marker, EventContext.NONE, null));
+  }
+
+  /** Appends an outcome. Returns false if the stream has changed since it was read. */
+  boolean write(StepLog.Outcome outcome) {
+    return write(log.encode(process, outcome));
   }
 
   /** Appends an event. Returns false if the stream has changed since it was read. */
@@ -276,7 +287,12 @@ final class StepHistory {
     return isLastChainFromEarlierRelease;
   }
 
-  /** Returns whether the stream alone shows that a step has no command left to execute. */
+  /** Records in memory that a step's commands have run, in case its input is delivered again. */
+  void markFinished(RecordedStep recorded) {
+    finished.add(recorded.step().input());
+  }
+
+  /** Returns whether a step is known, without a checkpoint, to have no command left to execute. */
   boolean isFinished(RecordedStep recorded) {
     ProcessStep step = recorded.step();
     return recorded.position() < provenBefore
@@ -288,6 +304,11 @@ final class StepHistory {
   /** Returns whether the stream has the outcome of a command. */
   boolean hasOutcome(UUID command) {
     return finished.contains(command) || stepOf(ProcessStep.rejectionOf(command)) != null;
+  }
+
+  /** Returns the stored reason for a rejection that the process has failed to handle, or null. */
+  @Nullable String rejectionReason(UUID command) {
+    return rejected.get(command);
   }
 
   // ---- the end of a process
@@ -309,6 +330,11 @@ final class StepHistory {
   /** Returns whether any step is erased. */
   boolean isErased() {
     return isErased;
+  }
+
+  /** Returns the first readable step of each subject. */
+  List<SubjectSource> subjects() {
+    return List.copyOf(subjects.values());
   }
 
   /** Returns the oldest known copy of a subject's data, among the steps and the current input. */

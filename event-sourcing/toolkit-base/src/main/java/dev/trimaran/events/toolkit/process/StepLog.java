@@ -15,6 +15,7 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -41,23 +42,35 @@ final class StepLog {
       ProcessStep step, long position, UUID eventId, EventContext context, boolean isErased) {}
 
   /**
-   * Records that commands are finished.
+   * Records the results of commands that no step or event shows.
    *
    * @param finished the IDs of commands, and the inputs of steps whose commands are all finished
+   * @param rejected the reason for each rejection that the process has failed to handle
    * @param after a write without which this record is void, because a failover can lose the
    *     commands' events just before the record is written
    */
-  record Outcome(List<UUID> finished, OwnWrites.@Nullable Write after) {}
+  record Outcome(List<UUID> finished, Map<UUID, String> rejected, OwnWrites.@Nullable Write after) {
+    static final Outcome NONE = new Outcome(List.of(), Map.of(), null);
+
+    static Outcome of(UUID command) {
+      return new Outcome(List.of(command), Map.of(), null);
+    }
+  }
 
   private static final String STEP = "ProcessStep";
-  private static final String OUTCOME = "TrimaranCommandOutcome";
+  private static final String OUTCOME = "outcome";
+
+  /**
+   * An outcome is stored as a field of an empty step, because release 0.4.0 fails on other event
+   * types. All outcomes have this input, so earlier releases count them as one step.
+   */
+  private static final UUID OUTCOME_INPUT = new UUID(0, 0);
 
   /** The metadata field with the part of a step that survives an erasure. */
   private static final String OUTLINE = "outline";
 
   private static final JsonEvents JSON =
-      JsonEvents.of(ProcessStep.class, Outcome.class)
-          .named(Outcome.class, OUTCOME)
+      JsonEvents.of(ProcessStep.class)
           .tagged(ProcessStep.class, step -> List.of("process:" + step.definition()));
 
   private final EventLog log;
@@ -101,18 +114,24 @@ final class StepLog {
           : null;
     }
     List<Object> values = JSON.read(event);
-    return !values.isEmpty() && values.getFirst() instanceof ProcessStep step ? step : null;
+    return !values.isEmpty()
+            && values.getFirst() instanceof ProcessStep step
+            && !step.input().equals(OUTCOME_INPUT)
+        ? step
+        : null;
   }
 
-  /** Returns the IDs that an event records as {@linkplain Outcome#finished finished}. */
-  List<UUID> finishedBy(RecordedEvent event) {
-    if (!event.type().equals(OUTCOME) || Shredded.is(event)) {
-      return List.of();
+  /** Returns the outcome in an event that is no step, unless that outcome is void. */
+  Outcome outcomeOf(RecordedEvent event) {
+    if (!event.type().equals(STEP) || Shredded.is(event)) {
+      return Outcome.NONE;
     }
-    var outcome = (Outcome) JSON.read(event).getFirst();
+    JsonNode stored = JSON.mapper().readTree(event.event().data()).path(OUTCOME);
+    Outcome outcome =
+        stored.isObject() ? JSON.mapper().treeToValue(stored, Outcome.class) : Outcome.NONE;
     return outcome.after() != null && OwnWrites.isReplaced(log, outcome.after())
-        ? List.of()
-        : outcome.finished();
+        ? Outcome.NONE
+        : outcome;
   }
 
   /**
@@ -151,8 +170,21 @@ final class StepLog {
     return page.last();
   }
 
-  static ProposedEvent encode(Outcome outcome) {
-    return JSON.write(UUID.randomUUID(), outcome, EventContext.NONE);
+  /** An outcome has no tag, because {@link #readAll} does not need it. */
+  ProposedEvent encode(String process, Outcome outcome) {
+    ProposedEvent empty =
+        JSON.write(
+            UUID.randomUUID(),
+            ProcessStep.empty(definition, process, OUTCOME_INPUT),
+            EventContext.NONE);
+    ObjectNode data = ((ObjectNode) JSON.mapper().readTree(empty.data())).putPOJO(OUTCOME, outcome);
+    return new ProposedEvent(
+        empty.id(),
+        STEP,
+        empty.contentType(),
+        JSON.mapper().writeValueAsBytes(data),
+        empty.metadata(),
+        List.of());
   }
 
   static ProposedEvent encode(

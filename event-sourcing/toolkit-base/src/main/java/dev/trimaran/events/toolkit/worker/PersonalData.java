@@ -103,7 +103,7 @@ public final class PersonalData {
    * Returns whether the worker may handle personal data. An application that only reads need not
    * declare subjects, so the newest events of each type are examined too.
    */
-  private boolean isInUse() {
+  public boolean isInUse() {
     if (!isKnown() && clock.nowMs() >= nextSampleMs) {
       types.forEach(
           type -> examine(log.read(read(List.of(type)).backwards().atMost(SAMPLE_EVENTS))));
