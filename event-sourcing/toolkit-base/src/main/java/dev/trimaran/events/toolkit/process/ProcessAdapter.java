@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -227,8 +228,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
         monitor.begin(item.key(), item.position());
         ProcessInstance<S, E> cached = instances.take(item.key());
         var instance = cached != null ? cached : newInstance(item.key());
-        if (item.payload() instanceof Payload.Resume resume) {
-          runner(instance, monitor).resume(resume.skipped());
+        if (item.payload() instanceof Payload.Resume(var skipped)) {
+          runner(instance, monitor).resume(skipped == null ? null : UUID.fromString(skipped));
         } else {
           runner(instance, monitor).handle((Delivery<E>) item.payload());
         }

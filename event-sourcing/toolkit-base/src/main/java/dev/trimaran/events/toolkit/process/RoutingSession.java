@@ -107,8 +107,7 @@ abstract class RoutingSession<E> extends LogSession {
     verify();
     List<Item> items = new ArrayList<>();
     if (!isStream && fetch.previous() == null) {
-      UUID skipped =
-          fetch.skip() && !backlog.input().isEmpty() ? UUID.fromString(backlog.input()) : null;
+      String skipped = fetch.skip() && !backlog.input().isEmpty() ? backlog.input() : null;
       items.add(Item.untimed(backlog.key(), from, new Payload.Resume(skipped)));
     }
     page.events().stream()

@@ -1,7 +1,6 @@
 package dev.trimaran.events.toolkit.worker.core;
 
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The content of an {@link Item}. */
@@ -25,5 +24,5 @@ public sealed interface Payload {
   record Unreadable(Result.Threw failure) implements Payload {}
 
   /** Executes the unfinished commands of a process, after omitting any given input. */
-  record Resume(@Nullable UUID skipped) implements Payload {}
+  record Resume(@Nullable String skipped) implements Payload {}
 }
