@@ -65,7 +65,8 @@ final class PublicApi {
       Pattern.compile(
           "dev/trimaran/(cache/core/(?!model|notification)\\w+"
               + "|client/config"
-              + "|cache/cluster|cache/node/(cluster|execution|shell)|raft/node/wire)/.+");
+              + "|cache/cluster|cache/node/(cluster|execution|shell)|raft/node/wire)/.+"
+              + "|dev/trimaran/events/toolkit/(serialization/CurrentForms|snapshot/SnapshotSession)[.$].+");
 
   private static final Pattern TYPE_NAME = Pattern.compile("dev/trimaran/[\\w/$]+");
 

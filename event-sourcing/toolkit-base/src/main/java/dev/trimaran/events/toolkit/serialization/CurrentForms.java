@@ -12,6 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Reads events as JSON with their current names and fields, for SQL projections. The conversions
  * are those of {@link JsonEvents#read}, but a type does not need a class.
+ *
+ * @hidden for the toolkit's own packages
  */
 public final class CurrentForms {
 

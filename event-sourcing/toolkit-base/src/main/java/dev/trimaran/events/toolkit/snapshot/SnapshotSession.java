@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One reading of a stream's state: chooses the snapshot to start from, and saves the next snapshot.
  * Applications use {@code EventStore} instead. A session is not thread-safe.
+ *
+ * @hidden for the toolkit's own packages
  */
 public final class SnapshotSession<S> {
 
