@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.testkit.contract.Residents.Moved;
 import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.Projector;
+import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import dev.trimaran.testsupport.Await;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -213,5 +218,68 @@ class PostgresRebuildAccessIT extends RolesFixture {
     Projector.list(as("app"));
     sql("app", "ANALYZE trimaran_quarantine");
     assertThat(sql("app", "SELECT 1 FROM pg_stats WHERE attname = 'failure'")).isEmpty();
+  }
+
+  @Test
+  void theResetOfATestClusterKeepsPolicies() throws Exception {
+    List<String> endpoints = List.of("secured-moves");
+    var log =
+        (EventLog)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {EventLog.class},
+                (proxy, method, arguments) ->
+                    method.getName().equals("endpoints")
+                        ? endpoints
+                        : method.invoke(store.log(), arguments));
+    var projector = Projector.of(log, store.events(), as("app"));
+    sql("app", DEFAULTS);
+    try (var running = projector.inline(moves(1))) {
+      assertThat(running.await(PostgresEventLog.FIRST_POSITION + 2, Await.TIMEOUT)).isTrue();
+    }
+    sql("app", SECURE + "INSERT INTO moves_g1 VALUES ('ann', 'stale')");
+
+    EventStoreResets.run(endpoints, () -> 0);
+
+    try (var running = projector.inline(moves(1))) {
+      assertThat(running.await(PostgresEventLog.FIRST_POSITION + 2, Await.TIMEOUT)).isTrue();
+    }
+    assertThat(sql("reports", "TABLE moves_g1")).isEmpty();
+    assertThat(sql("ann", "SELECT street FROM moves_g1")).containsExactly("Elm");
+  }
+
+  @Test
+  void warnsIfAnExistingViewBypassesThePoliciesOfANewVersion() throws Exception {
+    run(moves(1));
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    Logger logger = Logger.getLogger(Projector.class.getName());
+    logger.setFilter(entry -> warnings.add(entry.getMessage()));
+    try {
+      rebuild(moves(2, "ALTER TABLE {moves} ENABLE ROW LEVEL SECURITY"));
+    } finally {
+      logger.setFilter(null);
+    }
+    assertThat(warnings)
+        .filteredOn(text -> text.contains("security_invoker"))
+        .singleElement()
+        .asString()
+        .contains("ALTER VIEW moves ");
+  }
+
+  @Test
+  void aResetOfSecuredTablesRestoresInitialRows() throws Exception {
+    Projection seeded =
+        moves(
+            1,
+            "CREATE TABLE {total} AS SELECT 0 AS n",
+            "CREATE TABLE {days} (n) AS VALUES (1), (2) WITH DATA",
+            "CREATE TABLE {copies} AS TABLE {days} WITH NO DATA");
+    run(seeded);
+    sql("app", SECURE);
+    Projector.reset(as("app"), "moves");
+    run(seeded);
+    assertThat(sql("app", "TABLE total")).containsExactly("0");
+    assertThat(sql("app", "TABLE days")).containsExactly("1", "2");
+    assertThat(sql("app", "TABLE copies")).isEmpty();
   }
 }

@@ -76,7 +76,9 @@ final class OwnedProjection extends ProjectionAdapter {
         context
             .database()
             .transaction(db ->
-                TableGenerations.delete(db, context.database().dialect(db), projection.name()));
+                PostgresSchema.emptyUnlessDroppable(db, projection.name())
+                    || TableGenerations.delete(
+                        db, context.database().dialect(db), projection.name()));
         hasStaleTables = false;
       }
     } finally {

@@ -90,6 +90,26 @@ final class PostgresAccess {
     copyRestrictions();
     policies.warnAboutUndeclared();
     PostgresGrants.copy(db, projection, from.generation(), to.generation());
+    for (String table : projection.tables()) {
+      warnIfViewBypassesNewPolicies(table);
+    }
+  }
+
+  /** The view keeps its options, because its readers may have no privilege on the table. */
+  private void warnIfViewBypassesNewPolicies(String table) throws SQLException {
+    if (existed(table)
+        && !PostgresPolicies.isEnabled(db, old(table))
+        && PostgresPolicies.isEnabled(db, next(table))
+        && !PostgresViews.isSecurityInvoker(db, table)) {
+      ProjectionReporter.LOG.log(
+          System.Logger.Level.WARNING,
+          """
+          %2$s has row-level security, but readers of the view %1$s see all rows that its owner sees: \
+          run ALTER VIEW %1$s SET (security_invoker = true), which needs PostgreSQL 15, and grant \
+          them SELECT on %2$s\
+          """
+              .formatted(table, next(table)));
+    }
   }
 
   private void copyRestrictions() throws SQLException {

@@ -124,7 +124,7 @@ final class PostgresGrants {
         apply(db, table + "_g" + to, inherited);
         boolean bypassesPolicies =
             PostgresPolicies.isEnabled(db, table + "_g" + to)
-                && !PostgresSchema.holds(db, table, "'security_invoker=true' = ANY (reloptions)");
+                && !PostgresViews.isSecurityInvoker(db, table);
         if (!bypassesPolicies) {
           apply(db, table, inherited);
         }

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Lets projections run in PostgreSQL with a role that may only read and change rows. */
@@ -13,6 +14,14 @@ final class PostgresSchema {
   private static final Pattern CREATED_NAME = Pattern.compile("IF NOT EXISTS (\\w+)");
   private static final Pattern CHANGES_ROWS =
       SqlText.pattern("^\\s*(?:INSERT|UPDATE|DELETE|MERGE|WITH)\\b");
+
+  /** Matches the start of a statement that creates a table with the rows of a query. */
+  private static final Pattern CREATES_ROWS =
+      SqlText.pattern(
+          "^\\s*CREATE\\s+(?:UNLOGGED\\s+)?TABLE\\s+(?:IF\\s+NOT\\s+EXISTS\\s+)?(\\w+_g\\d+)\\b"
+              + "\\s*(?:\\([^()]*\\)\\s*)?AS\\b(?!(?s:.*)\\bWITH\\s+NO\\s+DATA\\b)");
+
+  private static final Pattern WITH_DATA = SqlText.pattern("\\bWITH\\s+DATA[\\s;]*$");
   private static final String SKIPPED = "trimaran_skipped";
 
   /**
@@ -198,9 +207,14 @@ final class PostgresSchema {
       throws SQLException {
     if (Notes.takeEmptied(db, owner.projection())) {
       for (String statement : projection.schema()) {
-        if (CHANGES_ROWS.matcher(SqlText.withoutQuotes(statement)).find()) {
-          Dialect.execute(
-              db, TableNames.physical(statement, projection.tables(), owner.generation()));
+        String sql = TableNames.physical(statement, projection.tables(), owner.generation());
+        String code = SqlText.withoutQuotes(sql);
+        Matcher created = CREATES_ROWS.matcher(code);
+        if (CHANGES_ROWS.matcher(code).find()) {
+          Dialect.execute(db, sql);
+        } else if (created.find()) {
+          String query = WITH_DATA.matcher(sql.substring(created.end())).replaceFirst("");
+          Dialect.execute(db, "INSERT INTO " + created.group(1) + " " + query);
         }
       }
     }

@@ -118,6 +118,15 @@ final class PostgresViews {
     return Database.query(db, query, differs, view, table, successor).contains(true);
   }
 
+  /** Returns whether a view reads its tables with the privileges and policies of its reader. */
+  static boolean isSecurityInvoker(Connection db, String view) throws SQLException {
+    return PostgresSchema.holds(
+        db,
+        view,
+        "(SELECT option_value::boolean FROM pg_options_to_table(reloptions)"
+            + " WHERE option_name = 'security_invoker')");
+  }
+
   private static void recreate(Connection db, List<View> views, String query) throws SQLException {
     String names = views.stream().map(View::name).collect(Collectors.joining(", "));
     try {

@@ -126,7 +126,7 @@ final class Tables {
             projection.name());
     if (!others.isEmpty()) {
       throw new ProjectionException(
-          "table %s of projection %s belongs to projection %s: rename the table or reset its owner"
+          "table %s of projection %s belongs to projection %s: rename the table or delete its owner"
               .formatted(table, projection.name(), others.getFirst()));
     }
   }
