@@ -48,7 +48,7 @@ public record Options(Duration lease, int batch, Backoff poison) {
    * at the event until it succeeds, and {@link RunningProjection#failure} reports it from the fifth
    * failure on. Events then stay in order across streams, provided that the projection has one
    * worker and no call timeout. With {@link Projector#inline}, {@code await} does not return
-   * meanwhile.
+   * meanwhile. A rebuild fails at such an event.
    */
   public Options withPoison(Backoff other) {
     return new Options(lease, batch, other);

@@ -93,11 +93,16 @@ final class PartitionWorker implements AutoCloseable {
         waits.sleep(Duration.ZERO); // Throws if the rebuild was aborted.
         rest =
             rest.subList(
-                open.write(rest, next, reader.history(), monitor, ReadModelWriter.Observer.NONE),
+                open.write(rest, next, reader.history(), monitor, PartitionWorker::fail),
                 rest.size());
         position = open.coverage().position();
       }
     }
+  }
+
+  /** Endless attempts would keep a rebuild's caller waiting without any report. */
+  private static void fail(ProjectionException failure) {
+    throw failure;
   }
 
   @Override

@@ -6,7 +6,6 @@ import dev.trimaran.events.toolkit.worker.PersonalData;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -138,14 +137,19 @@ final class Quarantine {
 
   private static String describe(RecordedEvent event, String failure) {
     return FailureText.storable(
-        String.format(
-            Locale.ROOT,
-            "%s, event %d of %s: %s",
-            event.type(),
-            event.revision(),
-            event.stream(),
-            failure),
-        MAX_FAILURE_LENGTH);
+        event.type() + location(event.revision(), event.stream()) + failure, MAX_FAILURE_LENGTH);
+  }
+
+  /** This text is a stored format; see the module's {@code FORMATS.md}. */
+  private static String location(long revision, String stream) {
+    return FailureText.storable(", event " + revision + " of " + stream + ": ", Integer.MAX_VALUE);
+  }
+
+  /** Returns the length of the header that names an entry's event, or 0 if it is incomplete. */
+  static int headerLength(Quarantined entry) {
+    String location = location(entry.revision(), entry.stream());
+    int start = entry.error().indexOf(location);
+    return start < 0 ? 0 : start + location.length();
   }
 
   /** Escapes NUL in a stream's name, because PostgreSQL cannot store it. U+FFFF is no character. */

@@ -51,10 +51,8 @@ final class ReadModelWriter implements AutoCloseable {
 
   /** Observes the events that fail in {@link #write}. */
   interface Observer {
-    Observer NONE = new Observer() {};
-
-    /** Called when an event has failed so often that the default options would quarantine it. */
-    default void blocked(ProjectionException failure) {}
+    /** Called when an event keeps failing, and the options allow no quarantine. */
+    void blocked(ProjectionException failure);
 
     default void quarantined(Quarantined entry) {}
   }
@@ -198,10 +196,11 @@ final class ReadModelWriter implements AutoCloseable {
         backoff.again(failed) && !(failure instanceof CallTimeoutException);
         failed++) {
       monitor.pause();
-      if (!Options.DEFAULT.poison().again(failed)) {
+      if (backoff.attempts() == Backoff.FOREVER.attempts()
+          && !Options.DEFAULT.poison().again(failed)) {
         observer.blocked(
             new ProjectionException(
-                "projection %s has stopped at an event, and keeps retrying it until you fix the cause: %s%s"
+                "projection %s has stopped at an event, and cannot pass it until you fix the cause: %s%s"
                     .formatted(
                         task.projection().name(), Quarantine.describe(event, failure), advice),
                 failure));

@@ -61,10 +61,7 @@ final class StoredFailures {
   /** Keeps the header with which {@link Quarantine#describe} names the event. */
   private static String revised(Quarantined entry, PersonalData personalData) {
     String text = entry.error();
-    String event =
-        FailureText.storable(
-            ", event " + entry.revision() + " of " + entry.stream() + ": ", Integer.MAX_VALUE);
-    int header = text.contains(event) ? text.indexOf(event) + event.length() : 0;
+    int header = Quarantine.headerLength(entry);
     return text.substring(0, header)
         + personalData.revise(text.substring(header), entry.position());
   }

@@ -30,14 +30,11 @@ final class UnreadableEvents {
    * entry has no complete header if a retry was interrupted, or if a long name was cut off.
    */
   static boolean mayBeRetried(Quarantined entry) {
-    String location =
-        FailureText.storable(
-            ", event " + entry.revision() + " of " + entry.stream() + ": ", Integer.MAX_VALUE);
-    int start = entry.error().indexOf(location);
-    if (start < 0) {
+    int header = Quarantine.headerLength(entry);
+    if (header == 0) {
       return true;
     }
-    String failure = entry.error().substring(start + location.length());
+    String failure = entry.error().substring(header);
     String unreadable = SerializationException.class.getName();
     return failure.startsWith(unreadable) || unreadable.startsWith(failure);
   }

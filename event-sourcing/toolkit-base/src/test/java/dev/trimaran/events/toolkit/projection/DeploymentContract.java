@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -9,6 +10,7 @@ import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.events.toolkit.worker.FailureText;
 import dev.trimaran.testsupport.Await;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -173,5 +175,49 @@ abstract class DeploymentContract extends ProjectionContract {
     catchUp(NEW, BOTH);
 
     assertThat(seen()).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void aRebuildWithEndlessAttemptsFailsAtAQuarantinedEvent() throws Exception {
+    write(NEW, "order-1", new Placed("a"), new Paid("b"));
+    var calls = new AtomicInteger();
+    Projection broken =
+        BOTH.on(
+            Paid.class,
+            (event, db) -> {
+              if (calls.incrementAndGet() < 100) {
+                throw new IllegalStateException("not fixed");
+              }
+            });
+    catchUp(NEW, broken);
+
+    assertThatThrownBy(
+            () -> attempting(Backoff.FOREVER.attempts()).rebuild(broken, 1, progress -> {}))
+        .hasMessageContainingAll("event 1 of order-1", "not fixed");
+    assertThat(seen()).containsExactly("a");
+    attempting(10).rebuild(broken, 1, progress -> {});
+    assertThat(quarantined()).containsExactly("order-1");
+  }
+
+  private Projector attempting(int attempts) {
+    Options options = QUICK.withPoison(new Backoff(Duration.ZERO, Duration.ZERO, attempts));
+    return Projector.of(bank.log, NEW, database(), options, InstantSource.system());
+  }
+
+  @Test
+  void aRedactedEntryStillShowsWhetherItsEventWasUnreadable() throws Exception {
+    write(NEW, "unreadable", new Paid("a"));
+    write(NEW, "failing", new Placed("b"));
+    catchUp(OLD, PAID.on(Placed.class, (event, db) -> db.update("no SQL")));
+    // This instance redacts both entries, and stores the failure of its own attempt.
+    catchUp(OLD.subject(Paid.class, Paid::id), BOTH);
+    assertThat(Projector.list(database()).getFirst().quarantined())
+        .hasSize(2)
+        .allMatch(entry -> entry.error().contains(FailureText.REDACTED));
+
+    catchUp(NEW.subject(Paid.class, Paid::id), BOTH);
+
+    assertThat(seen()).containsExactly("a");
+    assertThat(quarantined()).containsExactly("failing");
   }
 }
