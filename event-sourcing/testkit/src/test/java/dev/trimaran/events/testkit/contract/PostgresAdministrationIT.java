@@ -47,6 +47,7 @@ class PostgresAdministrationIT {
 
   PostgresAdministrationIT() throws SQLException {
     sql("CREATE PUBLICATION everything FOR ALL TABLES");
+    sql("REVOKE CREATE ON SCHEMA public FROM PUBLIC"); // The default since PostgreSQL 15.
   }
 
   @BeforeAll
