@@ -45,7 +45,7 @@ IF has_row_security AND old_version < 3 AND current_setting('server_version_num'
         AND grantee IN (SELECT a.grantee FROM pg_class t, aclexplode(t.relacl) a
           WHERE t.oid = '{schema}.events'::regclass AND a.privilege_type = 'SELECT' AND a.grantee <> t.relowner) LOOP
     EXECUTE 'REVOKE SELECT ON {schema}.events_json FROM ' || role_name;
-    RAISE WARNING 'revoked SELECT on {schema}.events_json from %, because the table events has row-level security; '
-      'grant it again if the role needs the view', role_name;
+    RAISE WARNING 'revoked SELECT on {schema}.events_json from %, because the table events has row-level security',
+      role_name USING HINT = 'Grant it again if the role needs the view.';
   END LOOP;
 END IF;
