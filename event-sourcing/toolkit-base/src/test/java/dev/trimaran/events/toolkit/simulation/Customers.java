@@ -19,7 +19,7 @@ final class Customers {
 
   void write() {
     String order = world.pick(world.random.nextInt(8) == 0 ? orders : open);
-    if (isAlmostDue(order)) {
+    if (isDueWithin(order, Instance.MAX_AHEAD_MS)) {
       return;
     }
     // A newer version needs no upgraded worker, but an added type does.
@@ -40,8 +40,23 @@ final class Customers {
             default -> new Shop.Waived(order, events);
           };
     }
+    append(event, release);
+  }
+
+  /** Cancels a deadline that is due soon, if there is one. */
+  void payUrgentBill() {
+    for (String order : open) {
+      if (isDueWithin(order, Shop.LEASE_MS / 2) && !isDueWithin(order, Instance.MAX_AHEAD_MS)) {
+        events++;
+        append(new Shop.Paid(order, events, events), Release.FIRST);
+        return;
+      }
+    }
+  }
+
+  private void append(Shop.Event event, Release release) {
     EventStore.over(world.log.direct, release.events())
-        .append("order-" + order, ExpectedRevision.ANY, List.of(event));
+        .append("order-" + event.order(), ExpectedRevision.ANY, List.of(event));
   }
 
   /** Opens another order in place of one whose process ends. */
@@ -74,10 +89,11 @@ final class Customers {
     }
   }
 
-  private boolean isAlmostDue(String order) {
+  private boolean isDueWithin(String order, long durationMs) {
     return world.log.written("order-" + order).stream()
+        .filter(event -> event.type().equals("Billed"))
         .mapToLong(
             event -> Duration.between(world.wall(), event.created()).toMillis() + Shop.PAYMENT_MS)
-        .anyMatch(remainingMs -> remainingMs > 0 && remainingMs <= Instance.MAX_AHEAD_MS);
+        .anyMatch(remainingMs -> remainingMs > 0 && remainingMs <= durationMs);
   }
 }

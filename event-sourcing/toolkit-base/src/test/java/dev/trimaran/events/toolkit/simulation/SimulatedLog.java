@@ -181,6 +181,10 @@ final class SimulatedLog {
       }
       world.erasures.written(event, instance.job());
     }
+    // A random loss rarely takes a step or a command and leaves the event that caused it.
+    if (instance.kind == Shop.Kind.PROCESS && world.injects(Fault.LOST_TAIL, 60)) {
+      loseTail(1 + world.random.nextInt(2));
+    }
     return result;
   }
 
@@ -215,7 +219,10 @@ final class SimulatedLog {
         && result instanceof Page page
         && page.next() >= end()
         && world.canNest()
-        && world.injects(Fault.LATENCY, 10)) {
+        && world.injects(Fault.LATENCY, instance.job().work().followsLog() ? 5 : 30)) {
+      if (instance.job().work().followsLog()) {
+        world.customers.payUrgentBill();
+      }
       world.runFor(world.random.nextLong(Shop.LEASE_MS));
     }
     instance.faultPoint();

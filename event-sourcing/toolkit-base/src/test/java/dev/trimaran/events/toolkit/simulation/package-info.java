@@ -2,6 +2,11 @@
  * Runs the production workers of all three kinds on one thread, in virtual time, with a log in
  * memory and read models in H2. A call that is slow or paused runs the rest of the world from
  * within itself, so a fault can occur between any two requests of a task.
+ *
+ * <p>{@code Shop}, {@code Billing} and {@code Accounts} are the application, which {@code
+ * Customers} and {@code Operator} use. The oracles and {@code Erasures} check the rules of
+ * docs/internals/toolkit.md. They see only the application's calls, the workers' reports and the
+ * stored formats, and a comment gives the reason for each allowance.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.simulation;
