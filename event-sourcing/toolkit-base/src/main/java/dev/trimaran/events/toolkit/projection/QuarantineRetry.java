@@ -81,6 +81,8 @@ final class QuarantineRetry {
       context
           .database()
           .transaction(db -> {
+            // Another owner may have executed the same request, so that a later event is the first.
+            context.registry().renew(db, owner);
             Quarantine.skip(db, owner, new Quarantine.Skipped(stream, firstWaiting.revision()));
             return true;
           });
