@@ -53,7 +53,7 @@ final class OpenCommands {
   /**
    * Begins or continues the work of a process.
    *
-   * @param repeated the step of an input that is delivered again
+   * @param repeated the step of an input that is delivered again, or a former holder's late step
    */
   Work begin(StepHistory history, @Nullable RecordedStep repeated) {
     String process = history.process();

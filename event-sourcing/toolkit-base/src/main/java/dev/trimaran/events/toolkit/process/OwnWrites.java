@@ -9,7 +9,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -26,13 +28,14 @@ final class OwnWrites {
 
   record Write(long position, UUID id) {}
 
-  private final EventLog log;
-  private final Set<Write> unsaved =
-      new ConcurrentSkipListSet<>(
-          Comparator.comparingLong(Write::position).thenComparing(Write::id));
+  private static final Comparator<Write> ORDER =
+      Comparator.comparingLong(Write::position).thenComparing(Write::id);
 
-  /** The newest of each process's unsaved writes. */
-  private final Map<String, Write> newest = new ConcurrentHashMap<>();
+  private final EventLog log;
+  private final Set<Write> unsaved = new ConcurrentSkipListSet<>(ORDER);
+
+  /** The unsaved writes by process. No set is empty. */
+  private final Map<String, NavigableSet<Write>> byProcess = new ConcurrentHashMap<>();
 
   /** The last write of the lease. As long as the log has it, the log has all earlier steps. */
   private volatile Write lease;
@@ -45,7 +48,13 @@ final class OwnWrites {
   void add(String process, long position, UUID id) {
     var write = new Write(position, id);
     unsaved.add(write);
-    newest.merge(process, write, (old, added) -> old.position() > position ? old : added);
+    byProcess.compute(
+        process,
+        (key, known) -> {
+          NavigableSet<Write> own = known == null ? new ConcurrentSkipListSet<>(ORDER) : known;
+          own.add(write);
+          return own;
+        });
   }
 
   void addLastEvent(String process, String stream) {
@@ -63,11 +72,32 @@ final class OwnWrites {
    * @param confirmedBefore the position after the cached step that the read has found, or 0
    */
   boolean isLost(String process, long confirmedBefore) {
-    Write last = newest.get(process);
-    if (last == null) {
+    NavigableSet<Write> own = byProcess.get(process);
+    if (own == null) {
       return confirmedBefore == 0 && !areStored(List.of(lease));
     }
-    return last.position() >= confirmedBefore && !areStored(List.of(last));
+    // The newest write proves nothing about the others: a command can be stored after its step was
+    // lost.
+    return !areStored(
+        own.descendingSet().stream()
+            .takeWhile(write -> write.position() >= confirmedBefore)
+            .toList()
+            .reversed());
+  }
+
+  /** Returns whether another instance has written an event since this one last wrote the lease. */
+  boolean isFromFormerHolder(long position, UUID id) {
+    return !unsaved.contains(new Write(position, id)) && position > lease.position();
+  }
+
+  /**
+   * Returns the unsaved writes and the checkpoint that proves all others, in the order of the log.
+   */
+  List<Write> withCheckpoint() {
+    Set<Write> all = new TreeSet<>(ORDER);
+    all.addAll(unsaved());
+    all.add(lease);
+    return List.copyOf(all);
   }
 
   /** Returns the writes in the order of the log. */
@@ -79,7 +109,14 @@ final class OwnWrites {
   void saved(List<Write> writes, Write checkpoint) {
     lease = checkpoint;
     writes.forEach(unsaved::remove);
-    newest.values().removeIf(write -> !unsaved.contains(write));
+    for (String process : byProcess.keySet()) {
+      byProcess.computeIfPresent(
+          process,
+          (key, own) -> {
+            own.retainAll(unsaved);
+            return own.isEmpty() ? null : own;
+          });
+    }
   }
 
   boolean areStored(List<Write> writes) {

@@ -81,7 +81,8 @@ final class ProcessRunner<S, E> {
   void handle(Delivery<E> input) {
     monitor.input(input.id().toString());
     catchUp();
-    OpenCommands.Work work = open.begin(history, history.stepOf(input.id()));
+    RecordedStep repeated = history.stepOf(input.id());
+    OpenCommands.Work work = open.begin(history, repeated != null ? repeated : lateStep());
     long next = executeFrom(work.from(), work);
     if (input.source() != null) {
       reports.followsSubjects();
@@ -135,12 +136,22 @@ final class ProcessRunner<S, E> {
         rejected.put(command, reason);
       }
     }
-    List<OwnWrites.Write> unsaved = writes.unsaved();
-    var outcome =
-        new StepLog.Outcome(finished, rejected, unsaved.isEmpty() ? null : unsaved.getLast());
-    if (isNew(outcome) && writes.areStored(unsaved)) {
+    List<OwnWrites.Write> basis = writes.withCheckpoint();
+    var outcome = new StepLog.Outcome(finished, rejected, basis.getLast());
+    if (isNew(outcome) && writes.areStored(basis)) {
       write(outcome);
     }
+  }
+
+  /**
+   * Returns the start of the last chain if a former holder has written it, perhaps without its
+   * commands.
+   */
+  private @Nullable RecordedStep lateStep() {
+    RecordedStep first = history.firstStepFrom(history.chainBefore(history.end()));
+    return first != null && writes.isFromFormerHolder(first.position(), first.eventId())
+        ? first
+        : null;
   }
 
   private void catchUp() {
