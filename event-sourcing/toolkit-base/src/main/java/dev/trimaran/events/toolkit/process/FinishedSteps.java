@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * or a deletion discards the checkpoint, so it first stores this record in a stream of its own.
  *
  * @param before the steps before this position are finished, except in the stuck processes
+ * @param deliveredBefore the events before this position have reached their processes. A step for a
+ *     later event can come from a former holder, which may not have finished it
  */
-record FinishedSteps(long before, Map<String, Failure> stuck) {
+record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stuck) {
 
   /**
    * The point at which a process is stuck.
@@ -32,7 +34,7 @@ record FinishedSteps(long before, Map<String, Failure> stuck) {
   private static final JsonEvents JSON =
       JsonEvents.of(FinishedSteps.class).named(FinishedSteps.class, "TrimaranFinishedSteps");
 
-  static final FinishedSteps NONE = new FinishedSteps(-1, Map.of());
+  static final FinishedSteps NONE = new FinishedSteps(-1, -1, Map.of());
 
   private static String stream(WorkerLog streams) {
     return streams.leaseStream() + ":finished";
@@ -99,6 +101,10 @@ record FinishedSteps(long before, Map<String, Failure> stuck) {
   FinishedSteps followedBy(ProcessProgress progress) {
     // A holder advances undoneFrom only after it has resumed the processes that it has inherited.
     Map<String, Failure> all = new TreeMap<>(progress.undoneFrom() <= oldest() ? stuck : Map.of());
+    long delivered = progress.position();
+    if (progress.details() != null) {
+      delivered = progress.details().missed().values().stream().reduce(delivered, Math::min);
+    }
     for (Stuck each : progress.stuck()) {
       String input =
           progress.details() == null ? null : progress.details().inputs().get(each.key());
@@ -106,9 +112,12 @@ record FinishedSteps(long before, Map<String, Failure> stuck) {
       long position = earlier != null ? earlier.position() : Math.max(before, each.position());
       if (!each.key().startsWith(RoutingSession.STREAM_PREFIX) || input != null) {
         all.put(each.key(), new Failure(position, input == null ? null : UUID.fromString(input)));
+      } else {
+        delivered = Math.min(delivered, each.position());
       }
     }
-    return new FinishedSteps(Math.max(before, progress.undoneFrom()), all);
+    return new FinishedSteps(
+        Math.max(before, progress.undoneFrom()), Math.max(deliveredBefore, delivered), all);
   }
 
   /** Returns the position before which the steps of a process are finished. */

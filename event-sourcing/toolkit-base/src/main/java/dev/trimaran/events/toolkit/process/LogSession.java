@@ -88,6 +88,10 @@ abstract class LogSession implements Adapter.CallingSession {
     ProcessProgress progress = verified(claimed);
     ProcessProgress.Details details = Objects.requireNonNull(progress.details());
     savedState = streams.state();
+    // After a failover, the stuck streams could belong to an older checkpoint than the position.
+    if (streams.kind() == WorkerLog.Kind.HANDLER && writes.isLeaseReplaced()) {
+      return rejected();
+    }
     List<StoredBacklog> backlogs =
         StuckReasons.revise(WorkerLog.backlogs(progress, savedState), monitor);
     Coverage coverage = details.coverage(progress.position(), types).adopt(types, backlogs);

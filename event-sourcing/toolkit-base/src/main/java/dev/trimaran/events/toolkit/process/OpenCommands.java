@@ -36,16 +36,16 @@ final class OpenCommands {
 
   private final Set<String> inherited = ConcurrentHashMap.newKeySet();
   private final Map<String, Work> open = new ConcurrentHashMap<>();
-  private volatile long resetAt;
+  private volatile FinishedSteps kept = FinishedSteps.NONE;
   private volatile FinishedSteps finished = FinishedSteps.NONE;
 
   /**
    * Begins the tenure.
    *
-   * @param resetAt the {@link FinishedSteps#before} of the last reset or deletion
+   * @param kept the record of the last reset or deletion
    */
-  void load(long resetAt, FinishedSteps finished, Set<String> inherited) {
-    this.resetAt = resetAt;
+  void load(FinishedSteps kept, FinishedSteps finished, Set<String> inherited) {
+    this.kept = kept;
     this.finished = finished;
     this.inherited.addAll(inherited);
   }
@@ -54,8 +54,9 @@ final class OpenCommands {
    * Begins or continues the work of a process.
    *
    * @param repeated the step of an input that is delivered again, or a former holder's late step
+   * @param inputPosition the position of the event that is delivered
    */
-  Work begin(StepHistory history, @Nullable RecordedStep repeated) {
+  Work begin(StepHistory history, @Nullable RecordedStep repeated, long inputPosition) {
     String process = history.process();
     Work work = open.get(process);
     if (work == null) {
@@ -65,7 +66,9 @@ final class OpenCommands {
               : history.end();
       work = new Work(from, new ConcurrentHashMap<>(), new AtomicBoolean());
     }
-    if (repeated != null && repeated.position() < work.from() && !isFinished(history, repeated)) {
+    if (repeated != null
+        && repeated.position() < work.from()
+        && !isFinished(history, repeated, inputPosition)) {
       work = new Work(repeated.position(), work.executed(), work.isEndReported());
     }
     open.put(process, work);
@@ -76,7 +79,8 @@ final class OpenCommands {
    * A former holder can write a step late, so a checkpoint can pass a step that nobody has
    * executed. Resending its commands is safe if the step records its outcomes.
    */
-  private boolean isFinished(StepHistory history, RecordedStep repeated) {
+  private boolean isFinished(StepHistory history, RecordedStep repeated, long inputPosition) {
+    long resetAt = inputPosition < kept.deliveredBefore() ? kept.before() : -1;
     long before =
         repeated.step().isFromEarlierRelease() || history.isErased()
             ? finished.before()

@@ -138,6 +138,10 @@ final class OwnWrites {
     return true;
   }
 
+  boolean isLeaseReplaced() {
+    return isReplaced(lease);
+  }
+
   /** Checks an older write, which a scavenge may have removed. */
   boolean isReplaced(Write write) {
     return isReplaced(log, write);

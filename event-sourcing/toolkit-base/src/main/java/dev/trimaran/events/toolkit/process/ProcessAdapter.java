@@ -181,7 +181,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
             }
           });
       open.values().forEach(deadlines -> deadlines.all().forEach(each -> timers.add(timer(each))));
-      commands.load(kept.before(), finished, recent);
+      commands.load(kept, finished, recent);
       recent.forEach(
           process -> unfinished.add(Item.untimed(process, position, new Payload.Resume(null))));
     }
@@ -231,7 +231,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
         if (item.payload() instanceof Payload.Resume(var skipped)) {
           runner(instance, monitor).resume(skipped == null ? null : UUID.fromString(skipped));
         } else {
-          runner(instance, monitor).handle((Delivery<E>) item.payload());
+          runner(instance, monitor).handle((Delivery<E>) item.payload(), item.position());
         }
         StepHistory history = instance.history();
         // The state of an erased process may still hold the erased data.

@@ -78,11 +78,12 @@ final class ProcessRunner<S, E> {
    * is passed to the process as a further input. For a duplicate input, the decider is not called
    * again, and only the unfinished commands are executed.
    */
-  void handle(Delivery<E> input) {
+  void handle(Delivery<E> input, long position) {
     monitor.input(input.id().toString());
     catchUp();
     RecordedStep repeated = history.stepOf(input.id());
-    OpenCommands.Work work = open.begin(history, repeated != null ? repeated : lateStep());
+    OpenCommands.Work work =
+        open.begin(history, repeated != null ? repeated : lateStep(), position);
     long next = executeFrom(work.from(), work);
     if (input.source() != null) {
       reports.followsSubjects();
@@ -99,7 +100,7 @@ final class ProcessRunner<S, E> {
    */
   void resume(@Nullable UUID skipped) {
     catchUp();
-    OpenCommands.Work work = open.begin(history, null);
+    OpenCommands.Work work = open.begin(history, null, -1);
     if (skipped != null) {
       UUID id = history.stepOf(skipped) == null ? skipped : ProcessStep.skipOf(skipped);
       monitor.input(id.toString());

@@ -119,7 +119,7 @@ public final class SnapshotSession<S> {
     if (newest != null && relation == Relation.REBUILDABLE) {
       return rebuild(newest, page);
     }
-    preservesHead = relation != Relation.OBSOLETE;
+    preservesHead = relation != Relation.OBSOLETE && relation != Relation.LOST;
     boolean usesHead =
         newest != null && relation == Relation.ONLY_COPY && problemOf(newest) == null;
     List<StoredSnapshot> copies =
@@ -155,7 +155,17 @@ public final class SnapshotSession<S> {
     List<StoredSnapshot> copies = new ArrayList<>();
     for (StoredSnapshot stored : truncated.snapshots(keys)) {
       Relation relation = truncated.relationOf(stored);
-      if (relation == Relation.UNKNOWN) {
+      if (relation == Relation.LOST) {
+        truncated.predecessors(stored).stream()
+            .filter(earlier -> truncated.relationOf(earlier) == Relation.ONLY_COPY)
+            .findFirst()
+            .ifPresentOrElse(
+                copies::add,
+                () ->
+                    warn(
+                        stored,
+                        "is ignored, because the log has lost its last event. Check that the remaining events suffice"));
+      } else if (relation == Relation.UNKNOWN) {
         warn(
             stored,
             "is ignored, because its last event is gone and the stream may have been deleted."

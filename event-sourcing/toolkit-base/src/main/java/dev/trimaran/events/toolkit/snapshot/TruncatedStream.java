@@ -31,8 +31,10 @@ final class TruncatedStream {
     ONLY_COPY,
     /** All events of the snapshot still exist. */
     REBUILDABLE,
-    /** The stream was deleted after the snapshot, or has other events. */
+    /** The stream was deleted after the snapshot. */
     OBSOLETE,
+    /** A failover lost the snapshot's last event while the snapshot was being saved. */
+    LOST,
     /** The stream's metadata does not show whether the stream was deleted after the snapshot. */
     UNKNOWN
   }
@@ -78,6 +80,18 @@ final class TruncatedStream {
     return newest(nearby);
   }
 
+  /**
+   * Returns the last snapshots that a snapshot has replaced. A query finds them until a scavenge.
+   */
+  List<StoredSnapshot> predecessors(StoredSnapshot snapshot) {
+    return readIfPermitted(query(List.of(StoredSnapshot.tagOf(name))).backwards()).stream()
+        .filter(event -> event.stream().equals(snapshot.event().stream()))
+        .filter(event -> event.position() < snapshot.event().position())
+        .map(event -> StoredSnapshot.newest(new Page(List.of(event), 0, true, 0)))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
   private static Read query(List<String> tags) {
     var item = new EventQuery.Item(List.of(StoredSnapshot.TYPE), tags);
     return Read.matching(new EventQuery(List.of(item))).atMost(SAMPLE);
@@ -106,7 +120,7 @@ final class TruncatedStream {
       StoredSnapshot.Saved saved = snapshot.saved();
       if (saved != null && !hasEvent(new KnownEvent(revision, saved.event()))) {
         mayHaveChanged = true;
-        return Relation.OBSOLETE;
+        return Relation.LOST;
       }
       return isRebuildable(snapshot) ? Relation.REBUILDABLE : Relation.ONLY_COPY;
     }
