@@ -22,6 +22,7 @@ import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.KnownCommands;
+import dev.trimaran.events.toolkit.snapshot.Snapshot;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
@@ -183,6 +184,23 @@ class SnapshotsTest {
     stateIs(new Account.Empty());
     deposit(1);
     stateIs(new Account.Used(1, 1));
+  }
+
+  @Test
+  void aSnapshotOfLostEventsDoesNotHideTheOnlyCopy() {
+    deposit(15);
+    memory.truncate("account-1", 9);
+    Account before = store.state("account-1", ACCOUNT);
+
+    var lost =
+        new Snapshot<Account>(
+            new Account.Used(-1, 16), 15, new UUID(0, 1), 99, new KnownCommands(), null, -1);
+    assertThat(
+            new SnapshotStore(memory, Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10)))
+                .save("account-1", lost))
+        .isTrue();
+
+    assertThat(store.state("account-1", ACCOUNT)).isEqualTo(before);
   }
 
   @Test

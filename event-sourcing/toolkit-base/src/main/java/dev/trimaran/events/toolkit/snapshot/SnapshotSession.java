@@ -164,7 +164,8 @@ public final class SnapshotSession<S> {
                 () ->
                     warn(
                         stored,
-                        "is ignored, because the log has lost its last event. Check that the remaining events suffice"));
+                        "is ignored, because the log has lost its last event."
+                            + " Check that the remaining events suffice"));
       } else if (relation == Relation.UNKNOWN) {
         warn(
             stored,
