@@ -83,9 +83,12 @@ class ReleasedPostgresIT {
     try (EventStore store =
         release.equals(RELEASE_0_4) ? ToolLibrary.store(log) : ExtendedToolLibrary.store(log)) {
       var replayed = new AtomicInteger();
-      assertThat(store.state("dues-m1", ToolLibrary.dues(replayed::incrementAndGet)))
+      // Only an application without conversions uses a snapshot that does not record them.
+      assertThat(
+              ToolLibrary.store(log).state("dues-m1", ToolLibrary.dues(replayed::incrementAndGet)))
           .isEqualTo(new Dues(321));
       assertThat(replayed).as("events after the snapshot").hasValue(1);
+      assertThat(store.state("dues-m1", ToolLibrary.DUES)).isEqualTo(new Dues(321));
 
       store.handle("dues-m1", ToolLibrary.DUES, new Charge(1), ToolLibrary.FIRST_CHARGE);
       assertThat(store.read("dues-m1"))
