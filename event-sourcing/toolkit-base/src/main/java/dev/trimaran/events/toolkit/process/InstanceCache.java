@@ -16,6 +16,17 @@ final class InstanceCache<S, E> {
 
   private final Map<String, ProcessInstance<S, E>> cached = new LinkedHashMap<>();
   private long bytes;
+  private long discardedBefore;
+
+  /** Returns a position after all steps of the instances that were used, and are not cached. */
+  synchronized long discardedBefore() {
+    return discardedBefore;
+  }
+
+  /** Records that an instance is evicted, or is not put back. */
+  synchronized void discard(ProcessInstance<S, E> instance) {
+    discardedBefore = Math.max(discardedBefore, instance.history().end());
+  }
 
   /**
    * Removes an instance from the cache and returns it, or returns null if it is not cached. The
@@ -35,7 +46,9 @@ final class InstanceCache<S, E> {
     bytes += instance.bytes();
     Iterator<ProcessInstance<S, E>> eldest = cached.values().iterator();
     while (bytes > MAX_BYTES) {
-      bytes -= eldest.next().bytes();
+      ProcessInstance<S, E> evicted = eldest.next();
+      bytes -= evicted.bytes();
+      discard(evicted);
       eldest.remove();
     }
   }

@@ -146,6 +146,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   private final class Steps extends RoutingSession<E> {
     private final StepLog steps = new StepLog(log(), definition.name());
     private final InstanceCache<S, E> instances = new InstanceCache<>();
+    private final long claimedAt = ProcessAdapter.this.lease.lastWrite().position();
     private final OpenCommands commands = new OpenCommands();
     private final ErasureWatch erasures =
         new ErasureWatch(steps, !json.subjectTypes().isEmpty(), clock);
@@ -223,21 +224,36 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     }
 
     @SuppressWarnings("unchecked") // This class has created the payload.
-    private Result.OfCall run(Item item, CallMonitor monitor) {
+    private StepHistory deliver(Item item, CallMonitor monitor) {
+      ProcessInstance<S, E> cached = instances.take(item.key());
+      var instance = cached != null ? cached : newInstance(item.key());
+      StepHistory history = instance.history();
+      long unseenFrom =
+          cached != null ? history.end() : Math.max(claimedAt, instances.discardedBefore());
+      boolean isReusable = false;
       try {
-        monitor.begin(item.key(), item.position());
-        ProcessInstance<S, E> cached = instances.take(item.key());
-        var instance = cached != null ? cached : newInstance(item.key());
         if (item.payload() instanceof Payload.Resume(var skipped)) {
           runner(instance, monitor).resume(skipped == null ? null : UUID.fromString(skipped));
         } else {
-          runner(instance, monitor).handle((Delivery<E>) item.payload(), item.position());
+          runner(instance, monitor)
+              .handle((Delivery<E>) item.payload(), item.position(), unseenFrom);
         }
-        StepHistory history = instance.history();
         // The state of an erased process may still hold the erased data.
-        if (!history.isErased() && history.endMarkerRevision() < 0) {
+        isReusable = !history.isErased() && history.endMarkerRevision() < 0;
+        return history;
+      } finally {
+        if (isReusable) {
           instances.put(item.key(), instance);
+        } else {
+          instances.discard(instance);
         }
+      }
+    }
+
+    private Result.OfCall run(Item item, CallMonitor monitor) {
+      try {
+        monitor.begin(item.key(), item.position());
+        StepHistory history = deliver(item, monitor);
         return new Result.Called(
             history.deadlines().all().stream().map(ProcessAdapter.this::timer).toList(),
             history.end());

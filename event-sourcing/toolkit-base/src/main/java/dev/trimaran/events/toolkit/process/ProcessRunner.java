@@ -77,13 +77,17 @@ final class ProcessRunner<S, E> {
    * Passes an input to the process. If a command that the process sends is rejected, the rejection
    * is passed to the process as a further input. For a duplicate input, the decider is not called
    * again, and only the unfinished commands are executed.
+   *
+   * @param unseenFrom a position from which this tenure has not read or written any step
    */
-  void handle(Delivery<E> input, long position) {
+  void handle(Delivery<E> input, long position, long unseenFrom) {
     monitor.input(input.id().toString());
     catchUp();
-    RecordedStep repeated = history.stepOf(input.id());
-    OpenCommands.Work work =
-        open.begin(history, repeated != null ? repeated : lateStep(), position);
+    RecordedStep late = lateStep(unseenFrom);
+    if (late != null) {
+      open.begin(history, late, position);
+    }
+    OpenCommands.Work work = open.begin(history, history.stepOf(input.id()), position);
     long next = executeFrom(work.from(), work);
     if (input.source() != null) {
       reports.followsSubjects();
@@ -148,9 +152,11 @@ final class ProcessRunner<S, E> {
    * Returns the start of the last chain if a former holder has written it, perhaps without its
    * commands.
    */
-  private @Nullable RecordedStep lateStep() {
+  private @Nullable RecordedStep lateStep(long unseenFrom) {
     RecordedStep first = history.firstStepFrom(history.chainBefore(history.end()));
-    return first != null && writes.isFromFormerHolder(first.position(), first.eventId())
+    return first != null
+            && (first.position() >= unseenFrom
+                || writes.isFromFormerHolder(first.position(), first.eventId()))
         ? first
         : null;
   }

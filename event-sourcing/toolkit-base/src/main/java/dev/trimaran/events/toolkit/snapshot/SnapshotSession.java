@@ -282,6 +282,9 @@ public final class SnapshotSession<S> {
     if (kind == null || !isUnsaved) {
       return false;
     }
+    if (head != null && !hasLastEvent(snapshot)) {
+      return false;
+    }
     if (anyType) {
       types.addAll(events.conversions().keySet());
     }
@@ -308,6 +311,21 @@ public final class SnapshotSession<S> {
         stream,
         snapshot,
         new SnapshotStore.Replacement(provenance, headRevision, advances, preserved));
+  }
+
+  /** A snapshot of events that a failover has lost must not replace the only copy of a state. */
+  private boolean hasLastEvent(Snapshot<S> snapshot) {
+    try {
+      Page page = log.read(Read.stream(stream).upToDate().from(snapshot.revision()).atMost(1));
+      // The event itself may have been truncated.
+      return page.last() >= snapshot.revision()
+          && page.events().stream()
+              .noneMatch(event ->
+                  event.revision() == snapshot.revision() && !event.id().equals(snapshot.event()));
+    } catch (EventLogException e) {
+      store.logFailure("the snapshot could not be saved: " + e.getMessage());
+      return false;
+    }
   }
 
   /** Returns whether another snapshot has been saved since the start. */

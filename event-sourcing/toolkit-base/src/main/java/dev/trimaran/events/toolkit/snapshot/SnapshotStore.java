@@ -114,7 +114,7 @@ public final class SnapshotStore {
   }
 
   /** Logs a failure, which only costs time as long as the stream has its events. */
-  private void logFailure(String reason) {
+  void logFailure(String reason) {
     long earlier = failures.getAndIncrement();
     var level = earlier == 0 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
     LOG.log(level, "cannot use a snapshot because {0}", reason);

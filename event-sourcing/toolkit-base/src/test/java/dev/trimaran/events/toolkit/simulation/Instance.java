@@ -115,6 +115,7 @@ final class Instance {
 
   /** Stands for the application's code, which may be slow, or throw and quote its data. */
   void userCode(String order, String data) {
+    world.calls++;
     world.trace(() -> name + " calls " + data);
     world.erasures.delivered(order, data, this);
     world.require(

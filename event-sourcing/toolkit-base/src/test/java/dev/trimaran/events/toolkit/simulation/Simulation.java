@@ -38,6 +38,9 @@ final class Simulation implements AutoCloseable {
   final boolean usesSql;
   long nowMs;
 
+  /** Counts the application's calls, because a busy projection writes nothing to the log. */
+  int calls;
+
   private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
   private final List<Instance> instances = new ArrayList<>();
 
@@ -134,10 +137,10 @@ final class Simulation implements AutoCloseable {
     long endMs = nowMs + MAX_RECOVERY_MS;
     int quietLeases = 0;
     while (quietLeases < 4 && nowMs < endMs) {
-      int appends = log.appends();
+      int activity = log.appends() + calls;
       boolean hasActed = completeRollout() || operator.followReports();
       runFor(Shop.LEASE_MS);
-      quietLeases = hasActed || appends != log.appends() ? 0 : quietLeases + 1;
+      quietLeases = hasActed || activity != log.appends() + calls ? 0 : quietLeases + 1;
     }
     require(nowMs < endMs, "the workers never become idle");
     require(database.borrowed == 0, "an idle projection holds a connection");
