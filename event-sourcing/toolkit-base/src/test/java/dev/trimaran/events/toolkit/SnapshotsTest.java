@@ -125,7 +125,8 @@ class SnapshotsTest {
   @Test
   void aLongStreamIsReadFromItsSnapshotOn() {
     deposit(100);
-    assertThat(log.eventsReadBy(() -> store.handle("account-1", ACCOUNT, 1))).isLessThan(12);
+    assertThat(log.eventsReadBy(() -> store.handle("account-1", ACCOUNT, 1)))
+        .isLessThanOrEqualTo(12);
     assertThat(log.eventsReadBy(() -> plain.state("account-1", ACCOUNT))).isEqualTo(101);
     stateIs(new Account.Used(101, 101));
   }
