@@ -18,12 +18,12 @@ final class InstanceCache<S, E> {
   private long bytes;
   private long discardedBefore;
 
-  /** Returns a position after all steps of the instances that were used, and are not cached. */
+  /** Returns a position after all steps of the discarded instances. */
   synchronized long discardedBefore() {
     return discardedBefore;
   }
 
-  /** Records that an instance is evicted, or is not put back. */
+  /** Records that an instance is evicted, or must not be cached. */
   synchronized void discard(ProcessInstance<S, E> instance) {
     discardedBefore = Math.max(discardedBefore, instance.history().end());
   }

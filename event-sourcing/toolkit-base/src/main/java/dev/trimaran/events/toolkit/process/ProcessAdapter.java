@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -151,6 +152,12 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     private final ErasureWatch erasures =
         new ErasureWatch(steps, !json.subjectTypes().isEmpty(), clock);
 
+    /**
+     * For each process whose call is running or has failed, the end of its known steps before that
+     * call.
+     */
+    private final Map<String, Long> unseen = new ConcurrentHashMap<>();
+
     Steps() {
       super(ProcessAdapter.this, definition, setup.events());
     }
@@ -229,25 +236,25 @@ final class ProcessAdapter<S, E> extends LogAdapter {
       var instance = cached != null ? cached : newInstance(item.key());
       StepHistory history = instance.history();
       long unseenFrom =
-          cached != null ? history.end() : Math.max(claimedAt, instances.discardedBefore());
-      boolean isReusable = false;
-      try {
-        if (item.payload() instanceof Payload.Resume(var skipped)) {
-          runner(instance, monitor).resume(skipped == null ? null : UUID.fromString(skipped));
-        } else {
-          runner(instance, monitor)
-              .handle((Delivery<E>) item.payload(), item.position(), unseenFrom);
-        }
-        // The state of an erased process may still hold the erased data.
-        isReusable = !history.isErased() && history.endMarkerRevision() < 0;
-        return history;
-      } finally {
-        if (isReusable) {
-          instances.put(item.key(), instance);
-        } else {
-          instances.discard(instance);
-        }
+          unseen.computeIfAbsent(
+              item.key(),
+              key ->
+                  cached != null
+                      ? history.end()
+                      : Math.max(claimedAt, instances.discardedBefore()));
+      if (item.payload() instanceof Payload.Resume(var skipped)) {
+        runner(instance, monitor).resume(skipped == null ? null : UUID.fromString(skipped));
+      } else {
+        runner(instance, monitor).handle((Delivery<E>) item.payload(), item.position(), unseenFrom);
       }
+      unseen.remove(item.key());
+      // The state of an erased process may still hold the erased data.
+      if (history.isErased() || history.endMarkerRevision() >= 0) {
+        instances.discard(instance);
+      } else {
+        instances.put(item.key(), instance);
+      }
+      return history;
     }
 
     private Result.OfCall run(Item item, CallMonitor monitor) {

@@ -78,7 +78,7 @@ final class ProcessRunner<S, E> {
    * is passed to the process as a further input. For a duplicate input, the decider is not called
    * again, and only the unfinished commands are executed.
    *
-   * @param unseenFrom a position from which this tenure has not read or written any step
+   * @param unseenFrom a position from which no successful call of this tenure has seen a step
    */
   void handle(Delivery<E> input, long position, long unseenFrom) {
     monitor.input(input.id().toString());
