@@ -19,12 +19,9 @@ import dev.trimaran.events.toolkit.worker.core.Task;
 import dev.trimaran.events.toolkit.worker.core.Versions;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.lang.System.Logger.Level;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -127,28 +124,10 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     }
   }
 
-  private Item timer(Deadline deadline) {
-    String process = deadline.process();
-    var delivery =
-        new Delivery<E>(
-            deadline.id(),
-            new Input.Expired<>(process, deadline.name()),
-            deadline.due(),
-            deadline.cause());
-    return new Item(
-        process,
-        process,
-        deadline.position(),
-        WorkerClock.micros(deadline.due()),
-        deadline.name(),
-        delivery);
-  }
-
   private final class Steps extends RoutingSession<E> {
     private final StepLog steps = new StepLog(log(), definition.name());
     private final InstanceCache<S, E> instances = new InstanceCache<>();
     private final long claimedAt = ProcessAdapter.this.lease.lastWrite().position();
-    private final OpenCommands commands = new OpenCommands();
     private final ErasureWatch erasures =
         new ErasureWatch(steps, !json.subjectTypes().isEmpty(), clock);
 
@@ -165,33 +144,6 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     @Override
     List<WorkerInput.Retry> automaticRetries(List<StoredBacklog> saved) {
       return erasures.poll(saved);
-    }
-
-    /**
-     * Resumes each process that has a step beyond the finished ones, because an expired deadline is
-     * not delivered again.
-     */
-    @Override
-    void recover(
-        ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {
-      Map<String, OpenDeadlines> open = new LinkedHashMap<>();
-      FinishedSteps kept = FinishedSteps.kept(streams);
-      FinishedSteps finished = kept.followedBy(progress);
-      Set<String> recent = new LinkedHashSet<>(finished.stuck().keySet());
-      steps.readAll(
-          Math.min(progress.deadlinesFrom(), progress.undoneFrom()),
-          (step, event) -> {
-            open.computeIfAbsent(
-                    step.process(), unused -> new OpenDeadlines(definition::currentDeadlineName))
-                .apply(step, event);
-            if (event.position() >= finished.before()) {
-              recent.add(step.process());
-            }
-          });
-      open.values().forEach(deadlines -> deadlines.all().forEach(each -> timers.add(timer(each))));
-      commands.load(kept, finished, recent);
-      recent.forEach(
-          process -> unfinished.add(Item.untimed(process, position, new Payload.Resume(null))));
     }
 
     @Override
@@ -262,8 +214,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
         monitor.begin(item.key(), item.position());
         StepHistory history = deliver(item, monitor);
         return new Result.Called(
-            history.deadlines().all().stream().map(ProcessAdapter.this::timer).toList(),
-            history.end());
+            history.deadlines().all().stream().map(Recovery::timer).toList(), history.end());
       } catch (ProcessRunner.LostSteps e) {
         return rejected();
       } catch (MonitoredDecider.Failure e) {

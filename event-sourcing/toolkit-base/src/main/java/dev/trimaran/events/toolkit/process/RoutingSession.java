@@ -26,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 abstract class RoutingSession<E> extends LogSession {
   static final String STREAM_PREFIX = "stream:";
 
+  final OpenCommands commands = new OpenCommands();
+  private final Recovery recovery;
   private final ProcessDefinition<?, E> definition;
   private final EventSerializer events;
 
@@ -39,6 +41,12 @@ abstract class RoutingSession<E> extends LogSession {
     super(adapter);
     this.definition = definition;
     this.events = events;
+    this.recovery = new Recovery(streams, definition);
+  }
+
+  @Override
+  void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {
+    recovery.load(progress, position, commands, timers, unfinished);
   }
 
   @Override
