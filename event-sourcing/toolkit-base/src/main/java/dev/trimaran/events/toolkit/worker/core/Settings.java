@@ -10,6 +10,7 @@ import java.util.function.IntToLongFunction;
  * @param callTimeoutMs how long the application's code may take for one input
  * @param closeTimeoutMs how long to wait for running calls before giving up the lease
  * @param retryDelayMs the delay after a number of failed attempts, or {@link #NEVER}
+ * @param concurrency the maximum number of keys whose calls run at once
  */
 public record Settings(
     Mode mode,
@@ -18,7 +19,8 @@ public record Settings(
     long leaseMs,
     long callTimeoutMs,
     long closeTimeoutMs,
-    IntToLongFunction retryDelayMs) {
+    IntToLongFunction retryDelayMs,
+    int concurrency) {
 
   /** A time or delay that is never reached. */
   public static final long NEVER = Long.MAX_VALUE;
@@ -37,6 +39,18 @@ public record Settings(
      * fences such calls, and renewing its lease adds no data, so the lease never lapses.
      */
     TRANSACTIONAL
+  }
+
+  /** Creates settings with a concurrency of 1. */
+  public Settings(
+      Mode mode,
+      List<String> types,
+      Versions versions,
+      long leaseMs,
+      long callTimeoutMs,
+      long closeTimeoutMs,
+      IntToLongFunction retryDelayMs) {
+    this(mode, types, versions, leaseMs, callTimeoutMs, closeTimeoutMs, retryDelayMs, 1);
   }
 
   public boolean isTransactional() {
