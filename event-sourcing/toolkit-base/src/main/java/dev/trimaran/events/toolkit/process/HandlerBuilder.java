@@ -32,6 +32,7 @@ public final class HandlerBuilder {
   private final List<HandlerListener> listeners;
   private final List<HandlerDefinition.Binding<?>> bindings = new ArrayList<>();
   private boolean fromNow;
+  private int concurrency = 1;
   private Backoff backoff =
       new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30), Integer.MAX_VALUE);
   private Duration lease = ProcessDefinition.LEASE;
@@ -61,6 +62,17 @@ public final class HandlerBuilder {
    */
   public HandlerBuilder fromNow() {
     fromNow = true;
+    return this;
+  }
+
+  /**
+   * Sets how many streams are handled at once, from 1 (the default) to {@value
+   * ProcessDefinition#MAX_CONCURRENCY}. The events of each stream stay in order, and their
+   * idempotency keys stay the same. Each running call has its own thread, so the functions must be
+   * thread-safe.
+   */
+  public HandlerBuilder concurrency(int calls) {
+    concurrency = ProcessDefinition.checkConcurrency(streams.label(), calls);
     return this;
   }
 
@@ -100,8 +112,8 @@ public final class HandlerBuilder {
   }
 
   /**
-   * Sets how long closing waits for a running call, 20 seconds by default. The call is then
-   * interrupted, and the next active instance repeats it.
+   * Sets how long closing waits for the running calls, 20 seconds by default. They are then
+   * interrupted, and the next active instance continues from the checkpoint, as after a crash.
    */
   public HandlerBuilder closeTimeout(Duration timeout) {
     Checks.argument(!timeout.isNegative(), "a handler's close timeout must not be negative");
@@ -143,7 +155,8 @@ public final class HandlerBuilder {
             failed ->
                 failed == 0
                     ? 0
-                    : policy.again(failed) ? policy.pause(failed).toMillis() : Settings.NEVER);
+                    : policy.again(failed) ? policy.pause(failed).toMillis() : Settings.NEVER,
+            concurrency);
     return new HandlerDefinition(
         streams, group.events, List.copyOf(bindings), listeners, fromNow, settings);
   }

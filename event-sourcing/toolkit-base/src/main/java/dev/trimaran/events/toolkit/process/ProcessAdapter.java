@@ -57,7 +57,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
           definition.lease().toMillis(),
           definition.callTimeout().toMillis(),
           CLOSE_TIMEOUT_MS,
-          attempts -> Settings.NEVER);
+          attempts -> Settings.NEVER,
+          definition.concurrency());
     }
   }
 

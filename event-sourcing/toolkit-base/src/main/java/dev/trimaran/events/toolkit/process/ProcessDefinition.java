@@ -36,6 +36,9 @@ public final class ProcessDefinition<S, E> {
    */
   public static final Duration LEASE = Duration.ofSeconds(10);
 
+  /** The maximum concurrency of a process manager or an event handler. */
+  public static final int MAX_CONCURRENCY = 1_024;
+
   private final String name;
   private final Decider<Input<E>, S, Action> decider;
   private final Map<Class<?>, Function<Object, @Nullable String>> followed = new LinkedHashMap<>();
@@ -47,6 +50,7 @@ public final class ProcessDefinition<S, E> {
   private Duration lease = LEASE;
   private Duration callTimeout = Timeouts.MAX;
   private boolean fromNow;
+  private int concurrency = 1;
   private ProcessLimits limits = ProcessLimits.DEFAULT;
 
   private ProcessDefinition(String name, Decider<Input<E>, S, Action> decider) {
@@ -68,6 +72,7 @@ public final class ProcessDefinition<S, E> {
     lease = other.lease;
     callTimeout = other.callTimeout;
     fromNow = other.fromNow;
+    concurrency = other.concurrency;
     limits = other.limits;
   }
 
@@ -166,6 +171,30 @@ public final class ProcessDefinition<S, E> {
   }
 
   /**
+   * Sets how many processes a {@linkplain ProcessWorker#start started} worker runs at once, from 1
+   * (the default) to {@value #MAX_CONCURRENCY}. Each process receives its inputs in order, but the
+   * commands of different processes can run in any order. Each running process has its own thread,
+   * so the deciders must be thread-safe.
+   */
+  public ProcessDefinition<S, E> concurrency(int processes) {
+    var copy = new ProcessDefinition<>(this);
+    copy.concurrency = checkConcurrency("process " + name, processes);
+    return copy;
+  }
+
+  static int checkConcurrency(String worker, int concurrency) {
+    Checks.argument(
+        concurrency >= 1 && concurrency <= MAX_CONCURRENCY,
+        "the concurrency of "
+            + worker
+            + " must be between 1 and "
+            + MAX_CONCURRENCY
+            + ", but is "
+            + concurrency);
+    return concurrency;
+  }
+
+  /**
    * Omits the events that precede the process manager's very first start. By default, it receives
    * all events in the log, and fires their overdue deadlines at once. Later starts always continue
    * from the checkpoint. A process may then begin with a later event, such as the payment for an
@@ -211,6 +240,10 @@ public final class ProcessDefinition<S, E> {
 
   Duration lease() {
     return lease;
+  }
+
+  int concurrency() {
+    return concurrency;
   }
 
   Duration callTimeout() {
