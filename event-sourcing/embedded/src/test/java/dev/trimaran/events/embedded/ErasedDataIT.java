@@ -13,8 +13,6 @@ import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.memory.MemoryEventLog;
-import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
@@ -27,38 +25,30 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.events.toolkit.subscription.Subscription;
 import dev.trimaran.events.toolkit.worker.history.HeldEvents;
-import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
-import dev.trimaran.testsupport.PostgresServer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** No kind of worker delivers erased data or keeps it in an error text, on any kind of log. */
 @ParameterizedClass
-@ValueSource(strings = {"memory", "embedded", "postgres"})
+@EnumSource(
+    value = LogKind.class,
+    names = {"MEMORY", "EMBEDDED", "POSTGRES"})
 class ErasedDataIT {
   record Registered(String customer, String email) {}
 
@@ -68,58 +58,25 @@ class ErasedDataIT {
   private static final JsonEvents UNDECLARED = JsonEvents.of(Registered.class, Billed.class);
   private static final JsonEvents EVENTS =
       UNDECLARED.subject(Registered.class, Registered::customer);
-  private static PostgresServer server;
 
-  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private final LogFixture fixture;
   private final Map<String, List<String>> calls = new ConcurrentHashMap<>();
   private final CompletableFuture<Boolean> proceed = new CompletableFuture<>();
-  private final HikariDataSource database = closing(new HikariDataSource());
+  private final HikariDataSource database;
   private final EventLog log;
   private EventStore store;
 
-  @BeforeAll
-  static void startServer(@TempDir Path data) throws Exception {
-    server = PostgresServer.start(data, FreePorts.pick(), "fsync=off");
-  }
-
-  @AfterAll
-  static void stopServer() throws Exception {
-    if (server != null) {
-      server.close();
-    }
-  }
-
-  ErasedDataIT(String product, @TempDir Path directory) throws Exception {
-    database.setJdbcUrl(
-        product.equals("postgres")
-            ? server.newSchema()
-            : "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-    log =
-        switch (product) {
-          case "memory" -> new MemoryEventLog();
-          case "embedded" ->
-              EmbeddedEvents.start(
-                  directory.resolve("data"),
-                  Files.writeString(directory.resolve("key"), "0f".repeat(32)));
-          default ->
-              PostgresEventLog.builder(database)
-                  .schema("log" + UUID.randomUUID().toString().replace('-', '_'))
-                  .open();
-        };
-    store = closing(EventStore.over(log, EVENTS));
-  }
-
-  private <T extends AutoCloseable> T closing(T resource) {
-    resources.push(resource);
-    return resource;
+  ErasedDataIT(LogKind kind) throws Exception {
+    fixture = new LogFixture(kind);
+    database = fixture.newDatabase();
+    log = fixture.newLog();
+    store = fixture.closing(EventStore.over(log, EVENTS));
   }
 
   @AfterEach
   void close() throws Exception {
     proceed.complete(true);
-    for (AutoCloseable resource : resources) {
-      resource.close();
-    }
+    fixture.close();
   }
 
   private Projector projector() {
@@ -141,7 +98,7 @@ class ErasedDataIT {
               return List.of();
             },
             (state, action) -> state);
-    return closing(
+    return fixture.closing(
         on.worker(ProcessDefinition.of(name, decider).follows(type, event -> "1")).start());
   }
 
@@ -161,7 +118,7 @@ class ErasedDataIT {
     store =
         EventStore.over(
             log, EVENTS.forgotten(Registered.class, event -> new Registered("", "erased")));
-    closing(projector().live(projection("live")));
+    fixture.closing(projector().live(projection("live")));
     store.append(
         "a",
         ExpectedRevision.ANY,
@@ -169,14 +126,14 @@ class ErasedDataIT {
             new Registered("b", "first"),
             new Registered("ada", EMAIL),
             new Registered("c", "last")));
-    closing(
+    fixture.closing(
         store
             .handler("handler")
             .on(Registered.class, (event, call) -> call("handler", event))
             .start());
     process(store, "process", Registered.class, event -> call("process", event));
     process(skipping, "skipping", Registered.class, event -> call("skipping", event));
-    closing(projector().async(projection("async"), 2));
+    fixture.closing(projector().async(projection("async"), 2));
     startRetries();
     catchUp(Projection.named("rebuild").on(Registered.class, (event, db) -> {}));
     background(() -> projector().rebuild(projection("rebuild"), 1, progress -> {}));
@@ -201,7 +158,7 @@ class ErasedDataIT {
 
   private void background(Executable work) {
     Thread thread = Thread.ofPlatform().start(() -> Assertions.assertDoesNotThrow(work));
-    resources.push(thread::join);
+    fixture.<AutoCloseable>closing(thread::join);
   }
 
   private void catchUp(Projection projection) throws InterruptedException {
@@ -248,19 +205,19 @@ class ErasedDataIT {
 
   private List<AutoCloseable> startFailing() {
     return List.of(
-        closing(
+        fixture.closing(
             store
                 .handler("bills")
                 .on(Billed.class, (event, call) -> fail())
                 .retrying(Backoff.NONE)
                 .start()),
         process(store, "bills", Billed.class, event -> fail()),
-        closing(projector().async(failing("bills"))));
+        fixture.closing(projector().async(failing("bills"))));
   }
 
   @Test
   void aFailureOnAnEventWithoutASubjectStoresItsOriginButNoMessage() throws Exception {
-    var live = closing(projector().live(failing("live")));
+    var live = fixture.closing(projector().live(failing("live")));
     store.append("a", ExpectedRevision.ANY, List.of(new Billed("ada")));
     startFailing();
     List<String> texts = new ArrayList<>(reasons());

@@ -2,7 +2,6 @@ package dev.trimaran.events.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -10,8 +9,6 @@ import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.memory.MemoryEventLog;
-import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.Action.End;
 import dev.trimaran.events.toolkit.process.Action.Remember;
@@ -22,31 +19,26 @@ import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
-import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
-import dev.trimaran.testsupport.PostgresServer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data subjects in the steps of processes, on every kind of log. */
 @ParameterizedClass
-@ValueSource(strings = {"memory", "embedded", "postgres"})
+@EnumSource(
+    value = LogKind.class,
+    names = {"MEMORY", "EMBEDDED", "POSTGRES"})
 class StepSubjectsIT {
   record Visited(@Nullable String customer) {}
 
@@ -56,9 +48,8 @@ class StepSubjectsIT {
 
   private static final Contact ADA = new Contact("c1", "ada@example.test");
   private static final Remind DUE = new Remind("due", Duration.ofDays(1));
-  private static PostgresServer server;
 
-  private final HikariDataSource pool = new HikariDataSource();
+  private final LogFixture fixture;
   private final EventStore store;
   private final List<String> reports = new ArrayList<>();
   private final List<Object> executed = new ArrayList<>();
@@ -80,31 +71,9 @@ class StepSubjectsIT {
       undeclared.subject(Contact.class, Contact::customer).subject(Charge.class, charge -> null);
   private ProcessWorker<?, ?> worker;
 
-  @BeforeAll
-  static void startServer(@TempDir Path data) throws Exception {
-    server = PostgresServer.start(data, FreePorts.pick(), "fsync=off");
-  }
-
-  @AfterAll
-  static void stopServer() throws Exception {
-    if (server != null) {
-      server.close();
-    }
-  }
-
-  StepSubjectsIT(String product, @TempDir Path directory) throws Exception {
-    pool.setJdbcUrl(server.url());
-    pool.setMinimumIdle(1);
-    Path key = Files.writeString(directory.resolve("key"), "0123456789abcdef".repeat(4));
-    EventLog log =
-        switch (product) {
-          case "memory" -> new MemoryEventLog();
-          case "embedded" -> EmbeddedEvents.start(directory.resolve("log"), key);
-          default ->
-              PostgresEventLog.builder(pool)
-                  .schema("log" + UUID.randomUUID().toString().replace('-', '_'))
-                  .open();
-        };
+  StepSubjectsIT(LogKind kind) throws Exception {
+    fixture = new LogFixture(kind);
+    EventLog log = fixture.newLog();
     store =
         EventStore.over(
             log, JsonEvents.of(Visited.class).subject(Visited.class, Visited::customer));
@@ -114,8 +83,7 @@ class StepSubjectsIT {
   @AfterEach
   void close() {
     worker.close();
-    store.close();
-    pool.close();
+    fixture.close();
   }
 
   private static String route(Visited visited) {
@@ -258,13 +226,7 @@ class StepSubjectsIT {
   void aProcessStaysEndedWhenItsEndIsErased() throws Exception {
     visit(new Send("mail", ADA), new End());
     store.forget("c1");
-    if (store.log() instanceof PostgresEventLog postgres) {
-      postgres.scavenge();
-    } else if (store.log() instanceof EmbeddedEvents embedded) {
-      embedded.scavenge();
-    } else {
-      ((MemoryEventLog) store.log()).scavenge();
-    }
+    LogFixture.scavenge(store.log());
     WorkerAdmin.processes(store.log()).reset("visit");
     visit();
     assertThat(decisions).isEqualTo(1);

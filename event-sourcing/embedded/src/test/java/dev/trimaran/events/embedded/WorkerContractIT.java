@@ -19,30 +19,21 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
-import dev.trimaran.events.toolkit.memory.MemoryEventLog;
-import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.projection.Projector;
-import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
-import dev.trimaran.testsupport.PostgresServer;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,82 +42,38 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The rules of docs/internals/toolkit.md, for every kind of worker on every kind of log. The
  * embedded store is a node of the real server, which is used through the remote client.
  */
 @ParameterizedClass
-@ValueSource(strings = {"memory", "embedded", "postgres"})
+@EnumSource(
+    value = LogKind.class,
+    names = {"MEMORY", "EMBEDDED", "POSTGRES"})
 class WorkerContractIT {
-  private static PostgresServer server;
 
-  private final String product;
-  private final Path directory;
-  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private final LogFixture fixture;
   private final HikariDataSource database;
   private final FailoverLog log;
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Boolean> proceed = new CompletableFuture<>();
 
-  @BeforeAll
-  static void startServer(@TempDir Path data) throws Exception {
-    server = PostgresServer.start(data, FreePorts.pick(), "fsync=off");
-  }
-
-  @AfterAll
-  static void stopServer() throws Exception {
-    if (server != null) {
-      server.close();
-    }
-  }
-
-  WorkerContractIT(String product, @TempDir Path directory) throws Exception {
-    this.product = product;
-    this.directory = directory;
-    database =
-        pool(
-            product.equals("postgres")
-                ? server.newSchema()
-                : "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-    log = new FailoverLog(newLog());
-  }
-
-  private HikariDataSource pool(String url) {
-    var pool = new HikariDataSource();
-    pool.setJdbcUrl(url);
-    pool.setMinimumIdle(1);
-    resources.push(pool);
-    return pool;
-  }
-
-  private EventLog newLog() throws IOException {
-    String name = "log" + UUID.randomUUID().toString().replace('-', '_');
-    EventLog created =
-        switch (product) {
-          case "memory" -> new MemoryEventLog();
-          case "embedded" -> EmbeddedEvents.start(directory.resolve(name));
-          default -> PostgresEventLog.builder(pool(server.url())).schema(name).open();
-        };
-    resources.push(created);
-    return created;
+  WorkerContractIT(LogKind logKind) throws Exception {
+    fixture = new LogFixture(logKind);
+    database = fixture.newDatabase();
+    log = new FailoverLog(fixture.newLog());
   }
 
   @AfterEach
   void close() throws Exception {
     proceed.complete(true);
-    for (AutoCloseable resource : resources) {
-      resource.close();
-    }
+    fixture.close();
   }
 
   @Test
@@ -167,7 +114,7 @@ class WorkerContractIT {
     write(log, "b1", "b2");
     awaitHandled(kind, "a1", "b1", "b2");
     String[] refill = IntStream.range(0, 20).mapToObj(i -> "c" + i).toArray(String[]::new);
-    EventLog replica = newLog();
+    EventLog replica = fixture.newLog();
     log.failOver(replica, kept, () -> write(replica, refill));
 
     Await.asserted(() ->
@@ -379,7 +326,7 @@ class WorkerContractIT {
 
   private ContractWorker start(Kind kind, Definition definition) {
     var worker = ContractWorker.start(kind, definition, log, database, calls);
-    resources.push(worker.close()::run);
+    fixture.closing(worker.close()::run);
     return worker;
   }
 
