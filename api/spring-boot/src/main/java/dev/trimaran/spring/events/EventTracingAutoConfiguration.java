@@ -2,19 +2,23 @@ package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.context.Metadata;
+import dev.trimaran.events.toolkit.context.MetadataSource;
 import dev.trimaran.events.toolkit.process.HandlerListener;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.TraceContext;
 import io.micrometer.tracing.Tracer;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.function.SingletonSupplier;
 
-/** Passes a command's trace to its event handlers, through the metadata of the events. */
+/** Passes a command's trace and the application's metadata to the handlers of its events. */
 @AutoConfiguration(
     afterName = {
       "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
@@ -27,6 +31,26 @@ class EventTracingAutoConfiguration {
   @ConditionalOnBean(ObservationRegistry.class)
   HandlerListener trimaranHandlerObservations(ObservationRegistry registry) {
     return new HandlerObservations(registry);
+  }
+
+  @Bean
+  @ConditionalOnBean(MetadataSource.class)
+  static EventStorePostProcessor trimaranEventMetadata(ObjectProvider<MetadataSource> beans) {
+    // A source may depend on the store, so the first write looks the sources up.
+    var sources = SingletonSupplier.of(() -> beans.orderedStream().toList());
+    return new EventStorePostProcessor(
+        store -> store.withMetadata(() -> combined(sources.obtain())));
+  }
+
+  /** The first source takes precedence, as is usual for ordered beans. */
+  private static Metadata combined(List<MetadataSource> sources) {
+    Metadata all = Metadata.NONE;
+    for (MetadataSource source : sources.reversed()) {
+      for (var entry : source.metadata().asMap().entrySet()) {
+        all = all.with(entry.getKey(), entry.getValue());
+      }
+    }
+    return all;
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.context.MetadataSource;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
@@ -9,13 +10,19 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/** A serializer that adjusts the context of each event that it writes. */
-record ContextualEvents(EventSerializer events, UnaryOperator<EventContext> adjust)
+/** A serializer that adjusts the context and the metadata of each event that it writes. */
+record ContextualEvents(
+    EventSerializer events, UnaryOperator<EventContext> adjust, MetadataSource source)
     implements EventSerializer {
 
   @Override
   public ProposedEvent write(UUID id, Object event, EventContext context) {
-    return events.write(id, event, adjust.apply(context));
+    ProposedEvent written = events.write(id, event, adjust.apply(context));
+    // A worker may run on the thread of an unrelated request, whose metadata must not reach its
+    // events.
+    return EventContext.current().causationId().isPresent()
+        ? written
+        : source.metadata().addTo(written);
   }
 
   @Override

@@ -2,6 +2,8 @@ package dev.trimaran.events.toolkit;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.context.Metadata;
+import dev.trimaran.events.toolkit.context.MetadataSource;
 import dev.trimaran.events.toolkit.decider.CommandHandler;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Decision;
@@ -135,14 +137,26 @@ public final class EventStore implements AutoCloseable {
     return with(
         extensions.processListeners(),
         extensions.handlerListeners(),
-        new ContextualEvents(extensions.writer(), adjust));
+        new ContextualEvents(extensions.writer(), adjust, () -> Metadata.NONE));
   }
 
   /**
-   * Returns a store with the same serializer, retry policy and {@linkplain #withContext context
-   * function} on another log, such as a view that appends in the application's transaction. It uses
-   * the same snapshots, but saves one only after a command has appended, so that a read takes no
-   * lock. It has no listeners or event handlers.
+   * Returns a store that adds a source's entries to each new event, for example the user of the
+   * current request. The entries of {@link Metadata#current} take precedence. The source is not
+   * called for the events of handlers and processes, which inherit the metadata of their cause.
+   */
+  public EventStore withMetadata(MetadataSource source) {
+    return with(
+        extensions.processListeners(),
+        extensions.handlerListeners(),
+        new ContextualEvents(extensions.writer(), UnaryOperator.identity(), source));
+  }
+
+  /**
+   * Returns a store with the same serializer, retry policy, metadata sources and {@linkplain
+   * #withContext context function} on another log, such as a view that appends in the application's
+   * transaction. It uses the same snapshots, but saves one only after a command has appended, so
+   * that a read takes no lock. It has no listeners or event handlers.
    */
   public EventStore withLog(EventLog other) {
     return new EventStore(
@@ -359,7 +373,7 @@ public final class EventStore implements AutoCloseable {
     UUID id = UUID.randomUUID();
     EventContext context = EventContext.current().begunBy(id);
     for (Object event : newEvents) {
-      proposed.add(extensions.writer().write(id, event, context));
+      proposed.add(Metadata.current().addTo(extensions.writer().write(id, event, context)));
       id = UUID.randomUUID();
     }
     return log.append(Append.to(stream, expected, proposed));

@@ -6,27 +6,32 @@ import java.util.Objects;
  * Holds each thread's context on Java 21 to 24. The version for later JDKs is in {@code
  * src/main/java25}.
  */
-final class CurrentContext {
+final class CurrentContext<T> {
 
-  private static final ThreadLocal<EventContext> CURRENT = new ThreadLocal<>();
+  static final CurrentContext<EventContext> EVENT = new CurrentContext<>(EventContext.NONE);
+  static final CurrentContext<Metadata> METADATA = new CurrentContext<>(Metadata.NONE);
 
-  private CurrentContext() {}
+  private final ThreadLocal<T> current = new ThreadLocal<>();
+  private final T none;
 
-  static EventContext get() {
-    return Objects.requireNonNullElse(CURRENT.get(), EventContext.NONE);
+  private CurrentContext(T none) {
+    this.none = none;
   }
 
-  static <R, X extends Throwable> R call(
-      EventContext context, ContextScope.Operation<? extends R, X> work) throws X {
-    EventContext outer = CURRENT.get();
-    CURRENT.set(context);
+  T get() {
+    return Objects.requireNonNullElse(current.get(), none);
+  }
+
+  <R, X extends Throwable> R call(T context, ContextScope.Operation<? extends R, X> work) throws X {
+    T outer = current.get();
+    current.set(context);
     try {
       return work.call();
     } finally {
       if (outer == null) {
-        CURRENT.remove();
+        current.remove();
       } else {
-        CURRENT.set(outer);
+        current.set(outer);
       }
     }
   }

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /**
  * The correlation id, causation id and trace context that are written to the metadata of new
  * events. The context propagates automatically: code that reacts to an event runs in a context
- * {@linkplain #causedBy derived from that event}.
+ * {@linkplain #causedBy derived from that event}. The application's own {@link Metadata} propagates
+ * in the same way.
  *
  * @param correlationId the id shared by all events that have the same original cause; if empty, the
  *     next event's own id becomes the correlation id
@@ -32,7 +33,7 @@ public record EventContext(
 
   /** Returns the current thread's context, or {@link #NONE} if it has none. */
   public static EventContext current() {
-    return CurrentContext.get();
+    return CurrentContext.EVENT.get();
   }
 
   /**
@@ -73,6 +74,6 @@ public record EventContext(
 
   @Override
   public <R, X extends Throwable> R call(Operation<? extends R, X> work) throws X {
-    return CurrentContext.call(this, work);
+    return CurrentContext.EVENT.call(this, work);
   }
 }

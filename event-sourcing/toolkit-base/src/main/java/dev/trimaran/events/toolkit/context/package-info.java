@@ -1,4 +1,7 @@
-/** Correlation ids, causation ids and trace context, which are stored in the metadata of events. */
+/**
+ * Correlation IDs, causation IDs, trace context and the application's own entries, which are stored
+ * in the metadata of events.
+ */
 @NullMarked
 package dev.trimaran.events.toolkit.context;
 

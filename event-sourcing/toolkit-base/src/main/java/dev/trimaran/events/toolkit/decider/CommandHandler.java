@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.decider;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -157,7 +158,7 @@ public final class CommandHandler {
     EventContext context = EventContext.current().begunBy(ids.getFirst());
     List<ProposedEvent> proposed = new ArrayList<>(newEvents.size());
     for (int i = 0; i < newEvents.size(); i++) {
-      proposed.add(events.write(ids.get(i), newEvents.get(i), context));
+      proposed.add(Metadata.current().addTo(events.write(ids.get(i), newEvents.get(i), context)));
     }
     return proposed;
   }

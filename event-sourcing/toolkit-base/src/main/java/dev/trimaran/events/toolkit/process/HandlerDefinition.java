@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.worker.core.Settings;
@@ -25,6 +26,7 @@ record HandlerDefinition(
   /** Deserializes an event and calls the matching functions, in a context that the event causes. */
   void call(RecordedEvent recorded, int attempt) throws Exception {
     EventContext context = events.contextOf(recorded).causedBy(recorded.id());
+    Metadata metadata = Metadata.of(recorded);
     String name = streams.name();
     int index = 0;
     for (Object event : events.read(recorded)) {
@@ -35,10 +37,11 @@ record HandlerDefinition(
               DerivedIds.id(
                   recorded.id(), "handler " + name + " " + recorded.position() + " " + index++);
           var call = new HandlerCall(name, recorded, key, attempt);
-          context.call(() -> {
-            invoke(0, call, () -> binding.call(event, call));
-            return call;
-          });
+          context.call(() ->
+              metadata.call(() -> {
+                invoke(0, call, () -> binding.call(event, call));
+                return call;
+              }));
         }
       }
     }

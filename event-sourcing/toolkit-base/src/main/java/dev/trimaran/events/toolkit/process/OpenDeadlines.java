@@ -1,13 +1,17 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pending deadlines (named timers) of one process manager instance. They are computed by
@@ -18,6 +22,10 @@ final class OpenDeadlines {
 
   private final UnaryOperator<String> currentName;
   private final Map<String, Deadline> open = new LinkedHashMap<>();
+
+  /** The instant of each pending deadline that was set for a time before its step's input. */
+  private final Map<String, Instant> passedInstants = new HashMap<>();
+
   private boolean ended;
 
   OpenDeadlines(UnaryOperator<String> currentName) {
@@ -28,12 +36,17 @@ final class OpenDeadlines {
     open.values().removeIf(deadline -> deadline.id().equals(step.input()));
     for (ProcessStep.Entry entry : step.entries()) {
       switch (entry) {
-        case ProcessStep.Entry.Reminded(String name, var after, var due) -> {
+        case ProcessStep.Entry.Reminded(String name, var after, var due, var instant) -> {
           var id = DerivedIds.id(step.input(), "deadline " + name);
           String renamed = currentName.apply(name);
           var cause = StepLog.causedBy(event);
           open.put(
               renamed, new Deadline(step.process(), renamed, due, id, event.position(), cause));
+          if (instant != null && instant.isBefore(due)) {
+            passedInstants.put(renamed, instant);
+          } else {
+            passedInstants.remove(renamed);
+          }
         }
         case ProcessStep.Entry.Cancelled(String name) -> open.remove(currentName.apply(name));
         case ProcessStep.Entry.Ended ignored -> ended = true;
@@ -41,6 +54,29 @@ final class OpenDeadlines {
         case ProcessStep.Entry.Remembered ignored -> {}
       }
     }
+    passedInstants.keySet().retainAll(open.keySet());
+  }
+
+  /**
+   * Returns the deadline to deliver when the given deadline is due, or null if that is not pending.
+   * All instants that had passed are due at the same time, and the earliest must expire first.
+   */
+  @Nullable Deadline firstDueWith(UUID id) {
+    Deadline first =
+        open.values().stream().filter(each -> each.id().equals(id)).findAny().orElse(null);
+    if (first == null) {
+      return null;
+    }
+    for (Deadline other : open.values()) {
+      if (other.due().equals(first.due()) && requested(other).isBefore(requested(first))) {
+        first = other;
+      }
+    }
+    return first;
+  }
+
+  private Instant requested(Deadline deadline) {
+    return passedInstants.getOrDefault(deadline.name(), deadline.due());
   }
 
   /** Returns the number of deadlines that would be pending after the given step. */
@@ -53,7 +89,7 @@ final class OpenDeadlines {
     }
     for (ProcessStep.Entry entry : step.entries()) {
       switch (entry) {
-        case ProcessStep.Entry.Reminded(String name, var after, var due) ->
+        case ProcessStep.Entry.Reminded(String name, var after, var due, var instant) ->
             names.add(currentName.apply(name));
         case ProcessStep.Entry.Cancelled(String name) -> names.remove(currentName.apply(name));
         case ProcessStep.Entry.Ended ignored -> {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -62,6 +63,25 @@ final class ProcessInstance<S, E> {
     return history.bytes();
   }
 
+  /** Returns the input to handle. A deadline gets the metadata of the step that has set it. */
+  Delivery<E> resolve(Delivery<E> offered) {
+    Deadline deadline =
+        offered.input() instanceof Input.Expired<E>
+            ? history.deadlines().firstDueWith(offered.id())
+            : null;
+    if (deadline == null) {
+      return offered;
+    }
+    RecordedStep cause = Objects.requireNonNull(history.firstStepFrom(deadline.position()));
+    return new Delivery<>(
+        deadline.id(),
+        new Input.Expired<>(deadline.process(), deadline.name()),
+        deadline.due(),
+        deadline.cause(),
+        cause.metadata(),
+        null);
+  }
+
   /** Returns whether the process is running and, for a deadline, whether that is still pending. */
   boolean accepts(Delivery<E> delivery) {
     return !history.isEnded()
@@ -78,10 +98,13 @@ final class ProcessInstance<S, E> {
   boolean decide(Delivery<E> delivery, CallMonitor monitor) {
     var decider = new MonitoredDecider<>(definition.decider(), monitor);
     for (RecordedStep recorded : history.stepsFrom(appliedBefore)) {
-      state = stateAfter(decider, recorded.step());
+      state = recorded.metadata().call(() -> stateAfter(decider, recorded.step()));
       appliedBefore = recorded.position() + 1;
     }
-    List<Action> actions = decider.decide(delivery.input(), state);
+    List<Action> actions =
+        delivery
+            .context()
+            .call(() -> delivery.metadata().call(() -> decider.decide(delivery.input(), state)));
     var step =
         new ProcessStep(
             definition.name(),
@@ -95,14 +118,15 @@ final class ProcessInstance<S, E> {
     checkLimits(step);
     String subject = monitor.<@Nullable String, RuntimeException>run(() -> subjectOf(actions));
     // Evolve before writing, so that an action never reaches the log if evolve() throws for it.
-    stateAfter(decider, step);
+    delivery.metadata().call(() -> stateAfter(decider, step));
     return write(
         step, delivery, subject == null ? null : history.originOf(subject, delivery.source()));
   }
 
   private boolean write(ProcessStep step, Delivery<E> delivery, @Nullable SubjectSource origin) {
     try {
-      return history.write(StepLog.encode(step, delivery.context(), origin));
+      return history.write(
+          delivery.metadata().addTo(StepLog.encode(step, delivery.context(), origin)));
     } catch (EventLogException e) {
       if (e.kind() != EventLogException.Kind.INVALID || origin == null || !history.isGone(origin)) {
         throw e;
@@ -200,14 +224,26 @@ final class ProcessInstance<S, E> {
     }
   }
 
+  private static ProcessStep.Entry reminded(Action.Remind remind, Instant now) {
+    Instant instant = remind.instant().orElse(null);
+    if (instant == null) {
+      return new ProcessStep.Entry.Reminded(
+          remind.deadline(), remind.after(), due(now, remind.after()), null);
+    }
+    // With an earlier due time, the deadline could overtake an unreadable event (rule 10), and the
+    // delays that its expiry sets would already have passed.
+    Instant due = instant.isBefore(now) ? now : instant;
+    return new ProcessStep.Entry.Reminded(
+        remind.deadline(), Duration.between(now, due), due, instant);
+  }
+
   private ProcessStep.Entry entry(Action action, Instant now) {
     return switch (action) {
       case Action.Send(String stream, Object command) -> {
         definition.deciderOf(command);
         yield new ProcessStep.Entry.Sent(stream, json.toJson(command));
       }
-      case Action.Remind(String deadline, var after) ->
-          new ProcessStep.Entry.Reminded(deadline, after, due(now, after));
+      case Action.Remind remind -> reminded(remind, now);
       case Action.Cancel(String deadline) -> new ProcessStep.Entry.Cancelled(deadline);
       case Action.Remember(Object fact) -> new ProcessStep.Entry.Remembered(json.toJson(fact));
       case Action.End() -> new ProcessStep.Entry.Ended();
@@ -222,8 +258,11 @@ final class ProcessInstance<S, E> {
     return switch (entry) {
       case ProcessStep.Entry.Sent(String stream, VersionedEvent command) ->
           json.fromJson(command).stream().map(upcast -> new Action.Send(stream, upcast)).toList();
-      case ProcessStep.Entry.Reminded(String deadline, var after, var due) ->
-          List.of(new Action.Remind(definition.currentDeadlineName(deadline), after));
+      case ProcessStep.Entry.Reminded(String deadline, var after, var due, var instant) -> {
+        String name = definition.currentDeadlineName(deadline);
+        yield List.of(
+            instant == null ? new Action.Remind(name, after) : Action.Remind.at(name, instant));
+      }
       case ProcessStep.Entry.Cancelled(String deadline) ->
           List.of(new Action.Cancel(definition.currentDeadlineName(deadline)));
       case ProcessStep.Entry.Remembered(VersionedEvent fact) ->

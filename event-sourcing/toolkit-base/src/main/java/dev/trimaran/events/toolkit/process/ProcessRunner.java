@@ -80,9 +80,10 @@ final class ProcessRunner<S, E> {
    *
    * @param unseenFrom a position from which no successful call of this tenure has seen a step
    */
-  void handle(Delivery<E> input, long position, long unseenFrom) {
-    monitor.input(input.id().toString());
+  void handle(Delivery<E> offered, long position, long unseenFrom) {
+    monitor.input(offered.id().toString());
     catchUp();
+    Delivery<E> input = instance.resolve(offered);
     RecordedStep late = lateStep(unseenFrom);
     if (late != null) {
       open.begin(history, late, position);
@@ -299,7 +300,10 @@ final class ProcessRunner<S, E> {
     result =
         reason != null
             ? new Executed.Rejected(reason)
-            : recorded.context().call(() -> executeCommand(sent.stream(), command, id));
+            : recorded
+                .context()
+                .call(() ->
+                    recorded.metadata().call(() -> executeCommand(sent.stream(), command, id)));
     work.executed().put(id, result);
     return result;
   }
@@ -311,7 +315,12 @@ final class ProcessRunner<S, E> {
       RecordedStep recorded, Input.Refused<E> refused, UUID command, OpenCommands.Work work) {
     var input =
         new Delivery<>(
-            ProcessStep.rejectionOf(command), refused, recorded.step().at(), recorded.context());
+            ProcessStep.rejectionOf(command),
+            refused,
+            recorded.step().at(),
+            recorded.context(),
+            recorded.metadata(),
+            null);
     history.findErasures();
     rejections++;
     if (rejections > MAX_REJECTIONS && instance.accepts(input)) {

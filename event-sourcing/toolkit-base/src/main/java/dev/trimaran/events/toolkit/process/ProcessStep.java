@@ -111,7 +111,14 @@ record ProcessStep(
 
     record Sent(String stream, VersionedEvent command) implements Entry {}
 
-    record Reminded(String deadline, Duration after, Instant due) implements Entry {}
+    /**
+     * A deadline. Releases before 0.6.0 ignore {@code instant}, and see the equivalent delay.
+     *
+     * @param instant the argument of {@link Action.Remind#at}, which precedes {@code due} if it had
+     *     passed
+     */
+    record Reminded(String deadline, Duration after, Instant due, @Nullable Instant instant)
+        implements Entry {}
 
     record Cancelled(String deadline) implements Entry {}
 

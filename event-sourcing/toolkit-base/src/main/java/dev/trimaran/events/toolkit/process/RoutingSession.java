@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
@@ -64,7 +65,7 @@ abstract class RoutingSession<E> extends LogSession {
     }
     try {
       monitor.begin(stream, event.position());
-      items.addAll(monitor.run(() -> inputsOf(event, stream)));
+      items.addAll(monitor.run(() -> Metadata.of(event).call(() -> inputsOf(event, stream))));
     } catch (Throwable e) {
       monitor.checkNotAbandoned();
       items.add(item(stream, stream, event, new Payload.Unreadable(monitor.threw(e))));
@@ -87,6 +88,7 @@ abstract class RoutingSession<E> extends LogSession {
                 new Input.Happened<>((E) values.get(part)),
                 event.created(),
                 events.contextOf(event).causedBy(event.id()),
+                Metadata.current(),
                 SubjectSource.of(event));
         inputs.add(item(process, stream, event, delivery));
       }

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
@@ -128,7 +129,7 @@ final class StepHistory {
     newest = KnownEvent.of(event);
     last = event.revision();
     end = event.position() + 1;
-    bytes += event.event().data().length + EVENT_BYTES;
+    bytes += event.event().data().length + event.event().metadata().length + EVENT_BYTES;
     ProcessStep step = index(event);
     if (step == null) {
       StepLog.Outcome outcome = log.outcomeOf(event);
@@ -164,7 +165,12 @@ final class StepHistory {
     if (step != null) {
       var recorded =
           new RecordedStep(
-              step, event.position(), event.id(), StepLog.contextOf(event), isShredded);
+              step,
+              event.position(),
+              event.id(),
+              StepLog.contextOf(event),
+              Metadata.of(event),
+              isShredded);
       byInput.put(step.input(), recorded);
       byPosition.put(event.position(), recorded);
     }

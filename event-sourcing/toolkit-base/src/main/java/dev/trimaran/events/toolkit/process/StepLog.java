@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -39,7 +40,12 @@ final class StepLog {
    *     produce
    */
   record RecordedStep(
-      ProcessStep step, long position, UUID eventId, EventContext context, boolean isErased) {}
+      ProcessStep step,
+      long position,
+      UUID eventId,
+      EventContext context,
+      Metadata metadata,
+      boolean isErased) {}
 
   /**
    * Records the results of commands that no step or event shows.

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -9,6 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Looks up the fields of an event by name, to bind them to SQL parameters. */
 final class EventValues {
 
+  private static final String METADATA = "$metadata.";
   private static final JsonMapper MAPPER =
       JsonMapper.builder().enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
@@ -29,6 +31,9 @@ final class EventValues {
 
   /** Returns the value with the given name, or null if the event has no such field. */
   @Nullable Object get(String name) {
+    if (name.startsWith(METADATA)) {
+      return Metadata.of(event).get(name.substring(METADATA.length())).orElse(null);
+    }
     return switch (name) {
       case "$stream" -> event.stream();
       case "$revision" -> event.revision();

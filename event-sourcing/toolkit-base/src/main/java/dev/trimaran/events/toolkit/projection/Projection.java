@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.Timeouts;
@@ -264,7 +265,7 @@ public final class Projection {
   /** Passes an event to its handler. Returns false if it was erased and has no replacement. */
   boolean apply(RecordedEvent event, EventSerializer events, ReadModel db, CallMonitor monitor)
       throws Exception {
-    return monitor.run(() -> apply(event, events, db));
+    return monitor.run(() -> Metadata.of(event).call(() -> apply(event, events, db)));
   }
 
   private boolean apply(RecordedEvent event, EventSerializer events, ReadModel db)

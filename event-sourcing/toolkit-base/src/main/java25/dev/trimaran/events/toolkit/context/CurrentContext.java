@@ -3,18 +3,23 @@ package dev.trimaran.events.toolkit.context;
 /**
  * Holds each thread's context in a scoped value, which the subtasks of a structured task inherit.
  */
-final class CurrentContext {
+final class CurrentContext<T> {
 
-  private static final ScopedValue<EventContext> CURRENT = ScopedValue.newInstance();
+  static final CurrentContext<EventContext> EVENT = new CurrentContext<>(EventContext.NONE);
+  static final CurrentContext<Metadata> METADATA = new CurrentContext<>(Metadata.NONE);
 
-  private CurrentContext() {}
+  private final ScopedValue<T> current = ScopedValue.newInstance();
+  private final T none;
 
-  static EventContext get() {
-    return CURRENT.orElse(EventContext.NONE);
+  private CurrentContext(T none) {
+    this.none = none;
   }
 
-  static <R, X extends Throwable> R call(
-      EventContext context, ContextScope.Operation<? extends R, X> work) throws X {
-    return ScopedValue.where(CURRENT, context).call(work);
+  T get() {
+    return current.orElse(none);
+  }
+
+  <R, X extends Throwable> R call(T context, ContextScope.Operation<? extends R, X> work) throws X {
+    return ScopedValue.where(current, context).call(work);
   }
 }
