@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.process;
 
-import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
@@ -10,7 +9,6 @@ import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Item;
-import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
@@ -53,16 +51,6 @@ final class HandlerAdapter extends LogAdapter {
   @Override
   LogSession newSession() {
     return new Deliveries();
-  }
-
-  @Override
-  long lag(Notice.Progressed progress) {
-    try {
-      return progress.resuming()
-          + (progress.isCaughtUp() ? 0 : streams.unread(settings().types(), progress.position()));
-    } catch (EventLogException e) {
-      return progress.resuming() + progress.behind(); // The worker's own reads report the outage.
-    }
   }
 
   /**

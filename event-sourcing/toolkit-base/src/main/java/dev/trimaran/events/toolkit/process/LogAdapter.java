@@ -2,7 +2,9 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.worker.Adapter;
+import dev.trimaran.events.toolkit.worker.LagMeter;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Notice;
@@ -21,6 +23,7 @@ abstract class LogAdapter implements Adapter {
   final WorkerClock clock;
   private final Settings settings;
   private final List<? extends ProcessListener> listeners;
+  private LagMeter meter;
   private boolean hasWarned;
 
   LogAdapter(
@@ -34,13 +37,11 @@ abstract class LogAdapter implements Adapter {
     this.settings = settings;
     this.clock = clock;
     this.listeners = listeners;
+    this.meter = new LagMeter(streams.log(), clock);
     this.lease = new WorkerLease(streams, settings.types(), fromNow, restoredEvents);
   }
 
   abstract LogSession newSession();
-
-  /** Returns the lag for the listeners. */
-  abstract long lag(Notice.Progressed progress);
 
   Worker newWorker() {
     return new Worker(this, clock, ConcurrentHashMap.newKeySet());
@@ -101,12 +102,14 @@ abstract class LogAdapter implements Adapter {
   public void report(Notice notice) {
     String name = streams.name();
     if (notice instanceof Notice.Progressed progress && !listeners.isEmpty()) {
-      long lag = lag(progress);
+      Lag lag = meter.report(progress, progress.remaining());
+      notifyListeners(listener -> listener.lagMeasured(name, lag));
       notifyListeners(
-          listener -> listener.progressed(name, progress.events(), lag, progress.stuck()));
+          listener -> listener.progressed(name, progress.events(), lag.inputs(), progress.stuck()));
     } else if (notice instanceof Notice.Failure failure) {
       notifyListeners(listener -> listener.failed(name, failure.cause()));
     } else if (notice instanceof Notice.Ended) {
+      meter = new LagMeter(log(), clock);
       notifyListeners(listener -> listener.ended(name));
     }
   }

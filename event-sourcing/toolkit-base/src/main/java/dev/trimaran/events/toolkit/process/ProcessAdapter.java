@@ -111,11 +111,6 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   }
 
   @Override
-  long lag(Notice.Progressed progress) {
-    return progress.behind();
-  }
-
-  @Override
   public void report(Notice notice) {
     super.report(notice);
     if (notice instanceof Notice.KeyStuck failed) {

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.Lag;
 import java.util.List;
 
 /**
@@ -15,11 +16,17 @@ public interface ProcessListener {
    *
    * @param process the name of the process definition
    * @param events the number of events processed since the last call
-   * @param behind the number of events, across all streams, that the worker has not read yet
+   * @param behind the number of {@linkplain Lag#inputs events and overdue deadlines} that wait
    * @param stuck the number of process instances that have failed and are waiting for {@link
    *     ProcessWorker#retry}
    */
   default void progressed(String process, int events, long behind, int stuck) {}
+
+  /**
+   * Called before each call of {@link #progressed}. A worker in the background calls both methods
+   * at least about once a second while it is active, even during a slow call.
+   */
+  default void lagMeasured(String process, Lag lag) {}
 
   /**
    * Called when the worker or one of its process instances fails, and again for each failed retry.

@@ -1,7 +1,9 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.status.Lag;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Inspects and controls the workers of one kind. It needs neither their code nor a running
@@ -36,6 +38,14 @@ public interface WorkerAdmin {
   WorkerStatus status(String name);
 
   /**
+   * Measures how far a worker's last checkpoint is behind now. The result is empty for a projection
+   * if this instance has no log, and for a checkpoint of release 0.4.0 that lacks the event types.
+   */
+  default Optional<Lag> lag(String name) {
+    return Optional.empty();
+  }
+
+  /**
    * Requests that a stuck stream or process be retried. The request is stored, and this method does
    * not wait for the worker to execute it.
    *
@@ -43,6 +53,15 @@ public interface WorkerAdmin {
    * @throws IllegalArgumentException if the key is not stuck
    */
   Stuck retry(String name, String key);
+
+  /**
+   * Like {@link #retry}, but for every stream or process that is stuck now.
+   *
+   * @return the failures that are retried, or an empty list if nothing is stuck
+   */
+  default List<Stuck> retryAll(String name) {
+    return status(name).stuck().stream().map(stuck -> retry(name, stuck.key())).toList();
+  }
 
   /**
    * Like {@link #retry}, but omits the failed event or deadline. If a command of a process has

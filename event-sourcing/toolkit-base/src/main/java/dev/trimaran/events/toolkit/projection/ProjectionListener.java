@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.Lag;
 import java.util.List;
 
 /**
@@ -18,6 +19,9 @@ public interface ProjectionListener {
    * @param quarantined the number of streams that are suspended because one of their events failed
    */
   default void progressed(String projection, int events, long behind, int quarantined) {}
+
+  /** Called before each call of {@link #progressed}, with the lag in events and in time. */
+  default void lagMeasured(String projection, Lag lag) {}
 
   /** Called when an event or the whole projection fails, and again for each failed retry. */
   default void failed(String projection, Throwable reason) {}

@@ -8,6 +8,9 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
 
   static final long IDLE_WAIT_MS = 1_000;
 
+  /** How long after a read the lag may ignore the events that have been recorded since. */
+  private static final long RECENT_READ_MS = 100;
+
   final Lane lane;
   final Step step;
   final Tenure tenure;
@@ -20,6 +23,7 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
   private int index;
   private long next;
   private long end;
+  private long readMs = Long.MIN_VALUE;
 
   /** Whether a page has been read, and has not been reported as finished. */
   private boolean hasPage;
@@ -72,6 +76,11 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
   /** Returns whether the last read found nothing new. */
   final boolean isIdle() {
     return isIdle;
+  }
+
+  /** Returns whether the last read is recent, and its events are handled. */
+  final boolean isUpToDate() {
+    return !hasItems() && readMs > step.nowMs - RECENT_READ_MS;
   }
 
   final boolean hasItems() {
@@ -135,6 +144,7 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
     step.pages++;
     next = page.next();
     end = page.end();
+    readMs = step.nowMs;
     hasPage = true;
     pass(0);
   }

@@ -10,11 +10,10 @@ public sealed interface Notice extends WorkerEffect {
    *
    * @param events the number of events handled since the last report
    * @param behind the number of log positions that are known to remain
-   * @param isCaughtUp whether the last read has reached the end, and its events are handled
-   * @param resuming the number of keys that are catching up after a retry
+   * @param isCaughtUp whether a recent read has reached the end, and its events are handled
    */
   record Progressed(
-      int events, long position, long behind, boolean isCaughtUp, int stuck, int resuming)
+      int events, long position, long behind, boolean isCaughtUp, int stuck, Remaining remaining)
       implements Notice {}
 
   /** A notice that listeners receive as a failure. */

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.worker.core;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -265,16 +266,32 @@ final class Tenure {
         dueUs());
   }
 
+  /** Returns the basis of the lag. The tenure must be loaded. */
+  Remaining remaining(long wallUs) {
+    Coverage slowest =
+        cursors.stream()
+            .map(Cursor::coverage)
+            .min(Comparator.comparingLong(Coverage::readFrom))
+            .orElseThrow();
+    return Remaining.of(slowest, storedBacklogs(), holds.waiting())
+        .withDeadlines(timers.countDue(wallUs), timers.earliestUs());
+  }
+
   void report() {
     if (isLoaded()) {
       long position = position();
       long behind = cursors.stream().mapToLong(Cursor::end).reduce(position, Math::max) - position;
-      boolean isCaughtUp = behind == 0 && cursors.stream().noneMatch(Cursor::hasItems);
+      boolean isCaughtUp = behind == 0 && cursors.stream().allMatch(Cursor::isUpToDate);
       int resuming =
           (int) backlogs.all().stream().filter(backlog -> backlog.reason == null).count();
       step.effects.add(
           new Notice.Progressed(
-              events, position, behind, isCaughtUp, backlogs.all().size() - resuming, resuming));
+              events,
+              position,
+              behind,
+              isCaughtUp,
+              backlogs.all().size() - resuming,
+              remaining(step.wallUs)));
       events = 0;
     }
   }

@@ -14,13 +14,21 @@ final class Timers {
 
   private final TreeSet<Item> ordered = new TreeSet<>(ORDER);
   private final Map<String, List<Item>> byKey = new HashMap<>();
+  private final DueCount dueCount = new DueCount();
 
   void replace(String key, List<Item> pending) {
     List<Item> old = pending.isEmpty() ? byKey.remove(key) : byKey.put(key, pending);
     if (old != null) {
       old.forEach(ordered::remove);
+      old.forEach(dueCount::remove);
     }
     ordered.addAll(pending);
+    pending.forEach(dueCount::add);
+  }
+
+  /** Returns the number of deadlines that are due at or before the given time. */
+  long countDue(long timeUs) {
+    return dueCount.at(timeUs);
   }
 
   /** Returns the earliest deadline if it is due at or before the given time. */

@@ -399,6 +399,14 @@ public final class WorkerCore {
     return hung;
   }
 
+  /** Returns the basis of the lag, if this instance has loaded the checkpoint. */
+  public Optional<Remaining> remaining(long wallUs) {
+    return holding()
+        .map(Holding::tenure)
+        .filter(Tenure::isLoaded)
+        .map(tenure -> tenure.remaining(wallUs));
+  }
+
   /** Returns the current backlogs. */
   public List<StoredBacklog> backlogs() {
     return holding().map(held -> held.tenure().storedBacklogs()).orElse(lastBacklogs);
