@@ -19,6 +19,7 @@ open module dev.trimaran.events.toolkit {
   exports dev.trimaran.events.toolkit.status;
   exports dev.trimaran.events.toolkit.subscription;
   exports dev.trimaran.events.toolkit.worker;
+  exports dev.trimaran.events.toolkit.worker.contention;
   exports dev.trimaran.events.toolkit.worker.core;
   exports dev.trimaran.events.toolkit.worker.history;
 }

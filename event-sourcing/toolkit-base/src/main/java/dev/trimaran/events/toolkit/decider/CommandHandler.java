@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.events.toolkit.worker.contention.CommandTurn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -94,10 +95,23 @@ public final class CommandHandler {
 
   private <C, S, E> Decision<S, E> decide(
       Scope scope, Decider<C, S, E> decider, C command, @Nullable UUID id) {
+    try (var turn = new CommandTurn(log, scope.read().selection())) {
+      return decide(scope, decider, command, id, turn);
+    }
+  }
+
+  private <C, S, E> Decision<S, E> decide(
+      Scope scope, Decider<C, S, E> decider, C command, @Nullable UUID id, CommandTurn turn) {
     Fold<S, E> fold = fold(scope, decider);
     UUID firstEventId = id == null ? null : EventIds.of(id, 0);
     for (int attempt = 1; attempt <= retries.attempts(); attempt++) {
-      if (fold.catchUp(firstEventId)) {
+      boolean isDuplicate = fold.catchUp(firstEventId);
+      // The long first read precedes the turn, so that it delays no other command.
+      if (!isDuplicate && turn.isNeeded()) {
+        turn.take();
+        isDuplicate = fold.catchUp(firstEventId);
+      }
+      if (isDuplicate) {
         return new Decision<>(List.of(), fold.state(), fold.position());
       }
       List<E> newEvents = decider.decide(command, fold.state());
@@ -115,7 +129,10 @@ public final class CommandHandler {
         case AppendResult.Refused ignored -> {}
         case AppendResult.ConditionFailed ignored -> {}
       }
-      LockSupport.parkNanos(retries.pause(attempt, ThreadLocalRandom.current()).toNanos());
+      boolean hasWaited = turn.take();
+      if (!hasWaited) {
+        LockSupport.parkNanos(retries.pause(attempt, ThreadLocalRandom.current()).toNanos());
+      }
     }
     throw new ConflictException(scope.toString(), retries.attempts());
   }

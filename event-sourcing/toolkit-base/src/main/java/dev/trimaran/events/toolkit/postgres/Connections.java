@@ -2,6 +2,8 @@ package dev.trimaran.events.toolkit.postgres;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventLogException.Kind;
+import dev.trimaran.events.toolkit.worker.contention.Permit;
+import dev.trimaran.events.toolkit.worker.contention.PoolShare;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,6 +22,13 @@ final class Connections {
 
   private static final long MAX_PAUSE_MS = 250;
   private static final int VALIDATION_SECONDS = 5;
+
+  /**
+   * Beside the reads of parallel calls, a pool needs connections for appends, other requests and
+   * LISTEN.
+   */
+  private static final int MIN_SPARE_TO_LISTEN = 3;
+
   private static final List<String> POOLS =
       List.of("com.zaxxer.hikari.", "org.apache.commons.dbcp2.Pool");
 
@@ -57,6 +66,7 @@ final class Connections {
   }
 
   private final DataSource dataSource;
+  private final PoolShare share;
   private final Duration timeout;
   private final int networkTimeoutMs;
 
@@ -67,12 +77,19 @@ final class Connections {
 
   Connections(DataSource dataSource, Duration timeout, Duration lockTimeout) {
     this.dataSource = dataSource;
+    this.share = PoolShare.ofLogs(dataSource);
     this.timeout = timeout;
     this.networkTimeoutMs = (int) timeout.plus(lockTimeout).toMillis();
   }
 
   <T> T query(Work<T> work) {
-    return retrying(false, inDoubt -> use(work));
+    return retrying(
+        false,
+        inDoubt -> {
+          try (Permit unused = share.acquire()) {
+            return use(work);
+          }
+        });
   }
 
   /**
@@ -150,7 +167,8 @@ final class Connections {
 
   private Connection borrow() throws SQLException {
     borrowers.put(Thread.currentThread(), System.nanoTime());
-    try {
+    // All appends wait for one leader, so a leader must not wait for their permits.
+    try (Permit unused = PoolShare.exempt()) {
       return dataSource.getConnection();
     } finally {
       borrowers.remove(Thread.currentThread());
@@ -210,10 +228,14 @@ final class Connections {
     }
   }
 
-  /** Returns whether a thread has been waiting for a connection for longer than the given time. */
+  /**
+   * Returns whether a thread has been waiting for a connection for longer than the given time, or
+   * parallel calls have used a small pool within that time.
+   */
   boolean isStarved(Duration time) {
     long now = System.nanoTime();
-    return borrowers.values().stream().anyMatch(since -> now - since > time.toNanos());
+    return (share.spare() < MIN_SPARE_TO_LISTEN && share.wasUsedWithin(time))
+        || borrowers.values().stream().anyMatch(since -> now - since > time.toNanos());
   }
 
   /** Returns the only value of a query, or an empty string for NULL. */

@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
+import dev.trimaran.events.toolkit.worker.contention.CallThrottle;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
@@ -26,6 +27,7 @@ final class HandlerAdapter extends LogAdapter {
   private static final int TURN_EVENTS = 256;
 
   private final HandlerDefinition definition;
+  private final CallThrottle throttle;
 
   HandlerAdapter(HandlerDefinition definition, WorkerClock clock, long restoredEvents) {
     super(
@@ -36,6 +38,17 @@ final class HandlerAdapter extends LogAdapter {
         clock,
         definition.listeners());
     this.definition = definition;
+    this.throttle =
+        new CallThrottle(definition.settings().concurrency(), clock::nowMs, this::warnOfPool);
+  }
+
+  private void warnOfPool(int limit) {
+    LOG.log(
+        Level.WARNING,
+        label()
+            + " has timed out waiting for a pooled connection, and temporarily lowers its concurrency to "
+            + limit
+            + ": enlarge the pool, or set a concurrency below the pool's size");
   }
 
   @Override
@@ -93,6 +106,12 @@ final class HandlerAdapter extends LogAdapter {
 
     @Override
     public Result.OfCall call(Task.Call call, CallMonitor monitor) {
+      return throttle.run(
+          () -> callOnce(call, monitor),
+          result -> result instanceof Result.Threw threw ? threw.cause() : null);
+    }
+
+    private Result.OfCall callOnce(Task.Call call, CallMonitor monitor) {
       RecordedEvent event = monitor.held().current(EventPayload.eventOf(call.item()));
       try {
         monitor.begin(event.stream(), event.position());

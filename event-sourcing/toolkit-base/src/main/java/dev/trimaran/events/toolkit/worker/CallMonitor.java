@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.worker;
 
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
+import dev.trimaran.events.toolkit.worker.contention.ParallelCall;
 import dev.trimaran.events.toolkit.worker.core.Activity;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Result;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Shows other threads what one task is doing, and lets them abandon it. An abandoned task may keep
  * running, because code can ignore an interrupt, but it fails as soon as that code returns.
  */
-public final class CallMonitor {
+public final class CallMonitor implements ParallelCall.Timer {
 
   /** The application's code. */
   public interface Code<T extends @Nullable Object, X extends Exception> {
@@ -40,6 +41,7 @@ public final class CallMonitor {
   private String input = "";
   private long sinceMs;
   private long timedSinceMs = Settings.NEVER;
+  private long waitingSinceMs = Settings.NEVER;
   private boolean isAbandoned;
   private @Nullable String blockedKey;
   private volatile Runnable abort = () -> {};
@@ -122,6 +124,23 @@ public final class CallMonitor {
     checkNotAbandoned();
   }
 
+  @Override
+  public synchronized void beginWait() {
+    checkNotAbandoned();
+    waitingSinceMs = clock.nowMs();
+  }
+
+  @Override
+  public synchronized void endWait() {
+    long waitedMs = clock.nowMs() - waitingSinceMs;
+    waitingSinceMs = Settings.NEVER;
+    sinceMs += waitedMs;
+    if (timedSinceMs != Settings.NEVER) {
+      timedSinceMs += waitedMs;
+    }
+    checkNotAbandoned();
+  }
+
   /** Throws if the task's result would not count. */
   public synchronized void checkNotAbandoned() {
     if (isAbandoned) {
@@ -185,7 +204,9 @@ public final class CallMonitor {
   }
 
   synchronized @Nullable Activity activity(long task) {
-    return key == null ? null : new Activity(task, key, position, sinceMs, timedSinceMs);
+    return key == null || waitingSinceMs != Settings.NEVER
+        ? null
+        : new Activity(task, key, position, sinceMs, timedSinceMs);
   }
 
   /** Interrupts the task, and returns the action that releases its locks. */

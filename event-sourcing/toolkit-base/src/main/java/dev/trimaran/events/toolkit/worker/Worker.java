@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.worker;
 
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.status.WorkerException;
+import dev.trimaran.events.toolkit.worker.contention.ParallelCall;
 import dev.trimaran.events.toolkit.worker.core.Activity;
 import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Result;
@@ -327,6 +328,9 @@ public final class Worker {
         case Task.Save save -> session().save(save, reports.describe(save.hung()));
         case Task.Load() -> session().load(monitor);
         case Task.Fetch fetch -> session().fetch(fetch, monitor);
+        // Only a thread of its own lets a call wait for other calls.
+        case Task.Call call when settings.concurrency() > 1 && maxWaitMs == Settings.NEVER ->
+            ParallelCall.run(monitor, () -> session().deliver(call, monitor));
         case Task.Delivery delivery -> session().deliver(delivery, monitor);
       };
     }
