@@ -44,12 +44,14 @@ public final class RequestLimits {
         bytes += event(event);
       }
     }
-    check(
-        events <= MAX_APPEND_EVENTS,
-        "the append has " + events + " events, but appendEvents allows " + MAX_APPEND_EVENTS);
-    check(
-        bytes <= MAX_APPEND_BYTES,
-        "the append has " + bytes + " bytes, but appendBytes allows " + MAX_APPEND_BYTES);
+    if (events > MAX_APPEND_EVENTS) {
+      throw invalid(
+          "the append has " + events + " events, but appendEvents allows " + MAX_APPEND_EVENTS);
+    }
+    if (bytes > MAX_APPEND_BYTES) {
+      throw invalid(
+          "the append has " + bytes + " bytes, but appendBytes allows " + MAX_APPEND_BYTES);
+    }
     if (append.condition() != null) {
       check(append.condition().none());
     }
@@ -61,9 +63,10 @@ public final class RequestLimits {
     for (EventQuery.Item item : query.items()) {
       terms += Math.max(1, item.types().size() + item.tags().size());
     }
-    check(
-        terms <= EventQuery.MAX_TERMS,
-        "the query has " + terms + " types and tags, but the maximum is " + EventQuery.MAX_TERMS);
+    if (terms > EventQuery.MAX_TERMS) {
+      throw invalid(
+          "the query has " + terms + " types and tags, but the maximum is " + EventQuery.MAX_TERMS);
+    }
   }
 
   /**
@@ -74,23 +77,26 @@ public final class RequestLimits {
   public static void checkStreamName(String stream) {
     boolean reserved =
         RESERVED_NAMES.contains(stream) || RESERVED_PREFIXES.stream().anyMatch(stream::startsWith);
-    check(!reserved, "cannot write to the stream \"" + stream + "\": the name is reserved");
+    if (reserved) {
+      throw invalid("cannot write to the stream \"" + stream + "\": the name is reserved");
+    }
     text("the stream name", stream);
   }
 
   private static long event(ProposedEvent event) {
     text("the event type", event.type());
-    check(
-        event.tags().size() <= MAX_TAGS,
-        "the event has " + event.tags().size() + " tags, but the limit on tags is " + MAX_TAGS);
+    if (event.tags().size() > MAX_TAGS) {
+      throw invalid(
+          "the event has " + event.tags().size() + " tags, but the limit on tags is " + MAX_TAGS);
+    }
     for (String tag : event.tags()) {
       check(!tag.isEmpty(), "a tag must not be empty");
       text("a tag", tag);
     }
     long bytes = (long) event.data().length + event.metadata().length;
-    check(
-        bytes <= MAX_EVENT_BYTES,
-        "the event has " + bytes + " bytes, but eventBytes allows " + MAX_EVENT_BYTES);
+    if (bytes > MAX_EVENT_BYTES) {
+      throw invalid("the event has " + bytes + " bytes, but eventBytes allows " + MAX_EVENT_BYTES);
+    }
     return bytes;
   }
 
@@ -108,7 +114,11 @@ public final class RequestLimits {
   /** Rejects a request as invalid unless the condition holds. */
   public static void check(boolean valid, String message) {
     if (!valid) {
-      throw new EventLogException(EventLogException.Kind.INVALID, message);
+      throw invalid(message);
     }
+  }
+
+  private static EventLogException invalid(String message) {
+    return new EventLogException(EventLogException.Kind.INVALID, message);
   }
 }

@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -64,18 +65,20 @@ final class AppendCall {
       throws SQLException {
     boolean independent = isIndependent();
     boolean single = independent && writes.size() == 1 && events.size() == 1;
-    String call =
-        "SELECT "
-            + schema.quoted()
-            + (single ? ".append_event(" : ".append_events(")
-            + Schema.FORMAT
-            + ",'"
-            + lockTimeout.toMillis()
-            + (single
-                ? "',?,?,?,?,?,?,?,?)"
-                : "'," + independent + ",?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?)")
-            + " WHERE "
-            + mark.appendGuard();
+    String common = "(" + Schema.FORMAT + ",'" + lockTimeout.toMillis() + "',";
+    String call = "SELECT " + schema.quoted();
+    if (!single) {
+      call +=
+          ".append_events"
+              + common
+              + independent
+              + ",?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?) WHERE "
+              + mark.appendGuard();
+    } else if (schema.has(Schema.GUARDED_APPEND)) {
+      call += ".append_guarded" + common + "?,?,?,?,?,?,?,?,?,?)";
+    } else {
+      call += ".append_event" + common + "?,?,?,?,?,?,?,?) WHERE " + mark.appendGuard();
+    }
     String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       if (single) {
@@ -90,10 +93,11 @@ final class AppendCall {
         statement.getMoreResults();
       }
       try (ResultSet row = statement.getResultSet()) {
-        if (!row.next()) {
+        Array result = row.next() ? row.getArray(1) : null;
+        if (result == null) {
           throw mark.explain(connection);
         }
-        Long[] numbers = (Long[]) row.getArray(1).getArray();
+        Long[] numbers = (Long[]) result.getArray();
         return numbers.length == 1
             ? allWritten(numbers[0])
             : results(Arrays.asList(numbers).iterator());

@@ -29,6 +29,9 @@ final class Schema {
   /** The version that added subjects, erasure, {@code has_event} and the view. */
   static final int ERASURE = 2;
 
+  /** The version that added {@code append_guarded}. */
+  static final int GUARDED_APPEND = 3;
+
   private static final System.Logger LOG = System.getLogger(PostgresEventLog.class.getName());
   private static final int MIN_SERVER_VERSION = 13;
   private static final String PLANS =

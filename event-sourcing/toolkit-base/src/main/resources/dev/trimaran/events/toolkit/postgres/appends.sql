@@ -95,19 +95,6 @@ BEGIN
   RETURN result || ARRAY[0, head + w_first[cardinality(w_first)] - w_first[1]];
 END $fn$;
 
--- Returns w_revision if all writes find their exact revisions in streams without limits, or else null.
-CREATE OR REPLACE FUNCTION {schema}.check_independent(w_first integer[], w_stream text[], w_expected bigint[])
-RETURNS bigint[] LANGUAGE plpgsql STABLE AS $fn$
-DECLARE
-  w_revision bigint[];
-BEGIN
-  w_revision := ARRAY(SELECT w_expected[w] + 1 - w_first[w] FROM generate_subscripts(w_stream, 1) w
-    WHERE w_expected[w] = coalesce(
-        (SELECT revision FROM {schema}.events WHERE stream = w_stream[w] ORDER BY 1 DESC LIMIT 1), -1)
-      AND (SELECT true FROM {schema}.stream_limits WHERE stream = w_stream[w]) IS NULL);
-  RETURN CASE WHEN cardinality(w_revision) = cardinality(w_stream) THEN w_revision END;
-END $fn$;
-
 -- Inserts and indexes the accepted events in a range of indexes. Adding an event's index to its
 -- write's w_position and w_revision gives its position and revision. They are null if it was rejected.
 CREATE OR REPLACE FUNCTION {schema}.insert_events(
@@ -121,7 +108,8 @@ BEGIN
   INSERT INTO {schema}.events
     SELECT w_position[e_write[i]] + i, w_revision[e_write[i]] + i, now, e_id[i], e_json[i],
       w_stream[e_write[i]], e_type[i], coalesce(e_tags[i]::text[], '{}'), e_data[i], e_metadata[i]
-    FROM generate_series(first_event, last_event) i WHERE w_position[e_write[i]] IS NOT NULL;
+    FROM (SELECT generate_series(first_event, last_event) AS i) indexes
+    WHERE w_position[e_write[i]] IS NOT NULL;
   IF NOT FOUND THEN RETURN false; END IF;
   IF cardinality(e_tags) > 0 THEN
     INSERT INTO {schema}.event_tags
@@ -159,7 +147,7 @@ RETURNS bigint[] LANGUAGE plpgsql
 {plans} SET lock_timeout = 0 AS $fn$
 DECLARE
   retention interval := {schema}.lock_log(client_format, lock_timeout_ms);
-  head bigint := {schema}.last_position();
+  head bigint;
   result bigint[];
   checked bigint[];
   w_position bigint[];
@@ -170,13 +158,26 @@ DECLARE
   pending integer := 1;
   inserted boolean;
 BEGIN
-  IF independent THEN w_revision := {schema}.check_independent(w_first, w_stream, w_expected); END IF;
-  IF w_revision IS NOT NULL THEN
-    inserted := {schema}.insert_events(1, cardinality(e_id), array_fill(head, ARRAY[cardinality(w_stream)]),
-      w_revision, w_stream, e_write, e_id, e_json, e_type, e_tags, e_data, e_metadata);
-    RETURN ARRAY[head + cardinality(e_id)];
+  -- The usual batch takes two statements. Without the lower bound on the revision, an index scan would
+  -- examine a whole page to return its last entry.
+  IF independent THEN
+    SELECT e.position INTO head FROM {schema}.events e
+      WHERE NOT EXISTS (SELECT FROM {schema}.stream_limits WHERE stream = ANY (w_stream))
+        AND NOT EXISTS (SELECT FROM (SELECT unnest(w_stream) AS name, unnest(w_expected) AS expected) w
+          WHERE expected <> coalesce((SELECT revision FROM {schema}.events
+            WHERE stream = name AND revision >= expected ORDER BY 1 DESC LIMIT 1), -1))
+      ORDER BY 1 DESC LIMIT 1;
+    IF FOUND THEN
+      FOR w IN 1 .. cardinality(w_stream) LOOP
+        w_revision[w] := w_expected[w] + 1 - w_first[w];
+      END LOOP;
+      inserted := {schema}.insert_events(1, cardinality(e_id), array_fill(head, ARRAY[cardinality(w_stream)]),
+        w_revision, w_stream, e_write, e_id, e_json, e_type, e_tags, e_data, e_metadata);
+      RETURN ARRAY[head + cardinality(e_id)];
+    END IF;
   END IF;
 
+  head := {schema}.last_position();
   FOR a IN 1 .. cardinality(a_flush) LOOP
     lo := a_first[a];
     hi := a_first[a + 1] - 1;
@@ -209,9 +210,12 @@ END $fn$;
 
 -- A shortcut for one event at an exact revision, which avoids the cost of the arrays.
 -- Anything unusual, including every error, is left to append_events.
-CREATE OR REPLACE FUNCTION {schema}.append_event(
+-- Returns null if the log has lost the last event that the client has seen. That is usually the log's
+-- last event, so one lookup verifies it and finds the next position.
+CREATE OR REPLACE FUNCTION {schema}.append_guarded(
   client_format integer, lock_timeout_ms text, name text, expected bigint,
-  e_id uuid, e_json boolean, e_type text, e_tags text[], e_data bytea, e_metadata bytea)
+  e_id uuid, e_json boolean, e_type text, e_tags text[], e_data bytea, e_metadata bytea,
+  seen_position bigint, seen_id uuid)
 RETURNS bigint[] LANGUAGE plpgsql
 {plans} SET lock_timeout = 0 AS $fn$
 DECLARE
@@ -223,11 +227,14 @@ BEGIN
       AND current_setting('synchronous_commit') <> 'off'
       AND position('"$subject"' IN e_metadata) = 0 AND e_type <> 'Snapshot' THEN
     INSERT INTO {schema}.events AS inserted
-      SELECT coalesce((SELECT e.position FROM {schema}.events e ORDER BY 1 DESC LIMIT 1) + 1, {first}),
-        expected + 1, date_trunc('milliseconds', clock_timestamp()), e_id, e_json, name, e_type, e_tags,
-        e_data, e_metadata
-      WHERE expected = coalesce(
-          (SELECT revision FROM {schema}.events WHERE stream = name ORDER BY 1 DESC LIMIT 1), -1)
+      SELECT head.position + 1, expected + 1, date_trunc('milliseconds', clock_timestamp()),
+        e_id, e_json, name, e_type, e_tags, e_data, e_metadata
+      FROM (SELECT e.position, e.id FROM {schema}.events e
+        WHERE e.position >= seen_position ORDER BY 1 DESC LIMIT 1) head
+      WHERE CASE seen_position WHEN head.position THEN head.id = seen_id WHEN -1 THEN true
+          ELSE {schema}.has_event(seen_position, seen_id) END
+        AND expected = coalesce((SELECT revision FROM {schema}.events
+          WHERE stream = name AND revision >= expected ORDER BY 1 DESC LIMIT 1), -1)
         AND NOT EXISTS (SELECT FROM {schema}.stream_limits WHERE stream = name)
       RETURNING inserted.position INTO next_position;
     IF FOUND THEN
@@ -238,7 +245,22 @@ BEGIN
       RETURN ARRAY[next_position];
     END IF;
   END IF;
+  -- An old snapshot can lack the event too, and append_events rejects its isolation level.
+  IF current_setting('transaction_isolation') LIKE 'read %'
+      AND NOT {schema}.has_event(seen_position, seen_id) THEN
+    RETURN NULL;
+  END IF;
   RETURN {schema}.append_events(client_format, lock_timeout_ms, false, '{1,2}', NULL, NULL, '{t}',
     '{1,2}', ARRAY[name], ARRAY[expected], '{0}', '{1}', ARRAY[e_id], ARRAY[e_json], ARRAY[e_type],
     ARRAY[e_tags::text], ARRAY[e_data], ARRAY[e_metadata]);
+END $fn$;
+
+-- The shortcut that releases before 0.6.0 call.
+CREATE OR REPLACE FUNCTION {schema}.append_event(
+  client_format integer, lock_timeout_ms text, name text, expected bigint,
+  e_id uuid, e_json boolean, e_type text, e_tags text[], e_data bytea, e_metadata bytea)
+RETURNS bigint[] LANGUAGE plpgsql AS $fn$
+BEGIN
+  RETURN {schema}.append_guarded(client_format, lock_timeout_ms, name, expected,
+    e_id, e_json, e_type, e_tags, e_data, e_metadata, -1, NULL);
 END $fn$;
