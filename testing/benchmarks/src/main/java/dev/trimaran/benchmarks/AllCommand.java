@@ -6,6 +6,7 @@ import dev.trimaran.benchmarks.cache.expiry.ExpiryCommand;
 import dev.trimaran.benchmarks.cache.memory.MemoryCommand;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
+import dev.trimaran.benchmarks.events.WorkersCommand;
 import dev.trimaran.benchmarks.harness.RunOptions;
 import dev.trimaran.benchmarks.harness.Suite;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Spec;
           + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
           + " --suites names them, the additional suites run one round, without the earlier release.",
       "The suites first-lock, locks, api-lock (the lock of embedded members, from their start),"
-          + " test-cluster, kv-5 and cache-cluster-5 (five nodes) and events-postgres (the"
+          + " test-cluster, kv-5 and cache-cluster-5 (five nodes), workers and events-postgres (the"
           + " toolkit's log in PostgreSQL) run only if --suites names them."
     },
     footer = {
@@ -143,7 +144,8 @@ final class AllCommand implements Callable<Integer> {
               EventsCommand::new,
               "--against=trimaran-postgres,postgres;--rows=append 1;--writers=1,64;--first=0",
               "--log=50000",
-              "--log=5000"));
+              "--log=5000"),
+          new Preset("workers", WorkersCommand::new, "", "", ""));
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final RunOptions options = new RunOptions();
@@ -264,8 +266,10 @@ final class AllCommand implements Callable<Integer> {
     SuiteCommand command = (SuiteCommand) suite.userObject();
     boolean hasRelease =
         command.programs().contains(SuiteResult.RELEASED)
-            && !preset.hasFixedPrograms()
             && (!isBrief || against.contains(SuiteResult.RELEASED));
+    if (!hasRelease && spec.commandLine().getParseResult().hasMatchedOption("--released")) {
+      spec.commandLine().getErr().println(preset.name() + " runs without the earlier release");
+    }
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
       String name = option.longestName();
       if (suite.findOption(name) != null

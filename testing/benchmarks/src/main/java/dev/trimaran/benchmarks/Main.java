@@ -2,6 +2,7 @@ package dev.trimaran.benchmarks;
 
 import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
+import dev.trimaran.benchmarks.events.WorkersCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
 import dev.trimaran.benchmarks.kv.LocksCommand;
 import dev.trimaran.benchmarks.kv.RestartCommand;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Command;
       EmbeddedCommand.class,
       EventsCommand.class,
       ProjectionsCommand.class,
+      WorkersCommand.class,
       RaftCommand.class,
       ApiCommand.class
     })

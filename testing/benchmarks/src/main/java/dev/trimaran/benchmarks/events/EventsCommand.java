@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
       "Programs: trimaran (one node), trimaran3 (three nodes), trimaran-calls (one node, with a"
           + " separate gRPC call per append), trimaran-postgres (the toolkit's log in PostgreSQL),"
           + " trimaran-postgres-10x (the same with ten times as many events),"
-          + " released, postgres (a plain table), postgres3 (a primary and two standbys), kafka."
+          + " released (set up like the first program),"
+          + " postgres (a plain table), postgres3 (a primary and two standbys), kafka."
     },
     footer = {
       "",
@@ -183,7 +184,7 @@ public final class EventsCommand extends SuiteCommand {
     }
     Checks.argument(
         !only.contains("condition")
-            || names().stream().allMatch(name -> name.startsWith(POSTGRES_LOG)),
+            || names().stream().allMatch(name -> setupOf(name).startsWith(POSTGRES_LOG)),
         "only the log in PostgreSQL measures the row condition; specify --against"
             + " trimaran-postgres-10x,trimaran-postgres");
     List<Row> rows = new ArrayList<>(workloads().stream().map(this::row).toList());
@@ -242,8 +243,15 @@ public final class EventsCommand extends SuiteCommand {
         .document();
   }
 
+  /** The earlier release runs in the same setup as the program that it is compared with. */
+  private String setupOf(String program) {
+    String subject = names().getFirst();
+    return program.equals(RELEASED) && subject.startsWith(TRIMARAN) ? subject : program;
+  }
+
   @Override
-  protected Contender contender(String name) throws IOException {
+  protected Contender contender(String program) throws IOException {
+    String name = setupOf(program);
     if (name.equals("kafka")) {
       return contender(
           KafkaSystem.version(kafka), true, group -> new KafkaSystem(group, kafka, dataBytes));
@@ -261,17 +269,23 @@ public final class EventsCommand extends SuiteCommand {
             EventData.STREAM_EVENTS,
             Integer.MAX_VALUE / factor);
         var data = new EventData(dataBytes, factor * data().logEvents());
+        Launcher launcher = launcher(program);
+        Toolkit toolkit = Toolkit.load(launcher.classPath());
         return contender(
-            "PostgresEventLog with " + data.logEvents() + " events on " + version,
+            launcher.version()
+                + ", PostgresEventLog with "
+                + data.logEvents()
+                + " events on "
+                + version,
             true,
-            group -> new PostgresLogSystem(new PostgresServers(binaries, group), data));
+            group -> new PostgresLogSystem(new PostgresServers(binaries, group), data, toolkit));
       }
       return contender(
           version,
           false,
           group -> new PostgresSystem(new PostgresServers(binaries, group), nodes - 1, data()));
     }
-    Launcher launcher = launcher(name);
+    Launcher launcher = launcher(program);
     return contender(
         launcher.version() + ", nodes: " + nodes,
         true,

@@ -3,17 +3,6 @@ package dev.trimaran.benchmarks.events;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
-import dev.trimaran.events.toolkit.log.Append;
-import dev.trimaran.events.toolkit.log.AppendCondition;
-import dev.trimaran.events.toolkit.log.AppendResult;
-import dev.trimaran.events.toolkit.log.ContentType;
-import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.events.toolkit.log.EventQuery;
-import dev.trimaran.events.toolkit.log.ExpectedRevision;
-import dev.trimaran.events.toolkit.log.Page;
-import dev.trimaran.events.toolkit.log.ProposedEvent;
-import dev.trimaran.events.toolkit.log.Read;
-import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,8 +11,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The toolkit's event log in PostgreSQL. As in a Spring Boot application, all clients share one log
@@ -31,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostgresLogSystem implements EventSystem {
 
-  private static final String TYPE = "benchmark";
+  static final String TYPE = "benchmark";
 
   /**
    * Writes the same streams as for the other systems, and tags each event with its stream's name.
@@ -68,19 +55,20 @@ final class PostgresLogSystem implements EventSystem {
   private final EventData data;
   private final byte[] payload;
   private final HikariDataSource pool = new HikariDataSource();
-  private final SplittableRandom seeds = new SplittableRandom(48);
+  private final Toolkit toolkit;
   private int runs;
 
-  PostgresLogSystem(PostgresServers servers, EventData data) {
+  PostgresLogSystem(PostgresServers servers, EventData data, Toolkit toolkit) {
+    this.toolkit = toolkit;
     this.servers = servers;
     this.data = data;
     this.payload = new byte[data.dataBytes()];
-    seeds.nextBytes(payload);
+    new SplittableRandom(48).nextBytes(payload);
   }
 
   @Override
   public void start() throws IOException, InterruptedException {
-    servers.start(PostgresEventLog.schemaSql(PostgresEventLog.DEFAULT_SCHEMA), 0);
+    servers.start(toolkit.schemaSql(), 0);
     pool.setJdbcUrl(servers.url());
   }
 
@@ -109,19 +97,24 @@ final class PostgresLogSystem implements EventSystem {
   public LoadResult run(EventRow row, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws InterruptedException {
     runs++;
-    try (EventLog log = PostgresEventLog.open(pool)) {
+    toolkit.open(pool);
+    try {
       List<ClosedLoop.Call> calls = new ArrayList<>();
       for (int i = 0; i < row.clients(); i++) {
-        var client = new Client(log, RequestFields.stream("run" + runs, i), row.events());
+        Toolkit.Client client =
+            toolkit.client(
+                RequestFields.stream("run" + runs, i), row.events(), data.filledStreams(), payload);
         calls.add(
             switch (row.kind()) {
-              case APPEND -> () -> client.append(null);
-              case CONDITION -> () -> client.append(client.condition());
+              case APPEND -> client::append;
+              case CONDITION -> client::appendWithCondition;
               case READ -> client::readStream;
               case CATCH_UP -> client::readLog;
             });
       }
       return new ClosedLoop().run(calls, ramp, window, probe);
+    } finally {
+      toolkit.close();
     }
   }
 
@@ -129,69 +122,5 @@ final class PostgresLogSystem implements EventSystem {
   public void close() {
     pool.close();
     servers.stop();
-  }
-
-  private final class Client {
-
-    private final EventLog log;
-    private final String stream;
-    private final int eventsPerCall;
-    private final SplittableRandom random = seeds.split();
-    private ExpectedRevision expected = ExpectedRevision.NO_STREAM;
-
-    Client(EventLog log, String stream, int eventsPerCall) {
-      this.log = log;
-      this.stream = stream;
-      this.eventsPerCall = eventsPerCall;
-    }
-
-    boolean append(@Nullable AppendCondition condition) {
-      List<ProposedEvent> events = new ArrayList<>();
-      for (int i = 0; i < eventsPerCall; i++) {
-        var id = new UUID(random.nextLong(), random.nextLong());
-        events.add(
-            new ProposedEvent(id, TYPE, ContentType.BINARY, payload, new byte[0], List.of()));
-      }
-      var append = new Append(List.of(new StreamAppend(stream, expected, events)), condition);
-      if (log.append(append) instanceof AppendResult.Written written) {
-        expected = ExpectedRevision.exactly(written.revisions().getFirst());
-        return !written.repeated();
-      }
-      return false;
-    }
-
-    /**
-     * Returns the condition that a random tag has no new events. Without an index, checking the
-     * condition would scan half of the log on average.
-     */
-    AppendCondition condition() {
-      long number = random.nextInt(data.filledStreams());
-      var item =
-          new EventQuery.Item(List.of(TYPE), List.of(RequestFields.stream("filled", number)));
-      long last = PostgresEventLog.FIRST_POSITION + (number + 1) * EventData.STREAM_EVENTS - 1;
-      return new AppendCondition(new EventQuery(List.of(item)), last);
-    }
-
-    boolean readStream() {
-      return read(
-          Read.stream(RequestFields.stream("filled", random.nextInt(data.filledStreams()))));
-    }
-
-    boolean readLog() {
-      return read(Read.matching(EventQuery.ALL));
-    }
-
-    private boolean read(Read read) {
-      long next = 0;
-      for (int remaining = eventsPerCall; remaining > 0; ) {
-        Page page = log.read(read.from(next).atMost(Math.min(remaining, Read.MAX_EVENTS)));
-        remaining -= page.events().size();
-        if (page.end()) {
-          return remaining == 0;
-        }
-        next = page.next();
-      }
-      return true;
-    }
   }
 }

@@ -138,14 +138,15 @@ public abstract class SuiteCommand implements Callable<Integer> {
    * a competitor runs next to both versions.
    */
   protected final List<String> names() {
-    if (!exactly.isEmpty()) {
-      Checks.argument(options.against.isEmpty(), "specify either --against or --rivals, not both");
-      return exactly;
-    }
-    List<String> names =
-        new ArrayList<>(options.against.isEmpty() ? competitors() : options.against);
-    if (names.size() < 2 || !names.getFirst().startsWith(TRIMARAN)) {
-      names.addFirst(TRIMARAN);
+    Checks.argument(
+        exactly.isEmpty() || options.against.isEmpty(),
+        "specify either --against or --rivals, not both");
+    List<String> names = new ArrayList<>(exactly);
+    if (names.isEmpty()) {
+      names.addAll(options.against.isEmpty() ? competitors() : options.against);
+      if (names.size() < 2 || !names.getFirst().startsWith(TRIMARAN)) {
+        names.addFirst(TRIMARAN);
+      }
     }
     if (!options.released.isEmpty() && !names.contains(RELEASED)) {
       names.add(RELEASED);
