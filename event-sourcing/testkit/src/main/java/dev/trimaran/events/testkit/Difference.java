@@ -1,5 +1,6 @@
 package dev.trimaran.events.testkit;
 
+import dev.trimaran.events.toolkit.process.Action;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +69,11 @@ final class Difference {
    */
   private static String describeChange(Object expected, Object actual) {
     var text = new StringBuilder("\n  - " + expected + "\n  + " + actual);
-    if (expected.getClass().equals(actual.getClass()) && expected.getClass().isRecord()) {
+    // The delay of a deadline at an instant is only an encoding.
+    if (expected.getClass().equals(actual.getClass())
+        && expected.getClass().isRecord()
+        && !hasInstant(expected)
+        && !hasInstant(actual)) {
       for (RecordComponent component : expected.getClass().getRecordComponents()) {
         Object wanted = value(component, expected);
         Object got = value(component, actual);
@@ -79,6 +84,10 @@ final class Difference {
       }
     }
     return text.toString();
+  }
+
+  private static boolean hasInstant(Object value) {
+    return value instanceof Action.Remind remind && remind.instant().isPresent();
   }
 
   private static Object value(RecordComponent component, Object record) {

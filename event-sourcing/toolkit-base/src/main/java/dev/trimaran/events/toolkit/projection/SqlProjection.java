@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A named parameter such as {@code :amount} is bound to the JSON field of the same name in the
  * event's data. Use dots for nested fields, as in {@code :owner.name}. The parameters {@code
  * :$stream}, {@code :$revision}, {@code :$position}, {@code :$id}, {@code :$type} and {@code
- * :$created} refer to properties of the recorded event. A missing field is bound as NULL.
+ * :$created} refer to properties of the recorded event. {@code :$metadata.tenant} is an entry of
+ * the application's metadata, whose key must not contain a hyphen. A missing field is bound as
+ * NULL.
  *
  * <p>With {@code -- events current}, the statements receive events as Java code does: after the
  * renames, upcasters and removals of the projector's {@code JsonEvents}. An erased event is skipped
