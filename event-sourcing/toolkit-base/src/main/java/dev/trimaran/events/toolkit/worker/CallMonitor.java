@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.worker;
 
 import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.worker.contention.ParallelCall;
 import dev.trimaran.events.toolkit.worker.core.Activity;
@@ -166,7 +167,11 @@ public final class CallMonitor implements ParallelCall.Timer {
     held().add(page.events(), beganMs);
     // A lagging node may report an end that precedes the page.
     long end = page.end() ? page.next() : Math.max(page.last(), page.next()) + 1;
-    return new Result.Fetched(items, page.events().size(), page.next(), end, beganUs);
+    long bytes = 0;
+    for (RecordedEvent recorded : page.events()) {
+      bytes += recorded.event().data().length + recorded.event().metadata().length;
+    }
+    return new Result.Fetched(items, page.events().size(), bytes, page.next(), end, beganUs);
   }
 
   /** Sets what releases the task's locks if it is abandoned. That runs on another thread. */

@@ -6,13 +6,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the events of a handler or a process manager in separate calls, in time order with the
- * deadlines. The event of a key that has a backlog joins that backlog instead.
+ * Admits the events and deadlines of a handler or a process manager to the {@link Window}, which
+ * calls them. The event of a key that has a backlog joins that backlog instead.
  */
 final class CallCursor extends Cursor {
 
   /** The wall clock can jump, so a wait for a deadline is short. */
   private static final long TIMER_WAIT_MS = 250;
+
+  /** A running call can set a deadline, which does not end a wait that has already begun. */
+  private static final long CALL_WAIT_MS = 100;
+
+  /** Each step of a process ends a wait, so reads are spaced out while no call can start anyway. */
+  private static final long BUSY_READ_INTERVAL_MS = 50;
+
+  private final Window window;
+  private long admissions;
+  private ReadAhead readBeforePage = ReadAhead.NONE;
+  private ReadAhead read = ReadAhead.NONE;
 
   /** Until the first read, the items are the previous holder's unfinished calls. */
   private boolean hasRead;
@@ -25,16 +36,40 @@ final class CallCursor extends Cursor {
 
   CallCursor(Step step, Tenure tenure, Coverage coverage, List<Item> unfinished) {
     super(step, tenure, 0, coverage, unfinished);
+    window = new Window(step, tenure, this::windowEmptied);
   }
 
   /** Returns whether unfinished calls of the previous holder remain. */
   boolean isRecovering() {
-    return !hasRead && hasItems();
+    return (!hasRead && hasItems()) || window.count(Admitted.Kind.RESUME) > 0;
+  }
+
+  /**
+   * Returns whether the recovery precedes any read. A resumed process may have waiting events,
+   * which an event in its queue would overtake.
+   */
+  private boolean awaitsRecovery() {
+    return !hasRead && (hasItems() || (tenure.holds.waiting() != null && !window.isEmpty()));
   }
 
   @Override
   boolean isCatchingUp() {
-    return isRecovering() || tenure.holds.hasReleased() || super.isCatchingUp();
+    return awaitsRecovery() || tenure.holds.hasReleased() || super.isCatchingUp();
+  }
+
+  @Override
+  Coverage finished() {
+    Admitted oldest = window.oldest();
+    return oldest == null ? coverage() : oldest.coverage();
+  }
+
+  @Override
+  boolean hasAdmitted() {
+    return !window.isEmpty();
+  }
+
+  Window window() {
+    return window;
   }
 
   @Override
@@ -50,36 +85,134 @@ final class CallCursor extends Cursor {
 
   @Override
   void drive() {
-    while (lane.isReady() && tenure.handOver().isEmpty()) {
-      if (lane.task() instanceof Task.Call interrupted) {
-        call(interrupted.item());
-        return;
-      }
-      if (tenure.holds.needsRewind() && !isRecovering()) {
+    if (tenure.handOver().isPresent()) {
+      return;
+    }
+    if (needsRewind()) {
+      // The released events may precede the queued events, and the deadlines between them.
+      window.suspend();
+      if (lane.isReady()) {
         rewind();
       }
-      Item timer = tenure.holds.dueTimer(hasItems() ? firstItem().timeUs() : horizonUs);
-      if (timer != null) {
-        call(timer);
-        return;
-      }
-      if (!hasItems()) {
+    }
+    window.drive();
+    if (!needsRewind()) {
+      boolean needsInput = admitAll();
+      if (mayRead() && (needsInput || isReadAheadDue())) {
         readOn();
-        return;
       }
-      Item item = firstItem();
-      Backlogs.Backlog backlog = tenure.backlogs.of(item);
-      if (item.payload() instanceof Payload.Peer peer) {
-        meet(peer, item.position());
-      } else if (backlog != null) {
-        tenure.backlogs.defer(backlog, item);
-      } else if (hasRead && tenure.holds.mustWait(item)) {
-        tenure.holds.addWaiting(item);
-      } else {
-        call(item);
-        return;
+    }
+    window.check();
+  }
+
+  private boolean needsRewind() {
+    return tenure.holds.needsRewind() && !awaitsRecovery();
+  }
+
+  /** Admits inputs, and returns whether it has stopped because none remains. */
+  private boolean admitAll() {
+    while (!window.isFull() && tenure.handOver().isEmpty()) {
+      Item timer = nextTimer();
+      if (timer == null && !hasItems()) {
+        return true;
       }
-      pass(1);
+      boolean hasAdvanced = timer == null ? takeItem() : admit(timer, Admitted.Kind.DEADLINE);
+      if (!hasAdvanced) {
+        break;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns a deadline whose earlier events are all admitted. Overdue deadlines leave half of the
+   * window to new events. With a concurrency of 1, the window is empty here, so deadlines come
+   * first.
+   */
+  private @Nullable Item nextTimer() {
+    Item timer =
+        tenure.holds.dueTimer(hasItems() ? firstItem().timeUs() : horizonUs, window::contains);
+    boolean yields =
+        timer != null
+            && hasItems()
+            && window.count(Admitted.Kind.DEADLINE) > window.count(Admitted.Kind.EVENT);
+    return yields ? null : timer;
+  }
+
+  /** Passes the first item of the page, or returns false if the cursor must stay before it. */
+  private boolean takeItem() {
+    Item item = firstItem();
+    Backlogs.Backlog backlog = tenure.backlogs.of(item);
+    if (item.payload() instanceof Payload.Peer peer) {
+      meet(peer, item.position());
+    } else if (backlog != null) {
+      tenure.backlogs.defer(backlog, item);
+    } else if (item.payload() instanceof Payload.Unreadable(var failure)) {
+      return hold(item, failure);
+    } else if (hasRead && !window.contains(item.key()) && tenure.holds.mustWait(item)) {
+      tenure.holds.addWaiting(item);
+    } else {
+      return admit(item, hasRead ? Admitted.Kind.EVENT : Admitted.Kind.RESUME);
+    }
+    pass(1);
+    return true;
+  }
+
+  /** An unreadable event fails without a call, so that no later deadline can start meanwhile. */
+  private boolean hold(Item event, Result.Threw failure) {
+    tenure.needsLease();
+    // The stream's backlog moves to this event, and nothing else records its admitted events.
+    boolean followsAdmitted =
+        tenure.holds.isReleased(event)
+            && window.firstPosition(each -> each.streamKey().equals(event.streamKey()))
+                < event.position();
+    if (followsAdmitted || !window.mayAddKey()) {
+      return false;
+    }
+    tenure.called(new Task.Call(event, 1), failure, event.position(), event.position());
+    step.advances++;
+    tenure.events++;
+    pass(1);
+    return true;
+  }
+
+  private boolean admit(Item item, Admitted.Kind kind) {
+    tenure.needsLease();
+    if (!window.contains(item.key()) && !window.mayAddKey()) {
+      return false;
+    }
+    long from = hasItems() ? firstItem().position() : next();
+    Waiting waiting = tenure.holds.waiting();
+    if (kind == Admitted.Kind.RESUME && waiting != null) {
+      // If the call fails, the process loses the deadlines that identify it as waiting.
+      from = Math.min(from, waiting.from());
+    }
+    admissions++;
+    window.add(new Admitted(item, kind, admissions, from, coverage(), readBeforePage));
+    if (kind != Admitted.Kind.DEADLINE) {
+      advance(1);
+    }
+    return true;
+  }
+
+  private boolean mayRead() {
+    if (hasItems() || !lane.isReady() || awaitsRecovery() || tenure.handOver().isPresent()) {
+      return false;
+    }
+    Admitted oldest = window.oldest();
+    return oldest == null || !read.isTooFarFrom(oldest.read());
+  }
+
+  private boolean isReadAheadDue() {
+    return step.concurrency > 1
+        && !window.isEmpty()
+        && step.nowMs - lane.startedMs() >= BUSY_READ_INTERVAL_MS;
+  }
+
+  /** Makes up for the report of a page whose calls were still running when the cursor left it. */
+  private void windowEmptied() {
+    if (hasRead && lane.isRunning()) {
+      tenure.report();
     }
   }
 
@@ -94,6 +227,7 @@ final class CallCursor extends Cursor {
         replayedKeys.addAll(tenure.timers.dueKeys(waiting.untilUs()));
       }
       rewindCoverage(waiting.from());
+      window.rewind(waiting.from());
       // The stored checkpoint identifies the waiting processes by deadlines that calls will remove.
       tenure.requireSave();
     }
@@ -107,7 +241,9 @@ final class CallCursor extends Cursor {
   }
 
   private void readOn() {
-    tenure.holds.advance(next());
+    if (tenure.holds.hasReleased()) {
+      tenure.holds.advance(Math.min(next(), window.firstPosition(tenure.holds::isReleased)));
+    }
     if (next() < firstUndelivered()) {
       seek(firstUndelivered());
     }
@@ -115,13 +251,6 @@ final class CallCursor extends Cursor {
       replayedKeys = null;
     }
     finishPage(waitMs());
-  }
-
-  private void call(Item item) {
-    tenure.needsLease();
-    if (tenure.mayCall(lane) && !tenure.backlogs.isFull()) {
-      lane.start(new Task.Call(item, 1));
-    }
   }
 
   /**
@@ -141,10 +270,12 @@ final class CallCursor extends Cursor {
   }
 
   private long waitMs() {
-    long dueUs = tenure.holds.nextTimerUs();
-    return dueUs == Settings.NEVER
-        ? IDLE_WAIT_MS
-        : Math.clamp(dueUs / 1_000 - step.wallUs / 1_000 + 1, 0, TIMER_WAIT_MS);
+    long maxMs = window.isEmpty() || !step.settings.hasDeadlines() ? IDLE_WAIT_MS : CALL_WAIT_MS;
+    Item timer = tenure.holds.dueTimer(Settings.NEVER, window::contains);
+    return timer == null
+        ? maxMs
+        : Math.clamp(
+            timer.timeUs() / 1_000 - step.wallUs / 1_000 + 1, 0, Math.min(maxMs, TIMER_WAIT_MS));
   }
 
   @Override
@@ -153,41 +284,9 @@ final class CallCursor extends Cursor {
       // The time after the read would be too late: an event may have been recorded in between.
       horizonUs = page.next() >= page.end() ? page.beganUs() : Long.MIN_VALUE;
       hasRead = true;
+      readBeforePage = read;
+      read = read.plus(page);
       accept(page);
-    } else if (task instanceof Task.Call call && result instanceof Result.OfCall outcome) {
-      called(call, outcome);
-    }
-  }
-
-  /** Prepares the backlog of a failed key that has inputs before the checkpoint's position. */
-  private void openEarlierBacklog(Item failed) {
-    long position = coverage().position();
-    Waiting waiting = tenure.holds.waiting();
-    if (isRecovering() && waiting != null) {
-      // The process loses the deadlines that identify it as waiting.
-      tenure.backlogs.open(failed.key(), waiting.from(), position - 1);
-    } else if (failed.position() < position && !step.settings.ignoresDuplicates()) {
-      // The event was missed, but the stream's other events before the position are handled.
-      tenure.backlogs.defer(
-          tenure.backlogs.open(failed.key(), position, failed.position()), failed);
-    }
-  }
-
-  private void called(Task.Call call, Result.OfCall result) {
-    boolean isTimer = !hasItems() || !firstItem().equals(call.item());
-    boolean isEvent = hasRead && !isTimer;
-    long from = hasItems() ? firstItem().position() : next();
-    if (result instanceof Result.Threw) {
-      openEarlierBacklog(call.item());
-    }
-    // Unless an event has failed, a new backlog starts as an empty range.
-    tenure.called(call, result, from, isEvent ? from : from - 1);
-    step.advances++;
-    if (isEvent && (result instanceof Result.Called || step.settings.countsFirstAttempts())) {
-      tenure.events++;
-    }
-    if (!isTimer) {
-      pass(1);
     }
   }
 }

@@ -59,6 +59,17 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
     return coverage.isPending(item);
   }
 
+  /** Returns the coverage that a checkpoint may store. */
+  Coverage finished() {
+    return coverage;
+  }
+
+  /** Returns whether the cursor has passed inputs that are running or queued. */
+  boolean hasAdmitted() {
+    return false;
+  }
+
+  /** Returns the events that the cursor has passed, whose calls may not have returned yet. */
   final Coverage coverage() {
     return coverage;
   }
@@ -117,7 +128,7 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
     boolean waits = hasPage && next >= end;
     if (hasPage) {
       hasPage = false;
-      if (!isIdle || hasWaited) {
+      if ((!isIdle || hasWaited) && !hasAdmitted()) {
         tenure.report();
       }
       hasWaited = waits;
@@ -152,9 +163,14 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
   /** Moves the checkpoint past the first items, which are handled or in a backlog. */
   final void pass(int count) {
     if (count > 0) {
-      index += count;
       tenure.markUnsaved();
     }
+    advance(count);
+  }
+
+  /** Moves past the first items without asking for a checkpoint. */
+  final void advance(int count) {
+    index += count;
     coverage = coverage.advance(hasItems() ? firstItem().position() : next);
   }
 

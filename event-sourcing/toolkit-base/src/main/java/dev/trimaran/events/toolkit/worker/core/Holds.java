@@ -4,6 +4,7 @@ import dev.trimaran.events.toolkit.worker.core.Backlogs.Backlog;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -90,14 +91,20 @@ final class Holds {
     return streams().count() >= Settings.MAX_STUCK;
   }
 
-  /** Returns the earliest deadline if it is due by the given time, and is not held. */
-  @Nullable Item dueTimer(long timeUs) {
-    return tenure.timers.due(Math.min(timeUs, afterUs));
+  /**
+   * Returns the earliest deadline that is due by the given time and not held, omitting busy keys.
+   */
+  @Nullable Item dueTimer(long timeUs, Predicate<String> isBusy) {
+    return tenure.timers.due(Math.min(timeUs, afterUs), isBusy);
+  }
+
+  boolean isHeld(Item timer) {
+    return timer.timeUs() > afterUs;
   }
 
   /** Returns when the next deadline can fire, or {@link Settings#NEVER}. */
   long nextTimerUs() {
-    Item timer = dueTimer(Settings.NEVER);
+    Item timer = dueTimer(Settings.NEVER, key -> false);
     return timer == null ? Settings.NEVER : timer.timeUs();
   }
 
@@ -113,8 +120,8 @@ final class Holds {
     }
     // The log's clock can go back, and the event must not overtake a waiting event then.
     long timeUs = waiting == null ? event.timeUs() : waiting.with(event).untilUs();
-    long dueUs = tenure.timers.earliestUs(event.key());
-    return dueUs > afterUs && dueUs <= timeUs;
+    Item timer = tenure.timers.earliest(event.key());
+    return timer != null && isHeld(timer) && timer.timeUs() <= timeUs;
   }
 
   void addWaiting(Item event) {

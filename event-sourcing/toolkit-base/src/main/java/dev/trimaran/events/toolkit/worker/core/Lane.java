@@ -10,6 +10,7 @@ final class Lane {
   private static final long FIRST_PAUSE_MS = 20;
 
   private final Step step;
+  private final OpenCalls calls;
   private final BiConsumer<Task, Result> owner;
 
   /** The running task's ID, or 0. */
@@ -25,7 +26,8 @@ final class Lane {
   private @Nullable Throwable failure;
 
   /** Creates a lane whose {@code owner} receives the results of its successful tasks. */
-  Lane(Step step, BiConsumer<Task, Result> owner) {
+  Lane(Step step, OpenCalls calls, BiConsumer<Task, Result> owner) {
+    this.calls = calls;
     this.owner = owner;
     this.step = step;
   }
@@ -63,6 +65,9 @@ final class Lane {
     id = ++step.lastTask;
     task = next;
     startedMs = step.nowMs;
+    if (next instanceof Task.Call) {
+      calls.begin(this);
+    }
     step.effects.add(new WorkerEffect.Start(id, next));
   }
 
@@ -76,6 +81,7 @@ final class Lane {
 
   /** Frees the lane, and passes the result to its owner. */
   void complete(Result result) {
+    calls.end(this, result);
     owner.accept(finish(), result);
   }
 

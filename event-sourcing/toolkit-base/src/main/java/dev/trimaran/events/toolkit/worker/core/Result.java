@@ -93,10 +93,11 @@ public sealed interface Result {
    * A page of inputs, in the order of the log.
    *
    * @param events the number of events from which the items come; an event may have no item
+   * @param bytes the size of those events
    * @param end the position that follows the log's last event
    * @param beganUs a time before the read began
    */
-  record Fetched(List<Item> items, int events, long next, long end, long beganUs)
+  record Fetched(List<Item> items, int events, long bytes, long next, long end, long beganUs)
       implements Result {}
 
   /**

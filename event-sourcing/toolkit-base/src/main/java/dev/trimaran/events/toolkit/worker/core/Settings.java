@@ -30,9 +30,12 @@ public record Settings(
 
   /** How calls are made. */
   public enum Mode {
-    /** Each call has one input. A retry may overlap a call for another key. */
+    /**
+     * Each call has one input. With a concurrency of 1, a retry may still overlap a call for
+     * another key.
+     */
     OVERLAPPING,
-    /** Each call has one input, and calls never overlap. */
+    /** Each call has one input, and retries always count toward the concurrency. */
     SERIAL,
     /**
      * A call commits a batch together with the checkpoint and any failed stream. The database
@@ -64,6 +67,10 @@ public record Settings(
 
   /** A process recognizes a repeated input by its step, but a handler would be called again. */
   boolean ignoresDuplicates() {
+    return mode == Mode.SERIAL;
+  }
+
+  boolean hasDeadlines() {
     return mode == Mode.SERIAL;
   }
 

@@ -17,6 +17,12 @@ final class Step {
   /** Counts the pages that have been read. */
   long pages;
 
+  /**
+   * The concurrency in effect, which is 1 until the first tick. A shell without threads would run
+   * the calls one after another, so that the last could start after the lease has expired.
+   */
+  int concurrency = 1;
+
   Step(Settings settings) {
     this.settings = settings;
   }

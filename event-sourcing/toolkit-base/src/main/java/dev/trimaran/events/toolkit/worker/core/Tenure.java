@@ -26,11 +26,11 @@ final class Tenure {
   int events;
 
   private final Step step;
+  private final OpenCalls calls = new OpenCalls();
   private final Lane loader;
   private final Retrier retrier;
   private final List<Cursor> cursors = new ArrayList<>();
   private Optional<LeaseAction.HandOver> handOver = Optional.empty();
-  private long settledBefore;
   private boolean hasLease;
   private boolean wantsCall;
 
@@ -44,7 +44,7 @@ final class Tenure {
 
   /** Adds a lane. Draining, timeouts and renewals cover any number of lanes. */
   Lane newLane(BiConsumer<Task, Result> owner) {
-    var lane = new Lane(step, owner);
+    var lane = new Lane(step, calls, owner);
     lanes.add(lane);
     return lane;
   }
@@ -106,6 +106,11 @@ final class Tenure {
     if (holds.isProbing()) {
       return;
     }
+    // A free slot goes to the side with fewer calls, so neither retries nor new events starve.
+    if (cursors.getFirst() instanceof CallCursor cursor
+        && 2 * cursor.window().unfinishedCalls() < calls.size()) {
+      cursor.drive();
+    }
     retrier.drive(abandoned);
     for (Cursor cursor : cursors) {
       cursor.drive();
@@ -133,18 +138,25 @@ final class Tenure {
     return backlog.turnMs() != Settings.NEVER;
   }
 
-  /**
-   * In serial mode, a call that the log has interrupted comes first, or it would count as settled.
-   */
+  /** Returns whether a lane may call. A call that an outage has interrupted keeps its slot. */
   boolean mayCall(Lane lane) {
-    if (step.settings.mode() == Settings.Mode.SERIAL) {
-      for (Lane other : lanes) {
-        if (!other.equals(lane) && other.hasUnfinishedCall()) {
-          return false;
-        }
-      }
+    return lane.hasUnfinishedCall() ? hasLease : mayBeginCall();
+  }
+
+  boolean mayBeginCall() {
+    // With a single slot, a handler's slow retry would delay all other streams (rule 4).
+    boolean hasRetrySlot =
+        step.concurrency == 1 && step.settings.mode() == Settings.Mode.OVERLAPPING;
+    return hasLease && (hasRetrySlot || calls.size() < step.concurrency);
+  }
+
+  /**
+   * Turns the queued events into backlogs, so that the last checkpoint passes the finished calls.
+   */
+  void recordQueued() {
+    if (isLoaded() && cursors.getFirst() instanceof CallCursor cursor) {
+      cursor.window().suspend();
     }
-    return hasLease;
   }
 
   /** Records that a call is ready, so that a lapsed lease is renewed. */
@@ -206,7 +218,6 @@ final class Tenure {
       } else {
         backlog.timers = called.timers();
       }
-      settledBefore = Math.max(settledBefore, called.settledBefore());
       markUnsaved();
     } else if (result instanceof Result.Threw threw) {
       if (call.item().payload() instanceof Payload.Unreadable) {
@@ -227,7 +238,7 @@ final class Tenure {
 
   /** Returns the position before which all partitions have passed every event, or -1. */
   long position() {
-    return cursors.stream().mapToLong(cursor -> cursor.coverage().readFrom()).min().orElse(-1);
+    return cursors.stream().mapToLong(cursor -> cursor.finished().readFrom()).min().orElse(-1);
   }
 
   long handledBefore() {
@@ -239,7 +250,11 @@ final class Tenure {
   }
 
   long dueUs() {
-    return isCatchingUp() || handOver.isPresent()
+    boolean hasEarlierInputs =
+        isLoaded()
+            && cursors.getFirst() instanceof CallCursor cursor
+            && (cursor.isRecovering() || cursor.finished().isReplaying());
+    return hasEarlierInputs || isCatchingUp() || handOver.isPresent()
         ? 0
         : backlogs.all().stream()
             .mapToLong(backlog -> backlog.dueUs)
@@ -250,15 +265,11 @@ final class Tenure {
     if (!isLoaded() || !(cursors.getFirst() instanceof CallCursor cursor)) {
       return null;
     }
-    long position = cursor.coverage().position();
-    long settled = Math.max(position, settledBefore);
-    if (cursor.isRecovering()) {
-      settled = 0;
-    } else if (lanes.stream().anyMatch(Lane::hasUnfinishedCall)) {
-      settled = settledBefore; // The cursor may have passed the step of that call.
-    }
+    Coverage finished = cursor.finished();
+    long position = finished.position();
+    long settled = cursor.isRecovering() ? 0 : calls.settledBefore(position);
     return new Checkpoint(
-        cursor.coverage(),
+        finished,
         storedBacklogs(),
         holds.waiting(),
         timers.oldestPosition(position),
@@ -270,7 +281,7 @@ final class Tenure {
   Remaining remaining(long wallUs) {
     Coverage slowest =
         cursors.stream()
-            .map(Cursor::coverage)
+            .map(Cursor::finished)
             .min(Comparator.comparingLong(Coverage::readFrom))
             .orElseThrow();
     return Remaining.of(slowest, storedBacklogs(), holds.waiting())

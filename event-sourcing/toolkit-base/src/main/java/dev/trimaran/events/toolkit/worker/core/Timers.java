@@ -1,10 +1,12 @@
 package dev.trimaran.events.toolkit.worker.core;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The pending deadlines of all keys that have no backlog, ordered by due time. */
@@ -31,19 +33,26 @@ final class Timers {
     return dueCount.at(timeUs);
   }
 
-  /** Returns the earliest deadline if it is due at or before the given time. */
-  @Nullable Item due(long timeUs) {
-    return ordered.isEmpty() || earliestUs() > timeUs ? null : ordered.getFirst();
+  /** Returns the earliest deadline that is due at or before the given time, omitting busy keys. */
+  @Nullable Item due(long timeUs, Predicate<String> isBusy) {
+    for (Item timer : ordered) {
+      if (timer.timeUs() > timeUs) {
+        break;
+      }
+      if (!isBusy.test(timer.key())) {
+        return timer;
+      }
+    }
+    return null;
+  }
+
+  @Nullable Item earliest(String key) {
+    List<Item> pending = byKey.get(key);
+    return pending == null ? null : Collections.min(pending, ORDER);
   }
 
   long earliestUs() {
     return ordered.isEmpty() ? Settings.NEVER : ordered.getFirst().timeUs();
-  }
-
-  long earliestUs(String key) {
-    return byKey.getOrDefault(key, List.of()).stream()
-        .mapToLong(Item::timeUs)
-        .reduce(Settings.NEVER, Math::min);
   }
 
   /** Returns the key of each deadline that is due at or before the given time. */

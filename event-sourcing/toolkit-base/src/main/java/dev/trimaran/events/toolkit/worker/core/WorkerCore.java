@@ -39,7 +39,7 @@ public final class WorkerCore {
 
   public WorkerCore(Settings settings) {
     step = new Step(settings);
-    lease = new Lane(step, this::leaseDone);
+    lease = new Lane(step, new OpenCalls(), this::leaseDone);
     standby = new Standby(step);
   }
 
@@ -84,6 +84,7 @@ public final class WorkerCore {
   private void tick(WorkerInput.Tick passed) {
     tick = passed;
     hasTicks = true;
+    step.concurrency = step.settings.concurrency();
     List<Activity> overdue = new ArrayList<>();
     for (Activity call : passed.running()) {
       if (step.nowMs - call.timedSinceMs() >= step.settings.callTimeoutMs()) {
@@ -166,7 +167,10 @@ public final class WorkerCore {
     held.tenure().lanes.forEach(Lane::cancel);
     if (!lease.isRunning()) {
       switch (draining.action()) {
-        case LeaseAction.Write write -> lease.start(held.renewals().begin(List.of(), write));
+        case LeaseAction.Write write -> {
+          held.tenure().recordQueued();
+          lease.start(held.renewals().begin(List.of(), write));
+        }
         case LeaseAction.Abandon() -> endTenure(held);
       }
     }
