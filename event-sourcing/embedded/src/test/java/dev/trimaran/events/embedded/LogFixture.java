@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * share one PostgreSQL server, so a test must not stop or reconfigure that server.
  */
 public final class LogFixture implements AutoCloseable {
+  /** Several nodes need seconds for their first election, for each new log. */
+  private static final int REMOTE_NODES = Integer.getInteger("remote.nodes", 1);
+
   private static @Nullable PostgresServer server;
 
   private final LogKind kind;
@@ -67,7 +70,7 @@ public final class LogFixture implements AutoCloseable {
             Path key = Files.writeString(directory.resolve("key"), "0f".repeat(32));
             yield EmbeddedEvents.start(directory.resolve("data"), key);
           }
-          case REMOTE -> closing(EmbeddedCluster.start(newDirectory(), 3)).connect();
+          case REMOTE -> closing(EmbeddedCluster.start(newDirectory(), REMOTE_NODES)).connect();
         });
   }
 

@@ -8,6 +8,6 @@ public enum LogKind {
   /** One node of the real server, with a master key. */
   EMBEDDED,
 
-  /** The client of a cluster with three nodes. The cluster has no master key, so cannot erase. */
+  /** The client of a cluster without a master key. {@code -Dremote.nodes=3} adds followers. */
   REMOTE
 }
